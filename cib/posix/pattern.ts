@@ -1,4 +1,4 @@
-import { compile, run } from './program.js';
+import { boundsOf, compile, run } from './program.js';
 
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: 'A-Za-z',
@@ -27,12 +27,22 @@ export interface Pattern {
 const MAX_PATTERN_LENGTH = 4096;
 
 /** A POSIX extended regular expression; undefined if it is not valid or too large, and so matches nothing. */
-export function posixPattern(source: string): Pattern | undefined {
-  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokensOf(source);
+export const posixPattern = (source: string): Pattern | undefined => compilePattern(source, 'posix');
+
+/**
+ * For a pattern in a message that every node applies. Releases must agree on it, so it lacks stacked repetitions, an
+ * unmatched `)`, `[[.x.]]` and `[[=x=]]` until the protocol version is raised.
+ */
+export const replicatedPattern = (source: string): Pattern | undefined => compilePattern(source, 'replicated');
+
+type Syntax = 'posix' | 'replicated';
+
+function compilePattern(source: string, syntax: Syntax): Pattern | undefined {
+  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokensOf(source, syntax);
   if (!tokens) return undefined;
   try {
     // `RegExp` only checks the syntax.
-    new RegExp(tokens.join(''));
+    new RegExp((syntax === 'posix' ? separateRepetitions(tokens) : tokens).join(''));
     const program = compile(tokens);
     return { test: (text) => run(program, text) !== undefined, exec: (text) => run(program, text) };
   } catch {
@@ -40,13 +50,18 @@ export function posixPattern(source: string): Pattern | undefined {
   }
 }
 
+/** `RegExp` rejects a repetition of a repetition, such as `a{2}*`. */
+const separateRepetitions = (tokens: readonly string[]): string[] =>
+  tokens.map((token, at) => (boundsOf(token) && boundsOf(tokens[at - 1]) ? `.${token}` : token));
+
 /** The pattern's tokens in `RegExp` syntax. */
-function tokensOf(source: string): string[] | undefined {
+function tokensOf(source: string, syntax: Syntax): string[] | undefined {
   const tokens: string[] = [];
+  let openGroups = 0;
   for (let at = 0; at < source.length; at++) {
     const character = source[at] as string;
     if (character === '[') {
-      const bracket = readBracket(source, at + 1);
+      const bracket = readBracket(source, at + 1, syntax);
       if (!bracket) return undefined;
       tokens.push(bracket.pattern);
       at = bracket.end;
@@ -60,12 +75,22 @@ function tokensOf(source: string): string[] | undefined {
       const [bounds] = /^\{(?:\d+|\d*,\d*)\}/.exec(source.slice(at)) ?? [];
       tokens.push(bounds?.replace('{,', '{0,') ?? '\\{');
       at += (bounds?.length ?? 1) - 1;
-    } else tokens.push(character);
+    } else if (character === ')' && openGroups === 0 && syntax === 'posix') {
+      tokens.push('\\)');
+    } else {
+      if (character === '(') openGroups++;
+      if (character === ')') openGroups--;
+      tokens.push(character);
+    }
   }
   return tokens;
 }
 
-function readBracket(source: string, start: number): { readonly pattern: string; readonly end: number } | undefined {
+function readBracket(
+  source: string,
+  start: number,
+  syntax: Syntax,
+): { readonly pattern: string; readonly end: number } | undefined {
   const negated = source[start] === '^';
   const first = negated ? start + 1 : start;
   let members = '';
@@ -78,6 +103,12 @@ function readBracket(source: string, start: number): { readonly pattern: string;
       if (set === undefined) return undefined;
       members += set;
       at += named[0].length - 1;
+    } else if (syntax === 'posix' && /^\[[.=]/.test(source.slice(at))) {
+      // In the C locale, a collating symbol or an equivalence class is one character.
+      const [whole = '', , member] = /^\[([.=])(.)\1\]/s.exec(source.slice(at)) ?? [];
+      if (member === undefined) return undefined;
+      members += member.replace(/\W/, '\\$&');
+      at += whole.length - 1;
     } else members += /[\\\]^[]/.test(character) ? `\\${character}` : character;
   }
   return undefined;

@@ -64,7 +64,7 @@ function checkSize(size: number): void {
 const single = (token: string): Instruction =>
   /^\\\d$/.test(token) ? { kind: 'again', group: Number(token[1]) } : { kind: 'atom', sticky: new RegExp(token, 'sy') };
 
-function boundsOf(token = ''): [least: number, most: number] | undefined {
+export function boundsOf(token = ''): [least: number, most: number] | undefined {
   const [, least, most = least] = /^\{(\d*)(?:,(\d*))?\}$/.exec(BOUNDS[token] ?? token) ?? [];
   return least === undefined ? undefined : [Number(least), most === '' ? Infinity : Number(most)];
 }

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
-import { posixPattern } from '../../cib/posix/pattern.js';
+import { replicatedPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 
@@ -44,7 +44,7 @@ export type AttributeTable = Map<string, Attribute>;
 /** The names of the attributes that an update affects. */
 export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): string[] {
   if (!pattern) return [name];
-  const expression = posixPattern(name);
+  const expression = replicatedPattern(name);
   return [...table.keys()].filter((known) => expression?.test(known));
 }
 
