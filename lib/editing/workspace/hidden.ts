@@ -2,10 +2,12 @@ import {
   type Field,
   fieldsOf,
   HIDDEN,
+  hasMaskedPart,
   MASK,
   maskedValue,
   replaceSecretParts,
   SECRET_NAMES,
+  secretFields,
   secretParts,
   secretsOf,
   withMaskedParts,
@@ -33,12 +35,16 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
     const originals = stored && fieldsByKey(stored.element);
     const drafted = fieldsByKey(owner);
     const contexts = contextsFor(owner);
+    const hasSecrets = stored !== undefined && secretFields(stored.element, SECRET_NAMES).length > 0;
     for (const [key, fields] of drafted) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
       // A snapshot stores masks, so there is nothing to restore.
       if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
+      // Asterisks in a new value are text, unless the pair could be a renamed secret.
+      if (candidates.length === 0 && !fields.some((field) => looksMasked(field) || (hasSecrets && field.name !== '')))
+        continue;
       const matches = originalsOf(fields, candidates, contexts);
       for (const [at, field] of fields.entries())
         if (MASK.test(field.value)) changes.push([field, restored(field, matches[at], id || pathOf(owner))]);
@@ -47,6 +53,9 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
   // Restore last, because contexts are compared in their masked form.
   for (const [field, value] of changes) field.set(value);
 }
+
+const looksMasked = ({ name, value }: Field): boolean =>
+  value.trim() === HIDDEN || SECRET_NAMES.test(name) || hasMaskedPart(name, value);
 
 const isStoredMask = ({ name, value }: Field): boolean =>
   MASK.test(value) && secretsOf(name, value, SECRET_NAMES).length === 0;

@@ -152,3 +152,13 @@ t.test('a rule is unedited although the text omits its default type', async (t) 
   await run(`save ${file}.saved`);
   t.match(readFileSync(`${file}.saved`, 'utf8'), /description=new.*a token=S1.*b token=S2/s);
 });
+
+t.test('six asterisks are text where no secret can be meant', async (t) => {
+  const { run, output } = bench(t.testdir());
+  t.ok(await run('configure', primitive('description="****** live" params passwd=S1 banner="a ****** b"'), 'show d'));
+  t.match(output(), /"\*{6} live".*"a \*{6} b"/s);
+  for (const pair of ['ip=******', 'passwd=******x', 'url="db://u:******@a"']) {
+    await run(`primitive e Dummy params ${pair}`);
+    t.match(output(), `of ${pair.split('=')[0]} is hidden`);
+  }
+});
