@@ -73,7 +73,7 @@ const PIN = [
  */
 const SPARE_UNITS = 'share/metronome/units';
 const RESTORE_UNITS = `for unit in /usr/${SPARE_UNITS}/*; do
-[ -e "/usr/${UNITS}/\${unit##*/}" ] || cp "$unit" /usr/${UNITS}/
+[ -e "/usr/${UNITS}/\${unit##*/}" ] || cp -r "$unit" /usr/${UNITS}/
 done`;
 
 /** Whichever package is installed first, dlm_controld runs our fence agent. */

@@ -1,9 +1,10 @@
 /** The tarball, whose install.sh takes any prefix. */
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { at } from '../bootstrap.mjs';
-import { contents, shellScript, stage, toolsContents } from './contents.mjs';
+import { contents, shellScript, stage, template, toolsContents } from './contents.mjs';
 import { EXECUTABLE_LICENCE } from './licences.mjs';
 
 const licenceStatement = (
@@ -14,10 +15,19 @@ See ${directory}/copyright, and the licence texts beside it.
 
 export const installScript = () => shellScript(readFileSync(at('build', 'package', 'scripts', 'install.sh'), 'utf8'));
 
+/** Lets install.sh distinguish our `ocf:pacemaker` agents from Pacemaker's, and from edited ones. */
+function agentChecksums(entries) {
+  const lines = entries
+    .filter(({ path }) => path.includes('/resource.d/pacemaker/'))
+    .map(({ source }) => `${createHash('sha256').update(readFileSync(source)).digest('hex')}  ${basename(source)}\n`);
+  return { path: 'lib/metronome/agents.sha256', content: lines.join('') + template('earlier-agents.sha256') };
+}
+
 /** Writes the unpacked tarball. */
 export function stageTarball(build, directory) {
   // install.sh fills in the prefix
-  stage(contents(build, { sbin: '@SBIN@' }), join(directory, 'system'), join(directory, 'prefix'));
+  const entries = contents(build, { sbin: '@SBIN@' });
+  stage([...entries, agentChecksums(entries)], join(directory, 'system'), join(directory, 'prefix'));
   const extras = [
     { path: '/install.sh', content: installScript(), mode: 0o755 },
     { path: '/LICENSE', content: licenceStatement('prefix/share/doc/metronome') },

@@ -47,6 +47,12 @@ const STAGES: Record<string, Stage> = {
     t.match(await hosts.run('node1', '/opt/metronome/sbin/crm ra list ocf metronome'), 'Stateful');
     t.equal(await hosts.run('node1', 'test ! -e /usr/sbin/crm; dpkg --verify pacemaker-resource-agents'), '');
     t.match(await hosts.attempt('node1', './metronome-*/install.sh --prefix here'), { status: 64 });
+    await hosts.run('node1', 'install -D /bin/true /opt/pacemaker/sbin/pacemakerd');
+    for (const options of ['--destdir=', '--prefix /opt/pacemaker'])
+      t.match(await hosts.attempt('node1', `./metronome-*/install.sh ${options}`), { status: 64 }, options);
+    const second = './metronome-*/install.sh --prefix /opt/second';
+    const left = await hosts.run('node1', `${second}; ${second} --uninstall; ls /usr/lib/ocf/resource.d/metronome`);
+    t.match(left, 'Stateful', 'removing a second installation keeps the agents of the first');
   },
 
   async 'the tarball over a running release 0.1.0'(t, hosts) {

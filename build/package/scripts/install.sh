@@ -20,10 +20,11 @@ while [ $# -gt 0 ]; do
     case $1 in
     -h | --help) usage && exit ;;
     --uninstall) uninstall=yes ;;
+    --destdir=) refuse "--destdir needs a directory" ;;
     --prefix=*) prefix=${1#*=} ;;
     --destdir=*) destdir=${1#*=} ;;
     --prefix | --destdir)
-        [ $# -gt 1 ] || refuse "$1 needs a directory"
+        [ -n "$2" ] || refuse "$1 needs a directory"
         if [ "$1" = --prefix ]; then prefix=$2; else destdir=$2; fi
         shift
         ;;
@@ -35,28 +36,38 @@ case $prefix in
 '' | [!/]* | *[!A-Za-z0-9/._+-]*) refuse "invalid prefix '$prefix': expected an absolute path of letters, digits and ._+-" ;;
 esac
 prefix=${prefix%/}
-from=$(cd "$(dirname "$0")" && pwd)
+from=$(CDPATH= cd "$(dirname "$0")" && pwd)
 umask 022
 
 # Each file is renamed into place, so a command is never missing or half written.
 copy_file() {
     [ -d "${2%/*}" ] || mkdir -p "${2%/*}"
     cp -P --remove-destination "$1" "$2.new"
+    # The tarball may have been unpacked with a strict umask, but hacluster must run these files.
+    [ -L "$2.new" ] || chmod go=rX "$2.new"
     case $2 in *.service) sed -i "s,@SBIN@,$prefix/sbin," "$2.new" ;; esac
     mv -fT "$2.new" "$2"
 }
 
 copy_prefix() {
+    # First, so that check_prefix recognises an interrupted installation.
+    mkdir -p "$destdir$prefix/lib/metronome"
     find "$from/prefix" ! -type d -printf '%P\n' | while read -r file; do
         copy_file "$from/prefix/$file" "$destdir$prefix/$file"
     done
 }
 
+is_our_agent() {
+    checksum=$(sha256sum <"$1") &&
+        grep -qs "^${checksum%% *} " "$destdir$prefix/lib/metronome/agents.sha256" "$from/prefix/lib/metronome/agents.sha256"
+}
+
+# Call this before copy_prefix, which replaces the checksums of the installed agents.
 copy_system_files() {
     find "$from/system" ! -type d -printf '/%P\n' | while read -r file; do
         case $file in
         */resource.d/metronome/*) ;;
-        *) [ ! -e "$destdir$file" ] || continue ;;
+        *) [ ! -e "$destdir$file" ] || is_our_agent "$destdir$file" || continue ;;
         esac
         copy_file "$from/system$file" "$destdir$file"
     done
@@ -79,6 +90,19 @@ remove_files() {
     done
 }
 
+# Finds Pacemaker or metronome in the usual prefixes, or running from any other.
+has_other_installation() {
+    for other in /usr /usr/local /opt/metronome; do
+        [ ! -e "$other/sbin/pacemakerd" ] || return 0
+    done
+    grep -qsx -e pacemakerd -e pacemaker-remot /proc/[0-9]*/comm
+}
+
+check_prefix() {
+    [ ! -e "$prefix/sbin/pacemakerd" ] || [ -d "$prefix/lib/metronome" ] ||
+        refuse "Pacemaker is installed in $prefix: remove it, or use --prefix /opt/metronome"
+}
+
 uninstall() {
     [ -z "$destdir" ] || refuse "--uninstall excludes --destdir"
     cmp -s "$from/prefix/lib/metronome/build-id" "$prefix/lib/metronome/build-id" ||
@@ -91,7 +115,7 @@ uninstall() {
     remove_files "$from/prefix" "$prefix"
     if [ "$(id -u)" = 0 ]; then
         # Another installation, or Pacemaker, may use the agents and the files in /etc.
-        [ -e /usr/sbin/pacemakerd ] || remove_files "$from/system" ''
+        has_other_installation || remove_files "$from/system" ''
         after_removal
     fi
     echo "Removed metronome from $prefix"
@@ -101,14 +125,16 @@ if [ -n "$uninstall" ]; then
     uninstall
     exit
 elif [ -n "$destdir" ]; then
-    copy_prefix
     copy_system_files
+    copy_prefix
 elif [ "$(id -u)" = 0 ]; then
+    check_prefix
     before_install
-    copy_prefix
     copy_system_files
+    copy_prefix
     after_install
 else
+    check_prefix
     check_cpu /proc/cpuinfo
     copy_prefix
     echo "Not root: skipped the hacluster account, the agents and the files in /etc." >&2
