@@ -1,4 +1,4 @@
-/** Makes a fresh clone ready: installs the dependencies of package-lock.json where they are missing or of another version. */
+/** Installs the dependencies of package-lock.json if they are missing or outdated. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 export const at = (...parts) => join(root, ...parts);
 
-/** Run a command in the root of the project; ends this process with its status if it fails. */
+/** Run a command in the root of the project; exits with its status if it fails. */
 export function run(command, args, options = {}) {
   const { status, error, signal } = spawnSync(command, args, { cwd: root, stdio: 'inherit', ...options });
   if (error) throw error;

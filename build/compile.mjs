@@ -54,14 +54,14 @@ METRONOME_ARGV0=${name} exec node "$here/../js/main.js" "$@"
 /** @param options those of build/bun/compile.js */
 export function compileExecutable(bun, options) {
   run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
-  closeBackDoors(options.outfile);
+  disableUnsafeOptions(options.outfile);
 }
 
 /**
  * Variables that make Bun run code or write files before our code starts, as root under `sudo`. No option disables
  * them, so their names in the executable are patched to invalid ones.
  */
-const BACK_DOORS = [
+const UNSAFE_RUNTIME_OPTIONS = [
   'BUN_OPTIONS',
   'BUN_BE_BUN',
   'BUN_INSPECT',
@@ -77,9 +77,9 @@ const BACK_DOORS = [
   ...['sourceCodeDumpDirectory', 'textMarkersDirectory', 'ionGraphDirectory', 'useAOTPerfMap'],
 ];
 
-function closeBackDoors(file) {
+function disableUnsafeOptions(file) {
   const content = readFileSync(file);
-  for (const name of BACK_DOORS) {
+  for (const name of UNSAFE_RUNTIME_OPTIONS) {
     let found = 0;
     for (let at = content.indexOf(name); at >= 0; at = content.indexOf(name, at + 1)) {
       content[at] = '='.charCodeAt(0);
@@ -93,8 +93,8 @@ function closeBackDoors(file) {
   writeFileSync(file, content, { mode: 0o755 });
 }
 
-/** Where the executable finds koffi's native part: beside itself (build/bun/native.js). */
-function placeNative() {
+/** The executable loads koffi's addon from its own directory (build/bun/native.js). */
+function copyNativeAddon() {
   for (const libc of ['linux', 'musl']) {
     const part = join(`${libc}_${process.arch}`, 'koffi.node');
     const from = at('node_modules', '@koromix', `koffi-linux-${process.arch}`, part);
@@ -123,19 +123,19 @@ function lastChange(path) {
   return Math.max(stat.mtimeMs, ...readdirSync(path).map((name) => lastChange(join(path, name))));
 }
 
-function isDone(name) {
+function isUpToDate(name) {
   const marker = at('dist', name);
   return existsSync(marker) && statSync(marker).mtimeMs >= Math.max(...SOURCES.map((source) => lastChange(at(source))));
 }
 
 /** Runs `build` unless its marker is newer than the sources. */
-export async function unlessDone(name, build) {
-  if (isDone(name)) return;
+export async function buildIfStale(name, build) {
+  if (isUpToDate(name)) return;
   const marker = at('dist', name);
-  const begun = new Date();
+  const startedAt = new Date();
   await build();
   writeFileSync(marker, '');
-  utimesSync(marker, begun, begun);
+  utimesSync(marker, startedAt, startedAt);
 }
 
 /** The markers of the two kinds of executable. Cross builds, too, have bytecode for Bun's JIT. */
@@ -143,17 +143,17 @@ const MACHINE_CODE = '.compiled';
 const BYTECODE = '.bytecode';
 const DEFAULT_KIND = process.env.METRONOME_BYTECODE === '1' ? BYTECODE : MACHINE_CODE;
 
-function forgetExecutable() {
+function invalidateExecutable() {
   for (const marker of [MACHINE_CODE, BYTECODE]) rmSync(at('dist', marker), { force: true });
 }
 
-export const buildExecutables = (kind = DEFAULT_KIND) => unlessDone(kind, () => compileExecutables(kind));
+export const buildExecutables = (kind = DEFAULT_KIND) => buildIfStale(kind, () => compileExecutables(kind));
 
 /** Keeps machine code that is current, and otherwise builds bytecode. */
-export const buildExecutablesQuickly = () => buildExecutables(isDone(MACHINE_CODE) ? DEFAULT_KIND : BYTECODE);
+export const buildExecutablesQuickly = () => buildExecutables(isUpToDate(MACHINE_CODE) ? DEFAULT_KIND : BYTECODE);
 
 async function compileExecutables(kind) {
-  forgetExecutable();
+  invalidateExecutable();
   buildPage();
   rmSync(at('dist', 'agents'), { recursive: true, force: true });
   cpSync(at('agents'), at('dist', 'agents'), { recursive: true });
@@ -168,7 +168,7 @@ async function compileExecutables(kind) {
   if (bun) {
     console.error('Compiling the executable …');
     compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: kind === MACHINE_CODE });
-    placeNative();
+    copyNativeAddon();
     writeLicences(at('dist', 'licences'));
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
@@ -179,7 +179,7 @@ async function compileExecutables(kind) {
 
 /** Replaces the executable with scripts for Node, until the next build. */
 export function runCommandsOnNode(env) {
-  forgetExecutable();
+  invalidateExecutable();
   rmSync(at('dist', 'metronome'), { force: true });
   const names = readdirSync(at('dist', 'bin'));
   writeNodeScripts(names, env);
@@ -196,7 +196,7 @@ export async function generate() {
 export async function buildRelease() {
   const file = at('dist', 'build.json');
   const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;
-  if (!isCurrent) forgetExecutable();
+  if (!isCurrent) invalidateExecutable();
   bootstrap();
   buildJs();
   await buildExecutables();

@@ -2,22 +2,22 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { at, findBun, run } from './bootstrap.mjs';
 
-const FOLDER = at('dist', 'page');
+const OUTPUT = at('dist', 'page');
 
 /** Bundle the page. Without Bun there is none, and pcsd says so. */
 export function buildPage() {
-  rmSync(FOLDER, { recursive: true, force: true });
-  mkdirSync(FOLDER, { recursive: true });
+  rmSync(OUTPUT, { recursive: true, force: true });
+  mkdirSync(OUTPUT, { recursive: true });
   const bun = findBun();
   if (!bun) return;
-  const flags = ['--target=browser', '--production', '--outdir', FOLDER];
+  const flags = ['--target=browser', '--production', '--outdir', OUTPUT];
   run(bun, ['build', at('web', 'page', 'main.tsx'), ...flags], { stdio: ['ignore', 'ignore', 2] });
   copyFileSync(at('web', 'page', 'icon.svg'), at('dist', 'page', 'icon.svg'));
 }
 
 /** The source of that module (`build/bun/compile.js`). */
 export function assetsModule() {
-  const files = readdirSync(FOLDER).map((name) => [name, readFileSync(at('dist', 'page', name), 'utf8')]);
+  const files = readdirSync(OUTPUT).map((name) => [name, readFileSync(at('dist', 'page', name), 'utf8')]);
   return `const FILES = ${JSON.stringify(files)};\nexport const readAssets = () => new Map(FILES);\n`;
 }
 

@@ -1,18 +1,18 @@
 /**
  * npm start: builds, starts a lab under .lab/ (three nodes, ordinary processes on loopback, no root
- * needed) and attaches the `crm` shell to it. Without a terminal it shows the cluster and ends.
+ * needed) and attaches the `crm` shell to it. Without a terminal it shows the status and exits.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { at, bootstrap } from './bootstrap.mjs';
-import { buildExecutables, generate, unlessDone } from './compile.mjs';
+import { buildExecutables, buildIfStale, generate } from './compile.mjs';
 import { buildJs } from './typescript.mjs';
 
 const LAB = at('.lab');
 const NODES = 3;
 
 /** A second start must not wait for a build that changes nothing. */
-await unlessDone('.started', async () => {
+await buildIfStale('.started', async () => {
   bootstrap();
   buildJs();
   await buildExecutables();
@@ -28,7 +28,7 @@ console.error('Starting three nodes …');
 const { status } = crm(['lab', 'up', ...(isNew ? [String(NODES)] : [])], { stdio: ['ignore', 'ignore', 'inherit'] });
 if (status !== 0) process.exit(status ?? 1);
 
-// Any node will do: the shell goes on when one of them is killed.
+// List all nodes, so that the shell keeps working when one of them is killed.
 const nodes = readdirSync(LAB).filter((name) => existsSync(at('.lab', name, 'run')));
 Object.assign(env, {
   METRONOME_DIR: nodes.map((name) => at('.lab', name)).join(':'),

@@ -59,11 +59,11 @@ function positionalLine(kind: NonNullable<Word['kind']>): string {
   return `  ${isFile(kind) ? FILES : dynamicCandidates(kind)}\n`;
 }
 
-/** The bash completion of `crm`, which completes its lines itself, and quotes what it finds. */
+/** The bash completion of `crm`, whose `--compgen` prints quoted candidates. */
 export const CRM_COMPLETION = `# bash completion for crm
 _metronome_crm() {
   mapfile -t COMPREPLY < <(crm --compgen "$COMP_POINT" "\${COMP_LINE:0:COMP_POINT}" 2>/dev/null)
-  # Bash ends a word at =, and wants what comes after it.
+  # Bash splits words at =, so it expects only the text after it.
   if [[ \${COMP_LINE:0:COMP_POINT} == *="$2" ]]; then COMPREPLY=("\${COMPREPLY[@]#*=}"); fi
   if [[ \${COMPREPLY[0]} == *[:=/] ]]; then compopt -o nospace; fi
 }

@@ -37,7 +37,7 @@ export async function shellFiles(): Promise<Record<string, string>> {
   };
 }
 
-/** Write the completions and man pages of every command into a share directory, made anew. */
+/** Write the completions and man pages of every command into a share directory, replacing it. */
 export async function writeGenerated(share: string): Promise<void> {
   const files = await shellFiles();
   for (const load of Object.values(TOOLS)) Object.assign(files, generatedFiles(await load()));

@@ -9,7 +9,7 @@ function action(word: Pick<Word, 'values' | 'kind'>): string {
   if (word.kind === 'directory') return '_files -/';
   if (isFile(word.kind)) return '_files';
   if (word.kind === undefined || word.kind === 'text') return ' ';
-  // A line is a name, whatever is in it; compadd quotes what it inserts.
+  // Each line is one candidate, which compadd quotes.
   return `{compadd -- \${(f)"$(${CANDIDATES_COMMAND} ${word.kind} 2>/dev/null)"}}`;
 }
 

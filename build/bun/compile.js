@@ -84,7 +84,7 @@ const { logs } = await Bun.build({
     // `aotHarden` is off: it costs the scheduler's cases and the simulator about half as much CPU time again.
     ...(aot && { aot }),
     ...cross,
-    // Compile to machine code late: most commands end before the optimising compiler's work has paid.
+    // Compile to machine code late: most commands exit before the optimising compiler pays off.
     jitPolicy: 20,
     // Otherwise root would run any user's bunfig.toml and .env in the working directory.
     autoloadBunfig: false,

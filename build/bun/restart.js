@@ -38,7 +38,7 @@ function liftStartLimit() {
 }
 
 /**
- * @param file what to execute: the process goes by its name
+ * @param file the path to execute, which determines the process name
  * @returns only if the process cannot be restarted
  */
 export function restartWith(settings, file, ...words) {
@@ -53,7 +53,7 @@ export function restartWith(settings, file, ...words) {
     const bounds = isStrict && { ...SMALL_RESERVATIONS, [SAVED_LIMIT]: String(limit) };
     process.execve?.(file, [argv0, ...words], { ...env, ...settings, ...bounds });
   } catch {
-    // Then it takes more memory or time
+    // Continue with the default settings.
   }
   if (limit !== undefined) changeDataLimit(() => limit);
 }

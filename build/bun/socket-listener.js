@@ -10,7 +10,7 @@ class Connection {
   backlog = 0;
   ending = false;
   receive = () => {};
-  ends = [];
+  closeListeners = [];
 
   constructor(socket, credentials) {
     this.socket = socket;
@@ -38,7 +38,7 @@ class Connection {
   }
 
   onClose(listener) {
-    this.ends.push(listener);
+    this.closeListeners.push(listener);
   }
 
   write() {
@@ -57,7 +57,7 @@ class Connection {
   }
 
   closed() {
-    for (const listener of this.ends.splice(0)) listener();
+    for (const listener of this.closeListeners.splice(0)) listener();
   }
 }
 

@@ -4,7 +4,7 @@ const FIRST_TRIM_MS = 3000;
 const CHECK_INTERVAL_MS = 10_000;
 /** A daemon that has used less CPU time than this in an interval is not held up by a collection. */
 const IDLE_CPU_MICROSECONDS = 200_000;
-/** Of the resident size, most of which is the shared executable: about 5 % of a small daemon's own memory. */
+/** A fraction of the resident size, most of which is the shared executable: about 5 % of a small daemon's own memory. */
 const MIN_GROWTH = 0.01;
 
 /** Return memory to the system after start-up, and whenever the daemon has grown and is idle again. */

@@ -47,7 +47,7 @@ const tree = (directory, path) =>
     .map((name) => ({ path: join(path, name), source: join(directory, name) }))
     .filter(({ source }) => statSync(source).isFile());
 
-/** A build to package: its directory, and what its build.json says. */
+/** A build to package: its directory, and the fields of its build.json. */
 export function readBuild(directory) {
   const description = JSON.parse(readFileSync(join(directory, 'build.json'), 'utf8'));
   const arch = process.arch;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { at } from '../bootstrap.mjs';
 import { bunStatement, keptNotice } from './bun-notices.mjs';
 
-/** Of the executable as a whole: files/copyright-executable gives the reason. */
+/** The licence of the executable as a whole: files/copyright-executable gives the reason. */
 export const EXECUTABLE_LICENCE = 'GPL-3.0-or-later';
 /** The licences of npm packages that are known to allow that. */
 const COMPATIBLE = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];

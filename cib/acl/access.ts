@@ -47,7 +47,7 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
     select: (xpath) => viewed().select(xpath),
     canRead: (element) => marks.may(element, 'read'),
     check(editor) {
-      const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.confirmed);
+      const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.unchangedWrites);
       if (refused.length === 0) return;
       // The order of the denials could reveal hidden content.
       const [path] = refused.includes(undefined) ? [] : refused;

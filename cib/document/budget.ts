@@ -17,13 +17,13 @@ export class Budget {
 }
 
 /** The cost of copying a character, visiting a node and creating a node. */
-export const COST = { character: 1, look: 4, node: 100 } as const;
+export const COST = { character: 1, visit: 4, node: 100 } as const;
 
 /** The cost of copying a tree. */
 export function costOf(node: Node): number {
   if (node.kind !== 'element') return COST.node + node.text.length * COST.character;
   let cost = COST.node + node.name.length * COST.character;
-  for (const text of node.flat) cost += COST.look + text.length * COST.character;
+  for (const text of node.flat) cost += COST.visit + text.length * COST.character;
   for (const child of node.children) cost += costOf(child);
   return cost;
 }

@@ -14,21 +14,22 @@ export class Cib {
   private ids: IdIndex | undefined;
   private addresses: Addresses | undefined;
   /** The cached version, with the attribute values that it was parsed from. */
-  private known: { readonly texts: readonly (string | undefined)[]; readonly version: Version } | undefined;
+  private cachedVersion: { readonly texts: readonly (string | undefined)[]; readonly version: Version } | undefined;
   private readonly observers: TreeIndex[] = [];
 
   constructor(readonly root: Element) {}
 
   /** A missing or invalid counter is 0. Returns the same object until the version changes. */
   get version(): Version {
-    const { root, known } = this;
+    const { root, cachedVersion } = this;
     const a = root.get(VERSION_ATTRIBUTES[0]);
     const b = root.get(VERSION_ATTRIBUTES[1]);
     const c = root.get(VERSION_ATTRIBUTES[2]);
-    if (known && known.texts[2] === c && known.texts[1] === b && known.texts[0] === a) return known.version;
+    if (cachedVersion && cachedVersion.texts[2] === c && cachedVersion.texts[1] === b && cachedVersion.texts[0] === a)
+      return cachedVersion.version;
     const [adminEpoch, epoch, numUpdates] = versionOf(root, [0, 0, 0]);
     const version = { adminEpoch, epoch, numUpdates };
-    this.known = { texts: [a, b, c], version };
+    this.cachedVersion = { texts: [a, b, c], version };
     return version;
   }
 
@@ -51,10 +52,10 @@ export class Cib {
   }
 
   /** The first element with this id that satisfies the predicate. */
-  firstById(id: string, fits: (element: Element) => boolean): Element | undefined {
+  firstById(id: string, matches: (element: Element) => boolean): Element | undefined {
     const found = this.withId(id).filter((element) => element.id === id);
-    this.countSorting(found);
-    return inOrder(found.filter(fits), this.root)[0];
+    this.chargeSorting(found);
+    return inOrder(found.filter(matches), this.root)[0];
   }
 
   /** Like `byId`, for ids that equal the given one if letter case is ignored. */
@@ -64,15 +65,15 @@ export class Cib {
 
   /** First child of that name and id, found by the index. */
   childOf(parent: Element, name: string, id: string): Element | undefined {
-    const fits = this.withId(id).filter(
+    const matches = this.withId(id).filter(
       (element) => element.parent === parent && element.name === name && element.id === id,
     );
-    if (fits.length < 2) return fits[0];
-    this.look(parent.children.length);
+    if (matches.length < 2) return matches[0];
+    this.chargeVisits(parent.children.length);
     return parent.child(name, id);
   }
 
-  /** Is there no other child of the same name and id (or, without an id, of the same name at all)? */
+  /** Whether no sibling has the same name and, if the element has one, the same id. */
   isDistinct(element: Element): boolean {
     const { name, id, parent } = element;
     return !parent || !this.hasChild(parent, name, id, element);
@@ -80,7 +81,7 @@ export class Cib {
 
   /** Whether the parent has a child other than `except` with this name and, if given, this id. */
   hasChild(parent: Element, name: string, id: string | undefined, except?: Element): boolean {
-    if (id === undefined) this.look(parent.children.length);
+    if (id === undefined) this.chargeVisits(parent.children.length);
     const candidates = id === undefined ? parent.elements(name) : this.withId(id);
     for (const other of candidates) {
       if (other === except || other.parent !== parent || other.name !== name) continue;
@@ -114,23 +115,23 @@ export class Cib {
   }
 
   /** Charge the budget for visiting this many nodes. @throws CibError `E2BIG` if it is exhausted */
-  look(nodes: number): void {
-    this.budget?.spend(nodes * COST.look);
+  chargeVisits(nodes: number): void {
+    this.budget?.spend(nodes * COST.visit);
   }
 
   private withId(id: string): readonly Element[] {
     const found = this.idIndex().find(id);
-    this.look(found.length);
+    this.chargeVisits(found.length);
     return found;
   }
 
   private sorted(elements: readonly Element[]): readonly Element[] {
-    this.countSorting(elements);
+    this.chargeSorting(elements);
     return inOrder(elements, this.root);
   }
 
-  private countSorting(elements: readonly Element[]): void {
-    if (this.budget && elements.length > 1) for (const _ of this.root.walk()) this.look(2);
+  private chargeSorting(elements: readonly Element[]): void {
+    if (this.budget && elements.length > 1) for (const _ of this.root.walk()) this.chargeVisits(2);
   }
 
   private findAddress(element: Element): string | undefined {

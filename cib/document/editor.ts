@@ -34,8 +34,8 @@ export class Editor extends UndoLog {
   private readonly removed = new Map<Node, Element>();
   private readonly reordered = new Set<Element>();
   /** Whether there are edits outside the configuration and the status. */
-  private other = false;
-  private readonly same = new Set<Element>();
+  private hasOtherEdits = false;
+  private readonly unchanged = new Set<Element>();
 
   /** @param tracksUnchanged also record writes that change nothing */
   constructor(
@@ -57,19 +57,19 @@ export class Editor extends UndoLog {
 
   /** Whether only the status and the root's bookkeeping attributes were edited. */
   get changesStatusOnly(): boolean {
-    if (this.configuration || this.other) return false;
+    if (this.configuration || this.hasOtherEdits) return false;
     const { root } = this.cib;
     const before = this.attributes.get(root);
     return before === undefined || hasSameSignificantAttributes(before, root.flat);
   }
 
   /** Elements whose attributes or comments were written with their existing values. */
-  get confirmed(): ReadonlySet<Element> {
-    return this.same;
+  get unchangedWrites(): ReadonlySet<Element> {
+    return this.unchanged;
   }
 
-  confirm(element: Element): void {
-    if (this.tracksUnchanged) this.same.add(element);
+  recordUnchanged(element: Element): void {
+    if (this.tracksUnchanged) this.unchanged.add(element);
   }
 
   setAttribute(element: Element, name: string, value: string): void {
@@ -77,7 +77,7 @@ export class Editor extends UndoLog {
     for (let i = 0; i < flat.length; i += 2) {
       if (flat[i] === name) {
         if (flat[i + 1] !== value) this.setValue(element, i + 1, value);
-        else this.confirm(element);
+        else this.recordUnchanged(element);
         return;
       }
     }
@@ -95,7 +95,7 @@ export class Editor extends UndoLog {
   override setAttributes(element: Element, flat: readonly string[]): void {
     const difference = differenceOf(element.flat, flat);
     if (difference === undefined) {
-      if (flat.length > 2 || (flat.length === 2 && flat[0] !== 'id')) this.confirm(element);
+      if (flat.length > 2 || (flat.length === 2 && flat[0] !== 'id')) this.recordUnchanged(element);
       return;
     }
     if (difference >= 0) {
@@ -110,25 +110,25 @@ export class Editor extends UndoLog {
       super.setAttributes(element, items);
       for (const index of this.cib.indexes) if (isAffected(index)) index.addOne(element);
     };
-    this.note(element);
+    this.recordSection(element);
     assign(flat);
     this.undo.push(() => assign(before));
   }
 
   /** Fast path for the most common edit: one attribute value. */
-  private setValue(element: Element, place: number, value: string): void {
-    this.note(element);
+  private setValue(element: Element, valueIndex: number, value: string): void {
+    this.recordSection(element);
     this.keepAttributes(element);
-    const before = element.flat[place] as string;
-    this.putValue(element, place, value);
-    this.undo.push(() => this.putValue(element, place, before));
+    const before = element.flat[valueIndex] as string;
+    this.putValue(element, valueIndex, value);
+    this.undo.push(() => this.putValue(element, valueIndex, before));
   }
 
-  private putValue(element: Element, place: number, value: string): void {
-    const name = element.flat[place - 1];
+  private putValue(element: Element, valueIndex: number, value: string): void {
+    const name = element.flat[valueIndex - 1];
     const isAffected = ({ attribute }: TreeIndex) => attribute === undefined || attribute === name;
     for (const index of this.cib.indexes) if (isAffected(index)) index.removeOne(element);
-    element.flat[place] = value;
+    element.flat[valueIndex] = value;
     for (const index of this.cib.indexes) if (isAffected(index)) index.addOne(element);
   }
 
@@ -172,7 +172,7 @@ export class Editor extends UndoLog {
   become(element: Element, model: Element): void {
     // Pacemaker counts a replacement as a change even if the content is identical.
     this.touched = true;
-    if (element.parent) this.note(element.parent);
+    if (element.parent) this.recordSection(element.parent);
     reconcile(this, element, model);
   }
 
@@ -180,7 +180,7 @@ export class Editor extends UndoLog {
     const node = parent.children[index] as Node;
     // Indexes walk the whole subtree. Shifting the siblings is much cheaper.
     this.cib.budget?.spend(costOf(node) + parent.children.length / 16);
-    this.note(parent, node);
+    this.recordSection(parent, node);
     if (!this.created.delete(node) && !this.isNew(parent)) this.removed.set(node, parent);
     this.detach(parent, index);
     this.undo.push(() => this.attach(parent, index, node));
@@ -188,7 +188,7 @@ export class Editor extends UndoLog {
   }
 
   override insertAt(parent: Element, index: number, node: Node): void {
-    this.note(parent, node);
+    this.recordSection(parent, node);
     if (this.removed.get(node) === parent) {
       this.removed.delete(node);
       this.reordered.add(parent);
@@ -197,17 +197,17 @@ export class Editor extends UndoLog {
     this.undo.push(() => this.detach(parent, index));
   }
 
-  look(nodes: number): void {
-    this.cib.look(nodes);
+  chargeVisits(nodes: number): void {
+    this.cib.chargeVisits(nodes);
   }
 
   /** Revert all edits. */
   override rollback(): void {
     for (let undo = this.undo.pop(); undo; undo = this.undo.pop()) undo();
     this.configuration = false;
-    this.other = false;
+    this.hasOtherEdits = false;
     this.touched = false;
-    this.same.clear();
+    this.unchanged.clear();
     this.created.clear();
     this.removed.clear();
     this.reordered.clear();
@@ -217,10 +217,12 @@ export class Editor extends UndoLog {
   changes(): ChangeSet {
     if (this.children.size === 0) return { ...NOTHING_MOVED, modified: this.attributes };
     const modified = new Map<Element, readonly string[]>();
-    for (const [element, before] of this.attributes) if (this.isOld(element)) modified.set(element, before);
-    const created = [...this.created].filter(({ parent }) => parent && this.isOld(parent));
-    const removed = [...this.removed].flatMap(([node, parent]) => (this.isOld(parent) ? [{ node, parent }] : []));
-    const reordered = new Set([...this.reordered].filter((element) => this.isOld(element)));
+    for (const [element, before] of this.attributes) if (this.isPreexisting(element)) modified.set(element, before);
+    const created = [...this.created].filter(({ parent }) => parent && this.isPreexisting(parent));
+    const removed = [...this.removed].flatMap(([node, parent]) =>
+      this.isPreexisting(parent) ? [{ node, parent }] : [],
+    );
+    const reordered = new Set([...this.reordered].filter((element) => this.isPreexisting(element)));
     return { modified, created, removed, reordered };
   }
 
@@ -237,8 +239,8 @@ export class Editor extends UndoLog {
     return { source, target, changes };
   }
 
-  /** Was it in the tree when the editor began, and is it still? */
-  private isOld(element: Element): boolean {
+  /** Whether the element was in the tree before the edits, and still is. */
+  private isPreexisting(element: Element): boolean {
     let at = element;
     for (; at.parent; at = at.parent) if (this.created.has(at)) return false;
     return at === this.cib.root;
@@ -273,13 +275,13 @@ export class Editor extends UndoLog {
   }
 
   /** Record which section an edit affects. */
-  private note(element: Element, child?: Node): void {
+  private recordSection(element: Element, child?: Node): void {
     if (this.configuration) return;
     let section: Node = child ?? element;
     for (let at: Element | null = element; at?.parent; at = at.parent) section = at;
     if (section === this.cib.root) return;
     if (section.kind === 'element' && section.name === 'configuration') this.configuration = true;
-    else if (section.kind !== 'element' || section.name !== 'status' || section === child) this.other = true;
+    else if (section.kind !== 'element' || section.name !== 'status' || section === child) this.hasOtherEdits = true;
   }
 }
 
@@ -295,7 +297,7 @@ function differenceOf(a: readonly string[], b: readonly string[]): number | unde
   return found;
 }
 
-/** Whether two lists of the root's attributes are the same but for those that every change writes. */
+/** Whether two lists of the root's attributes are equal, ignoring those that every change writes. */
 function hasSameSignificantAttributes(a: readonly string[], b: readonly string[]): boolean {
   const difference = differenceOf(a, b) ?? -1;
   return difference >= 0

@@ -15,20 +15,20 @@ const MAX_CHANGES = 500;
 export function fold(cib: Cib, changes: ChangeSet): PatchChange[] | undefined {
   const { modified, created, removed, reordered } = changes;
   if (reordered.size > 0 || modified.size + created.length + removed.length > MAX_CHANGES) return undefined;
-  const isPlain = (element: Element): boolean => {
+  const hasUniquePath = (element: Element): boolean => {
     for (let at = element; at.parent; at = at.parent) if (!isDistinct(cib, at, at.parent, removed)) return false;
     return true;
   };
   /** Cached paths are safe only if no removed element could have the same path. */
   const addressOf = (element: Element): string | undefined => {
     if (removed.length === 0) return cib.addressOf(element);
-    return isPlain(element) ? pathOf(element) : undefined;
+    return hasUniquePath(element) ? pathOf(element) : undefined;
   };
   const deletions: PatchChange[] = [];
   const modifications: PatchChange[] = [];
   const creations: PatchChange[] = [];
   for (const { node, parent } of removed) {
-    if (node.kind !== 'element' || !isDistinct(cib, node, parent, removed) || !isPlain(parent)) return undefined;
+    if (node.kind !== 'element' || !isDistinct(cib, node, parent, removed) || !hasUniquePath(parent)) return undefined;
     deletions.push({ operation: 'delete', path: pathOf(parent) + formatStep(node.name, node.id) });
   }
   for (const [element, flat] of modified) {
@@ -43,7 +43,7 @@ export function fold(cib: Cib, changes: ChangeSet): PatchChange[] | undefined {
     if (node.kind === 'text' || !parent) return undefined;
     const path = addressOf(parent);
     if (path === undefined) return undefined;
-    // Looked for from the end, where new nodes mostly are.
+    // Search from the end, because most new nodes are appended.
     const position = parent.children.lastIndexOf(node);
     creations.push({ operation: 'create', path, position, node: node.clone() });
   }
@@ -57,8 +57,8 @@ export function fold(cib: Cib, changes: ChangeSet): PatchChange[] | undefined {
 function isDistinct(cib: Cib, element: Element, parent: Element, removed: ChangeSet['removed']): boolean {
   const { name, id } = element;
   if (hasPathSyntaxInId(element)) return false;
-  for (const { node, parent: place } of removed) {
-    if (place !== parent || node === element || node.kind !== 'element' || node.name !== name) continue;
+  for (const { node, parent: formerParent } of removed) {
+    if (formerParent !== parent || node === element || node.kind !== 'element' || node.name !== name) continue;
     if (id === undefined || node.id === id) return false;
   }
   return !cib.hasChild(parent, name, id, element);

@@ -19,7 +19,7 @@ export class IdIndex implements TreeIndex {
   readonly attribute = 'id';
   private readonly elements = new Map<string, Element | Set<Element>>();
 
-  /** Elements whose id equals the given one but for case, in no particular order. */
+  /** Elements with this id, ignoring case, in no particular order. */
   find(id: string): readonly Element[] {
     const found = this.elements.get(id.toLowerCase());
     if (!found) return [];
@@ -37,17 +37,17 @@ export class IdIndex implements TreeIndex {
   addOne(element: Element): void {
     const key = element.id?.toLowerCase();
     if (key === undefined) return;
-    const there = this.elements.get(key);
-    if (!there) this.elements.set(key, element);
-    else if (there instanceof Set) there.add(element);
-    else if (there !== element) this.elements.set(key, new Set([there, element]));
+    const existing = this.elements.get(key);
+    if (!existing) this.elements.set(key, element);
+    else if (existing instanceof Set) existing.add(element);
+    else if (existing !== element) this.elements.set(key, new Set([existing, element]));
   }
 
   removeOne(element: Element): void {
     const key = element.id?.toLowerCase();
     if (key === undefined) return;
-    const there = this.elements.get(key);
-    if (there === element) this.elements.delete(key);
-    else if (there instanceof Set && there.delete(element) && there.size === 0) this.elements.delete(key);
+    const existing = this.elements.get(key);
+    if (existing === element) this.elements.delete(key);
+    else if (existing instanceof Set && existing.delete(element) && existing.size === 0) this.elements.delete(key);
   }
 }

@@ -22,7 +22,7 @@ export function reconcile(editor: Editor, target: Element, model: Element): void
     if (target.children[i] !== partner) editor.move(partner, i);
     if (partner.kind === 'element') reconcile(editor, partner, wanted as Element);
     else if (partner.text !== (wanted as Comment).text) editor.setText(partner as Comment, (wanted as Comment).text);
-    else editor.confirm(target);
+    else editor.recordUnchanged(target);
   });
 }
 

@@ -1,4 +1,4 @@
-/** What a CIB shows of the Pacemaker release that wrote it. */
+/** Identifies the Pacemaker release that wrote a CIB. */
 import type { Element } from '../xml/element.js';
 
 /** The version of the Pacemaker on the DC, such as `2.1.5`. The node with the oldest feature set is elected DC. */

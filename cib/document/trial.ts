@@ -16,7 +16,7 @@ export interface FailedRollback {
   readonly id: string;
   readonly revision: string;
   readonly user: string;
-  /** Of the failure: ISO 8601, UTC. */
+  /** The time of the failure: ISO 8601, UTC. */
   readonly time: string;
   /** It names no part of the configuration, which ACLs may hide from the reader. The daemon logs the details. */
   readonly reason: string;

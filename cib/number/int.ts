@@ -1,7 +1,7 @@
 import { scanInteger } from './integer.js';
 
 /**
- * The integer that the start of a text holds, as `strtoll` reads it but as a plain number; the
+ * The leading integer of a text, as `strtoll` reads it but as a plain number; the
  * fallback if there is no text, no digit, or more than 64 bits.
  */
 export function int<Fallback>(text: string | undefined, fallback: Fallback): number | Fallback {

@@ -2,7 +2,7 @@
 export interface ScannedInteger {
   /** Clipped to 64 bits. */
   readonly value: bigint;
-  /** The text went beyond 64 bits. */
+  /** Whether the value overflowed 64 bits. */
   readonly clipped: boolean;
   readonly rest: string;
 }

@@ -40,7 +40,7 @@ export function findLike(
 
 function first(cib: Cib, top: Element, fits: (element: Element) => boolean): Element | undefined {
   for (const element of top.walk()) {
-    cib.look(1 + element.flat.length / 2);
+    cib.chargeVisits(1 + element.flat.length / 2);
     if (fits(element)) return element;
   }
   return undefined;

@@ -63,7 +63,7 @@ function update(change: UpdateContext, top: Element, input: Element): boolean {
   const scores = request.options?.scoreUpdate ?? false;
   const live: Writer = {
     set: (element, flat) => editor.setAttributes(element, merged(element, flat, scores)),
-    found: (parent) => editor.confirm(parent),
+    found: (parent) => editor.recordUnchanged(parent),
     put: (parent, node) => editor.insert(parent, node),
     child: (parent, name, id) => cib.childOf(parent, name, id),
   };
@@ -89,7 +89,7 @@ const FRESH: Writer = {
 };
 
 function mergeInto(cib: Cib, target: Element, update: Element, writer: Writer): void {
-  cib.look(searches(update.flat) * target.flat.length + searches(update.children) * target.children.length);
+  cib.chargeVisits(searches(update.flat) * target.flat.length + searches(update.children) * target.children.length);
   writer.set(target, update.flat);
   const siblings = update.children.length > INDEX_THRESHOLD ? new Siblings(target) : undefined;
   for (const child of update.children) {

@@ -31,7 +31,7 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   for (const match of found) {
     // Nested matches are copied repeatedly.
     if (match.kind === 'element' && !noChildren) cib.budget?.spend(costOf(match));
-    cib.look(list.flat.length / 2);
+    cib.chargeVisits(list.flat.length / 2);
     if (match.kind === 'attribute') list.set(match.name, match.element.get(match.name) ?? '');
     else if (match.kind === 'element' && noChildren) list.append(match.cloneShallow());
     else if (match.kind === 'element' && addressOnly)

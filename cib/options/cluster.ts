@@ -1,6 +1,6 @@
 import type { Option, OptionList } from './option.js';
 
-const DURING_JOIN: Omit<Option, 'name' | 'default' | 'short'> = { type: 'duration', advanced: true };
+const ADVANCED_DURATION: Omit<Option, 'name' | 'default' | 'short'> = { type: 'duration', advanced: true };
 const SAVED_INPUTS: Omit<Option, 'name' | 'default' | 'short'> = {
   type: 'integer',
   long: '0 keeps none; -1 keeps all.',
@@ -53,25 +53,25 @@ export const CLUSTER_OPTIONS: OptionList = {
         'disables it.',
     },
     {
-      ...DURING_JOIN,
+      ...ADVANCED_DURATION,
       name: 'election-timeout',
       default: '2min',
       short: 'DC election timeout; should not need changing',
     },
     {
-      ...DURING_JOIN,
+      ...ADVANCED_DURATION,
       name: 'shutdown-escalation',
       default: '20min',
       short: 'Timeout for a clean shutdown, after which the controller exits; should not need changing',
     },
     {
-      ...DURING_JOIN,
+      ...ADVANCED_DURATION,
       name: 'join-integration-timeout',
       default: '3min',
       short: 'Timeout for the integration phase of a node join; should not need changing',
     },
     {
-      ...DURING_JOIN,
+      ...ADVANCED_DURATION,
       name: 'join-finalization-timeout',
       default: '30min',
       short: 'Timeout for the finalization phase of a node join; should not need changing',

@@ -1,6 +1,6 @@
 import type { Option, OptionList } from './option.js';
 
-/** The three parameters by which a fence device's handling of one command can be changed. */
+/** The three parameters that override how a fence device runs one action. */
 const forCommand = (command: string): Option[] => [
   {
     name: `pcmk_${command}_action`,

@@ -116,7 +116,7 @@ export function maskedValue(name: string, value: string, secret: RegExp | undefi
   return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value);
 }
 
-/** All that `maskedValue` would replace, so that it can be found in other text. */
+/** The secrets that `maskedValue` would replace, so that they can be found in other text. */
 export function secretsOf(name: string, value: string, secret: RegExp): SecretPart[] {
   const parts = isWholeSecret(name, secret) ? [{ label: name, start: 0, text: value }] : secretParts(name, value);
   return parts.filter(({ text }) => text !== '' && text !== HIDDEN);
@@ -141,18 +141,22 @@ export interface Field {
   set(value: string): void;
 }
 
-/** The fields of a tree for which `holds` is true. */
-export function fieldsOf(root: Element, holds: (name: string, value: string) => boolean, found: Field[] = []): Field[] {
+/** The fields of a tree that satisfy the predicate. */
+export function fieldsOf(
+  root: Element,
+  predicate: (name: string, value: string) => boolean,
+  found: Field[] = [],
+): Field[] {
   for (let at = 0; at < root.flat.length; at += 2) {
     const attribute = root.flat[at] as string;
     const value = root.flat[at + 1] as string;
     const name = nameOf(root, attribute);
-    if (attribute !== 'id' && holds(name, value))
+    if (attribute !== 'id' && predicate(name, value))
       found.push({ element: root, attribute, name, value, set: (text) => void root.set(attribute, text) });
   }
   for (const child of root.children) {
-    if (child.kind === 'element') fieldsOf(child, holds, found);
-    else if (child.kind === 'comment' && holds('', child.text)) {
+    if (child.kind === 'element') fieldsOf(child, predicate, found);
+    else if (child.kind === 'comment' && predicate('', child.text)) {
       const set = (text: string) => {
         child.text = text;
       };

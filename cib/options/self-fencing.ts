@@ -28,7 +28,7 @@ export function watchdogOption(cib: Element, now: number): string {
 
 /** The cluster nodes to which `fencing-watchdog-timeout` applies; none if it is not set. */
 export function selfFencingNodes(cib: Element, now: number): string[] {
-  // Any timeout of sbd will do: only a negative value depends on it, and is then set.
+  // sbd's actual timeout is irrelevant here: a negative option enables watchdog fencing with any.
   if (fencingWatchdogSeconds(watchdogOption(cib, now), 1) === undefined) return [];
   const listed = watchdogNodes(cib.child('configuration')?.child('resources'));
   return clusterNodes(cib)

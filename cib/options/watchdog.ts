@@ -57,7 +57,7 @@ export function judgeWatchdogTimeout(fencing: number, sbd: number): WatchdogVerd
 }
 
 /**
- * The host list of the watchdog device, in lower case; empty if all nodes self-fence. It holds wherever the device
+ * The host list of the watchdog device, in lower case; empty if all nodes self-fence. It applies wherever the device
  * may run, since all nodes must agree on it.
  */
 export function watchdogNodes(resources: Element | undefined): string[] {

@@ -28,7 +28,7 @@ export function inHashOrder<T>(entries: Iterable<readonly [string, T]>): (readon
   return table.flatMap((slot) => (slot ? [slot.entry] : []));
 }
 
-/** Pacemaker's hash of a string, over signed bytes; 0 and 1 stand for unused places. */
+/** Pacemaker's hash of a string, over signed bytes; 0 and 1 are reserved for unused slots. */
 function hashOf(text: string): number {
   let hash = 0;
   for (const byte of Buffer.from(text)) hash = (Math.imul(hash, 31) + (byte < 128 ? byte : byte - 256)) >>> 0;

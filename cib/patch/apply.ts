@@ -116,7 +116,7 @@ class Application {
     root: Element,
     private readonly edits: Edits,
   ) {
-    this.lookup = new Lookup(root, (nodes) => edits.look?.(nodes));
+    this.lookup = new Lookup(root, (nodes) => edits.chargeVisits?.(nodes));
   }
 
   run(changes: readonly PatchChange[]): void {
@@ -149,7 +149,7 @@ class Application {
     const found = this.lookup.find(change.path, change.position);
     if (!found) return;
     if (!found.parent) throw new CibError('bad_xml_patch', 'a patchset cannot delete the root', { path: change.path });
-    this.edits.look?.(this.pending.length);
+    this.edits.chargeVisits?.(this.pending.length);
     if (
       this.pending.length > 0 &&
       this.pending.some((pending) => pending.node === found.node || isWithin(pending.parent, found.node))

@@ -59,7 +59,7 @@ const comparisons = (target: Element, { flat, children }: Element): number =>
   (1 + flat.length / 4) * target.flat.length + children.length * (target.children.length + children.length);
 
 function subtract(target: Element, removed: Element, edits: Edits): void {
-  edits.look?.(comparisons(target, removed));
+  edits.chargeVisits?.(comparisons(target, removed));
   const gone = (name: string): boolean => name !== 'id' && removed.has(name);
   const kept = [...target.attributes()].filter(([name]) => !gone(name)).flat();
   if (kept.length < target.flat.length) edits.setAttributes(target, kept);
@@ -74,7 +74,7 @@ function subtract(target: Element, removed: Element, edits: Edits): void {
 }
 
 function add(target: Element, added: Element, edits: Edits): void {
-  edits.look?.(comparisons(target, added));
+  edits.chargeVisits?.(comparisons(target, added));
   const fresh = [...added.attributes()].filter(([name]) => name !== MARKER);
   const kept = [...target.attributes()].filter(([name]) => !added.has(name));
   if (fresh.length > 0) edits.setAttributes(target, [...kept, ...fresh].flat());

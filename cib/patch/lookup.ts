@@ -21,10 +21,10 @@ export class Lookup {
   /** By name and id; several nodes of one key in document order. */
   private readonly tables = new Map<Element, Map<string, Element[]>>();
 
-  /** @param look receives the number of nodes visited, for the work budget */
+  /** @param chargeVisits receives the number of nodes visited, for the work budget */
   constructor(
     private readonly root: Element,
-    private readonly look?: (nodes: number) => void,
+    private readonly chargeVisits?: (nodes: number) => void,
   ) {}
 
   /** @param commentAt the child index that a comment must have, since comments have no id */
@@ -64,7 +64,7 @@ export class Lookup {
       this.searches.set(parent, searches);
       if (searches > MANY_SEARCHES) return this.table(parent).get(`${step.name}/${step.id}`)?.[0];
     }
-    this.look?.(children.length);
+    this.chargeVisits?.(children.length);
     return children.find(
       (child, i) =>
         stepMatches(child, step) && (commentAt === undefined || i === commentAt || !(child instanceof Comment)),
@@ -74,7 +74,7 @@ export class Lookup {
   private table(parent: Element): Map<string, Element[]> {
     const known = this.tables.get(parent);
     if (known) return known;
-    this.look?.(parent.children.length * MANY_SEARCHES);
+    this.chargeVisits?.(parent.children.length * MANY_SEARCHES);
     const table = new Map<string, Element[]>();
     for (const element of parent.elements()) {
       const key = siblingKey(element);

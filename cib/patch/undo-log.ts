@@ -7,7 +7,7 @@ export interface Edits {
   removeAt(parent: Element, index: number): Node;
   insertAt(parent: Element, index: number, node: Node): void;
   /** Charges visited nodes to the work budget, and throws if that is exceeded. */
-  look?(nodes: number): void;
+  chargeVisits?(nodes: number): void;
 }
 
 /**

@@ -9,11 +9,11 @@ type Instruction =
   /** One character or an anchor. */
   | { readonly kind: 'atom'; readonly sticky: RegExp }
   /** Try the next instruction, and on failure the jump target. */
-  | { readonly kind: 'split'; readonly by: number }
-  | { readonly kind: 'jump'; readonly by: number }
+  | { readonly kind: 'split'; readonly offset: number }
+  | { readonly kind: 'jump'; readonly offset: number }
   /** A group begins (slot 2n) or ends (2n + 1). */
   | { readonly kind: 'save'; readonly slot: number }
-  | { readonly kind: 'again'; readonly group: number };
+  | { readonly kind: 'backReference'; readonly group: number };
 
 export interface Program {
   readonly code: readonly Instruction[];
@@ -44,7 +44,7 @@ export function compile(tokens: readonly string[]): Program {
     if (tokens[at++] !== '|') return first;
     const rest = branches();
     checkSize(first.length + rest.length);
-    return [{ kind: 'split', by: first.length + 2 }, ...first, { kind: 'jump', by: rest.length + 1 }, ...rest];
+    return [{ kind: 'split', offset: first.length + 2 }, ...first, { kind: 'jump', offset: rest.length + 1 }, ...rest];
   };
   const piece = (): Instruction[] => {
     const token = tokens[at++] as string;
@@ -54,7 +54,7 @@ export function compile(tokens: readonly string[]): Program {
   };
   checkSize(tokens.length);
   const code = group();
-  return { code, groups, hasBackReferences: code.some(({ kind }) => kind === 'again') };
+  return { code, groups, hasBackReferences: code.some(({ kind }) => kind === 'backReference') };
 }
 
 function checkSize(size: number): void {
@@ -62,19 +62,21 @@ function checkSize(size: number): void {
 }
 
 const single = (token: string): Instruction =>
-  /^\\\d$/.test(token) ? { kind: 'again', group: Number(token[1]) } : { kind: 'atom', sticky: new RegExp(token, 'sy') };
+  /^\\\d$/.test(token)
+    ? { kind: 'backReference', group: Number(token[1]) }
+    : { kind: 'atom', sticky: new RegExp(token, 'sy') };
 
-export function boundsOf(token = ''): [least: number, most: number] | undefined {
-  const [, least, most = least] = /^\{(\d*)(?:,(\d*))?\}$/.exec(BOUNDS[token] ?? token) ?? [];
-  return least === undefined ? undefined : [Number(least), most === '' ? Infinity : Number(most)];
+export function boundsOf(token = ''): [min: number, max: number] | undefined {
+  const [, min, max = min] = /^\{(\d*)(?:,(\d*))?\}$/.exec(BOUNDS[token] ?? token) ?? [];
+  return min === undefined ? undefined : [Number(min), max === '' ? Infinity : Number(max)];
 }
 
-function repeated(code: readonly Instruction[], least: number, most: number): Instruction[] {
+function repeated(code: readonly Instruction[], min: number, max: number): Instruction[] {
   const size = code.length + 1;
-  checkSize(size * (most === Infinity ? least + 1 : most));
-  const all = Array.from({ length: least }, () => code).flat();
-  if (most === Infinity) return [...all, { kind: 'split', by: size + 1 }, ...code, { kind: 'jump', by: -size }];
-  for (let left = most - least; left > 0; left--) all.push({ kind: 'split', by: left * size }, ...code);
+  checkSize(size * (max === Infinity ? min + 1 : max));
+  const all = Array.from({ length: min }, () => code).flat();
+  if (max === Infinity) return [...all, { kind: 'split', offset: size + 1 }, ...code, { kind: 'jump', offset: -size }];
+  for (let left = max - min; left > 0; left--) all.push({ kind: 'split', offset: left * size }, ...code);
   return all;
 }
 
@@ -82,30 +84,30 @@ function repeated(code: readonly Instruction[], least: number, most: number): In
 export function run({ code, groups, hasBackReferences }: Program, text: string): (string | undefined)[] | undefined {
   const tried = new Set<number>();
   let choices = 0;
-  const isNew = (place: number): boolean =>
-    hasBackReferences ? ++choices <= MAX_BRANCHES : tried.size < tried.add(place).size;
-  const taken = (slots: readonly number[], group: number): string | undefined =>
+  const isNew = (state: number): boolean =>
+    hasBackReferences ? ++choices <= MAX_BRANCHES : tried.size < tried.add(state).size;
+  const captured = (slots: readonly number[], group: number): string | undefined =>
     slots[2 * group + 1] === -1 ? undefined : text.slice(slots[2 * group], slots[2 * group + 1]);
   const none = new Array<number>(2 * groups).fill(-1);
-  const open: [next: number, at: number, slots: readonly number[]][] = [];
+  const pending: [next: number, at: number, slots: readonly number[]][] = [];
   let [best, end]: [readonly number[], number] = [none, -1];
-  for (let start = 0; open.length > 0 || (end < 0 && start <= text.length); ) {
-    let [next, at, slots] = open.pop() ?? [0, start++, none];
+  for (let start = 0; pending.length > 0 || (end < 0 && start <= text.length); ) {
+    let [next, at, slots] = pending.pop() ?? [0, start++, none];
     for (; at >= 0; next++) {
       const step = code[next];
       if (!step) {
         if (at > end) [best, end] = [slots, at];
         break;
       }
-      if (step.kind === 'jump') next += step.by - 1;
+      if (step.kind === 'jump') next += step.offset - 1;
       else if (step.kind === 'save') slots = slots.with(step.slot, at);
       else if (step.kind === 'atom') at = afterAtom(step.sticky, text, at);
-      else if (step.kind === 'again') at = afterText(taken(slots, step.group), text, at);
-      else if (isNew(at * code.length + next)) open.push([next + step.by, at, slots]);
+      else if (step.kind === 'backReference') at = afterText(captured(slots, step.group), text, at);
+      else if (isNew(at * code.length + next)) pending.push([next + step.offset, at, slots]);
       else break;
     }
   }
-  return end < 0 ? undefined : Array.from({ length: groups }, (_, group) => taken(best, group));
+  return end < 0 ? undefined : Array.from({ length: groups }, (_, group) => captured(best, group));
 }
 
 /** The position after the atom; -1 if it does not match. */

@@ -71,7 +71,7 @@ export interface ReturnCode {
   readonly number: number;
   readonly description: string;
   readonly exit: ExitName;
-  /** What older interfaces return for the same thing (a negative errno or pcmk_err_*). */
+  /** The equivalent legacy code (a negative errno or pcmk_err_*). */
   readonly legacy: number;
 }
 

@@ -69,8 +69,8 @@ export function fromSystemError(error: unknown, message?: string): CibError {
 /** Like `fromSystemError`, with the file name in the message. @param file if the exception does not name it */
 export function fromFileError(error: unknown, file?: string): CibError {
   const { code = '', path = file } = error as NodeJS.ErrnoException;
-  const wrong = code in ERRNO ? ERRNO[code as ErrnoName].description : '';
-  return fromSystemError(error, path === undefined ? wrong : `${file ?? path}: ${wrong}`);
+  const description = code in ERRNO ? ERRNO[code as ErrnoName].description : '';
+  return fromSystemError(error, path === undefined ? description : `${file ?? path}: ${description}`);
 }
 
 /** Adds the file name to any CibError that `read` throws. */
@@ -84,7 +84,7 @@ export function inFile<T>(file: string, read: () => T): T {
 }
 
 /**
- * One error for all that was found: the first, with the others in its details.
+ * Throws the first error, with the others in its details.
  * @throws CibError unless there are none
  */
 export function throwAll(errors: readonly CibError[]): void {

@@ -1,5 +1,5 @@
 import type { Element } from '../xml/element.js';
-import { type Content, fits, type State, States, ValidationPass } from './automaton.js';
+import { type Content, matchesElement, type State, States, ValidationPass } from './automaton.js';
 import { CIB } from './grammar/cib.js';
 import type { Datatype, Definition, Pattern, Range, Ranged, Value } from './grammar/pattern.js';
 import { VERSIONS, type Version } from './versions.js';
@@ -25,9 +25,9 @@ export function accept(root: Element, version: Version): Acceptance {
   compiler ??= new Compiler();
   const pass = new ValidationPass(numberOf(version));
   const [leaf] = compiler.start.child(root.name).leaves;
-  const valid = leaf !== undefined && fits(leaf, root, pass);
+  const valid = leaf !== undefined && matchesElement(leaf, root, pass);
   const covers = (other: Version): boolean => pass.from <= numberOf(other) && numberOf(other) <= pass.to;
-  return { valid, sound: pass.names.sound, covers };
+  return { valid, sound: pass.ids.sound, covers };
 }
 
 /** Compiles patterns into automaton states, resolving version ranges and turning value types into predicates. */
@@ -124,13 +124,13 @@ class Compiler {
   }
 
   private attribute(name: string, value: Value): State {
-    return this.states.leaf({ kind: 'attribute', name, names: this.names(value), accepts: this.test(value) });
+    return this.states.leaf({ kind: 'attribute', name, idType: this.idType(value), accepts: this.test(value) });
   }
 
-  private names(value: Value): 'itself' | 'another' | undefined {
-    if (value.kind === 'ranged') return this.names(this.exists(value.range) ? value.of : value.otherwise);
+  private idType(value: Value): 'ID' | 'IDREF' | undefined {
+    if (value.kind === 'ranged') return this.idType(this.exists(value.range) ? value.of : value.otherwise);
     if (value.kind !== 'type') return undefined;
-    return value.type === 'ID' ? 'itself' : value.type === 'IDREF' ? 'another' : undefined;
+    return value.type === 'ID' || value.type === 'IDREF' ? value.type : undefined;
   }
 
   private words(list: readonly Ranged<string>[]): Set<string> {

@@ -4,8 +4,7 @@ import type { Element } from '../xml/element.js';
 export interface AttributeLeaf {
   readonly kind: 'attribute';
   readonly name: string;
-  /** Whether the value is an ID or an IDREF. */
-  readonly names?: 'itself' | 'another' | undefined;
+  readonly idType?: 'ID' | 'IDREF' | undefined;
   accepts(value: string): boolean;
 }
 
@@ -105,7 +104,7 @@ class Branch<L extends Leaf> {
 /** Builds states as pattern derivatives: the remainder of a pattern after an attribute or a child. */
 export class States {
   private readonly known = new Map<string, State>();
-  private made = 0;
+  private nextId = 0;
   readonly empty = this.make({ kind: 'empty' }, true);
   readonly nothing = this.make({ kind: 'nothing' }, false);
   readonly anything = this.make({ kind: 'anything' }, true);
@@ -115,7 +114,7 @@ export class States {
   }
 
   many(of: State): State {
-    return this.shared(`many ${of.id}`, () => this.make({ kind: 'many', of }, true));
+    return this.intern(`many ${of.id}`, () => this.make({ kind: 'many', of }, true));
   }
 
   choice(parts: readonly State[]): State {
@@ -127,7 +126,7 @@ export class States {
     const of = [...all].sort((a, b) => a.id - b.id);
     if (of.length < 2) return of[0] ?? this.nothing;
     const nullable = of.some((part) => part.nullable);
-    return this.shared(`choice ${of.map(({ id }) => id)}`, () => this.make({ kind: 'choice', of }, nullable));
+    return this.intern(`choice ${of.map(({ id }) => id)}`, () => this.make({ kind: 'choice', of }, nullable));
   }
 
   both(kind: 'group' | 'interleave', left: State, right: State): State {
@@ -135,7 +134,7 @@ export class States {
     if (left === this.empty) return right;
     if (right === this.empty) return left;
     const nullable = left.nullable && right.nullable;
-    return this.shared(`${kind} ${left.id} ${right.id}`, () => this.make({ kind, left, right }, nullable));
+    return this.intern(`${kind} ${left.id} ${right.id}`, () => this.make({ kind, left, right }, nullable));
   }
 
   afterAttribute(state: State, matched: ReadonlySet<Leaf>): State {
@@ -207,10 +206,10 @@ export class States {
   }
 
   private make(form: Form, nullable: boolean): State {
-    return new State(this.made++, form, nullable, this);
+    return new State(this.nextId++, form, nullable, this);
   }
 
-  private shared(key: string, make: () => State): State {
+  private intern(key: string, make: () => State): State {
     const state = this.known.get(key) ?? make();
     this.known.set(key, state);
     return state;
@@ -224,27 +223,27 @@ function partsOf(form: Form): readonly State[] {
 
 /** The ids and references in a document. */
 export class IdTracker {
-  private readonly own = new Set<string>();
+  private readonly defined = new Set<string>();
   private readonly referenced = new Set<string>();
-  private repeated = false;
+  private hasDuplicate = false;
 
-  note(value: string, names: 'itself' | 'another'): void {
-    if (names === 'another') this.referenced.add(value);
-    else if (this.own.has(value)) this.repeated = true;
-    else this.own.add(value);
+  record(value: string, idType: 'ID' | 'IDREF'): void {
+    if (idType === 'IDREF') this.referenced.add(value);
+    else if (this.defined.has(value)) this.hasDuplicate = true;
+    else this.defined.add(value);
   }
 
   /** Every id is unique, and every reference resolves. */
   get sound(): boolean {
-    if (this.repeated) return false;
-    for (const id of this.referenced) if (!this.own.has(id)) return false;
+    if (this.hasDuplicate) return false;
+    for (const id of this.referenced) if (!this.defined.has(id)) return false;
     return true;
   }
 }
 
 /** One validation against a version, with the range of versions that give the same result. */
 export class ValidationPass implements Span {
-  readonly names = new IdTracker();
+  readonly ids = new IdTracker();
   from = 0;
   to = Number.POSITIVE_INFINITY;
 
@@ -252,7 +251,7 @@ export class ValidationPass implements Span {
 }
 
 /** Whether an element matches a leaf. Ids and references are recorded even if it does not. */
-export function fits(leaf: ElementLeaf, element: Element, pass: ValidationPass): boolean {
+export function matchesElement(leaf: ElementLeaf, element: Element, pass: ValidationPass): boolean {
   const { state: content, from, to } = leaf.contentIn(pass.version);
   if (from > pass.from) pass.from = from;
   if (to < pass.to) pass.to = to;
@@ -267,8 +266,8 @@ export function fits(leaf: ElementLeaf, element: Element, pass: ValidationPass):
       if ((branch.leaves[at] as AttributeLeaf).accepts(value)) matched |= 1 << at;
     }
     if (matched === 0) return false;
-    const kind = branch.leaves[0]?.names;
-    if (kind) pass.names.note(value, kind);
+    const kind = branch.leaves[0]?.idType;
+    if (kind) pass.ids.record(value, kind);
     state = branch.after(matched);
   }
   state = state.closed;
@@ -279,7 +278,7 @@ export function fits(leaf: ElementLeaf, element: Element, pass: ValidationPass):
     const branch = state.child(child.name);
     let matched = 0;
     for (let at = 0; at < branch.leaves.length; at++) {
-      if (fits(branch.leaves[at] as ElementLeaf, child, pass)) matched |= 1 << at;
+      if (matchesElement(branch.leaves[at] as ElementLeaf, child, pass)) matched |= 1 << at;
     }
     if (matched === 0) return false;
     state = branch.after(matched);

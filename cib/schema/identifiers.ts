@@ -12,8 +12,8 @@ export interface Identifiers {
 const cache = new Map<Version, ReadonlyMap<string, Identifiers>>();
 
 /**
- * By element name, what the grammar of a version types as ID and as IDREF. In no version does an
- * attribute's type depend on where its element stands. Nothing inside `status` is typed.
+ * The ID and IDREF attributes of a schema version, by element name. In no version does an
+ * attribute's type depend on its element's position. Nothing inside `status` is typed.
  */
 export function identifiersIn(version: Version): ReadonlyMap<string, Identifiers> {
   let found = cache.get(version);

@@ -50,7 +50,7 @@ interface Detail {
 }
 
 /**
- * libxml2's messages at the elements of our tree that its node paths name. A few messages have no
+ * Maps libxml2's messages to elements of our tree by their node paths. A few messages have no
  * node; they precede the one about the element they belong to.
  */
 function locateFindings(root: Element, details: readonly Detail[]): Finding[] {

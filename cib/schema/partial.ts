@@ -40,7 +40,7 @@ export function validatePartial(
  * Fast check: if true, `validatePartial` finds nothing. False is inconclusive.
  * @param version undefined if validation is disabled
  */
-export function isPlainlyValid(
+export function passesFastValidation(
   version: Version | undefined,
   references: ReferenceIndex | undefined,
   root: Element,
@@ -53,7 +53,7 @@ export function isPlainlyValid(
 
 /**
  * The smallest document that is structurally valid if and only if the changed CIB is; undefined if
- * nothing changed that the schema says anything about. Shares the kept elements with the tree: it is
+ * the schema constrains none of the changes. Shares the kept elements with the tree: it is
  * for reading only, and their parents are still those in the tree.
  */
 export function partialDocument(root: Element, changes: Iterable<EditedElement>): Element | undefined {
@@ -70,10 +70,10 @@ export function partialDocument(root: Element, changes: Iterable<EditedElement>)
   }
   if (!constrained) return undefined;
 
-  return shell(root, (top) => {
+  return mapChildren(root, (top) => {
     if (top.name === 'status') return top.cloneShallow();
     if (whole.has(top)) return top;
-    return shell(top, (section) => {
+    return mapChildren(top, (section) => {
       if (whole.has(section)) return section;
       const copy = section.cloneShallow();
       copy.children.push(...(members.get(section) ?? []));
@@ -83,7 +83,7 @@ export function partialDocument(root: Element, changes: Iterable<EditedElement>)
 }
 
 /** A copy with the same attributes, and each child element replaced. */
-function shell(element: Element, replace: (child: Element) => Element): Element {
+function mapChildren(element: Element, replace: (child: Element) => Element): Element {
   const copy = element.cloneShallow();
   for (const child of element.children) copy.children.push(child.kind === 'element' ? replace(child) : child);
   return copy;

@@ -73,10 +73,10 @@ const ACCEPT_ALL: Validator = { schema: 'none', validate: () => [], validateStru
 function validateQuickly(root: Element, version: Version): readonly Finding[] | undefined {
   const { valid, sound } = accept(root, version);
   if (!valid) return undefined;
-  return sound ? [] : lookForReferences(root, version);
+  return sound ? [] : unresolvedReferences(root, version);
 }
 
-function lookForReferences(root: Element, version: Version): readonly Finding[] | undefined {
+function unresolvedReferences(root: Element, version: Version): readonly Finding[] | undefined {
   const { duplicates, unresolved } = checkReferences(root, version);
   return duplicates.length > 0 ? undefined : unresolved;
 }

@@ -39,7 +39,7 @@ export const SCHEMAS: readonly SchemaName[] = [...VERSIONS.map((version) => `pac
 
 export const LATEST_SCHEMA: SchemaName = 'pacemaker-4.0';
 
-/** Names are compared as they stand: "Pacemaker-3.9" and "pacemaker-next" are unknown. */
+/** Names are compared exactly: "Pacemaker-3.9" and "pacemaker-next" are unknown. */
 export function isKnown(name: string | undefined): name is SchemaName {
   return (SCHEMAS as readonly (string | undefined)[]).includes(name);
 }
@@ -64,7 +64,7 @@ export function nextSchema(name: SchemaName): SchemaName | undefined {
   return next === 'none' ? undefined : next;
 }
 
-/** First schema of the latest major series: what a CIB must at least be upgraded to before use. */
+/** First schema of the latest major series: the minimum that the scheduler and the tools need. */
 export function firstOfLatestSeries(): SchemaName {
   const major = LATEST_SCHEMA.slice(0, LATEST_SCHEMA.indexOf('.') + 1);
   return SCHEMAS.find((name) => name.startsWith(major)) as SchemaName;

@@ -11,7 +11,7 @@ export interface ConfiguredOptions {
   readonly onStep?: (step: UpgradeStep) => void;
   /** Changes go to the log, as in daemons, and so does the outcome. */
   readonly toLog?: boolean;
-  /** The result is what our daemons would run, even if Pacemaker 2 runs the cluster now. */
+  /** Upgrade as our daemons would, even if Pacemaker 2 runs the cluster now. */
   readonly forOurDaemons?: boolean;
 }
 

@@ -16,7 +16,7 @@ export class TransformError extends Error {
 /** Limits the expansion of references. A few kilobytes of nested references could otherwise exhaust memory. */
 const MAX_COPIES = 1_000_000;
 
-/** Counts copies made, and gives up on a document that takes too many. */
+/** Counts copies, and fails the transform above the limit. */
 export class CopyBudget {
   #left = MAX_COPIES;
 

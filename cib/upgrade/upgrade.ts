@@ -23,14 +23,14 @@ export interface UpgradeOptions {
 }
 
 export interface Upgrade {
-  /** The tree given, if that already names the schema reached; otherwise a new one that does. */
+  /** The input tree if its schema is unchanged; otherwise a new tree. */
   readonly root: Element;
   readonly from: SchemaName;
   readonly to: SchemaName;
   readonly log: readonly UpgradeStep[];
   /**
-   * `schema_validation`: valid by no schema from its own on; nothing was done.
-   * `transform_failed`: the way to a later series failed; the root is upgraded as far as possible.
+   * `schema_validation`: invalid in its own and all later schemas; the root is unchanged.
+   * `transform_failed`: the transform to a later series failed; the root is upgraded as far as possible.
    */
   readonly failure?: CibError;
 }
@@ -75,7 +75,7 @@ const NO_VALIDATION: UpgradeStep = {
 const isValid = (verdict: Verdict): boolean => (typeof verdict === 'boolean' ? verdict : verdict.length === 0);
 const seriesOf = (schema: SchemaName): string => schema.slice(0, schema.indexOf('.'));
 
-/** One upgrade under way. */
+/** The state of one upgrade. */
 class Run {
   #best: SchemaName | undefined;
   #failure: CibError | undefined;

@@ -135,12 +135,12 @@ export class Element {
   }
 
   /** Whether this element or a descendant satisfies the predicate. */
-  some(holds: (element: Element) => boolean): boolean {
-    if (holds(this)) return true;
+  some(predicate: (element: Element) => boolean): boolean {
+    if (predicate(this)) return true;
     const { children } = this;
     for (let i = 0; i < children.length; i++) {
       const child = children[i] as Node;
-      if (child.kind === 'element' && child.some(holds)) return true;
+      if (child.kind === 'element' && child.some(predicate)) return true;
     }
     return false;
   }

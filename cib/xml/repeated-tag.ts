@@ -9,34 +9,34 @@ export class RepeatedTag {
   private name = '';
   private flat: readonly string[] = [];
   /** Index in the flat list of the value that changes. */
-  private place = -1;
+  private valueIndex = -1;
   private head = '';
   private tail = '';
 
   text(element: Element): string {
     const { flat } = element;
     const other = this.name === element.name && this.flat.length === flat.length ? this.difference(flat) : 1;
-    if (other >= 0) this.learn(element, other % 2 === 1 && other < flat.length ? other : 1);
-    const value = flat[this.place];
+    if (other >= 0) this.rebuild(element, other % 2 === 1 && other < flat.length ? other : 1);
+    const value = flat[this.valueIndex];
     return value === undefined ? this.head : this.head + escapeAttribute(value) + this.tail;
   }
 
   /** The index of the first difference other than the variable value; -1 if there is none. */
   private difference(flat: readonly string[]): number {
-    for (let i = 0; i < flat.length; i++) if (flat[i] !== this.flat[i] && i !== this.place) return i;
+    for (let i = 0; i < flat.length; i++) if (flat[i] !== this.flat[i] && i !== this.valueIndex) return i;
     return -1;
   }
 
-  private learn({ name, flat }: Element, place: number): void {
+  private rebuild({ name, flat }: Element, valueIndex: number): void {
     this.name = name;
     this.flat = flat.slice();
-    this.place = place;
+    this.valueIndex = valueIndex;
     let [head, tail] = [`<${name}`, ''];
     for (let i = 0; i < flat.length; i += 2) {
       const before = ` ${flat[i]}="`;
       const value = escapeAttribute(flat[i + 1] as string);
-      if (i + 1 < place) head += `${before}${value}"`;
-      else if (i + 1 === place) [head, tail] = [head + before, '"'];
+      if (i + 1 < valueIndex) head += `${before}${value}"`;
+      else if (i + 1 === valueIndex) [head, tail] = [head + before, '"'];
       else tail += `${before}${value}"`;
     }
     this.head = flattened(head);

@@ -24,7 +24,7 @@ export function escapeText(value: string): string {
   return TEXT_SPECIAL.test(value) ? value.replace(/[<>&\u0000-\u0008\u000b-\u001f\u007f]/g, entityOf) : value;
 }
 
-/** Name and attributes as they stand between `<` and `>`. */
+/** The start tag, without its closing `>`. */
 export function openTag(element: Element, omit?: SerializeOptions['omit']): string {
   const { flat } = element;
   let out = `<${element.name}`;
@@ -65,7 +65,7 @@ export function serializeTo(
   if (rest !== '') sink(rest);
 }
 
-/** Returns `out` with the node appended, less what went to the sink. */
+/** Returns `out` with the node appended, minus the chunks passed to the sink. */
 function write(
   node: Node,
   options: SerializeOptions,

@@ -12,7 +12,7 @@ xpath.XNodeSet.prototype.addArray = function (nodes) {
 };
 
 /**
- * What an expression selects, in document order; nothing for one that is wrong or gives no nodes.
+ * The matches of an expression in document order; none if it is invalid or scalar.
  * @throws CibError `E2BIG` if that would take too long
  */
 export function evaluate(root: Element, expression: string): Match[] {
@@ -21,7 +21,7 @@ export function evaluate(root: Element, expression: string): Match[] {
   return (result.toUnsortedArray() as FacadeNode[]).sort(inOrder).map((node) => node.match);
 }
 
-/** The number, string or boolean that an expression gives; undefined for one that is wrong or selects nodes. */
+/** The number, string or boolean value of an expression; undefined if it is invalid or selects nodes. */
 export function scalarOf(root: Element, expression: string): string | undefined {
   const result = resultOf(root, expression);
   return result === undefined || isNodeSet(result) ? undefined : String(result);

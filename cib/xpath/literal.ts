@@ -1,4 +1,4 @@
-/** A string as an XPath 1.0 expression, which has no escapes: whatever a value holds, it stays a value. */
+/** Quotes any string for XPath 1.0, which has no escape sequences. */
 export function xpathLiteral(value: string): string {
   if (!value.includes("'")) return `'${value}'`;
   if (!value.includes('"')) return `"${value}"`;

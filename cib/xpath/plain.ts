@@ -101,7 +101,7 @@ function lookUp(contexts: readonly (Element | null)[], cib: Cib, step: Step): El
   const { id, descendant } = step as Step & { id: string };
   const within = new Set(contexts);
   return cib.byId(id).filter((element) => {
-    if (!fits(element, step)) return false;
+    if (!matchesStep(element, step)) return false;
     if (!descendant) return within.has(element.parent);
     for (let at = element.parent; at; at = at.parent) if (within.has(at)) return true;
     return within.has(null);
@@ -112,12 +112,13 @@ function walk(contexts: readonly (Element | null)[], root: Element, step: Step):
   const found: Element[] = [];
   if (step.descendant) {
     for (const top of outermost(contexts)) {
-      for (const element of (top ?? root).walk()) if (element !== top && fits(element, step)) found.push(element);
+      for (const element of (top ?? root).walk())
+        if (element !== top && matchesStep(element, step)) found.push(element);
     }
     return found;
   }
   for (const context of contexts) {
-    for (const child of context === null ? [root] : context.elements()) if (fits(child, step)) found.push(child);
+    for (const child of context === null ? [root] : context.elements()) if (matchesStep(child, step)) found.push(child);
   }
   return isNested(contexts) ? inOrder(found, root) : found;
 }
@@ -139,7 +140,7 @@ const isNested = (contexts: readonly (Element | null)[]): boolean =>
     return context !== null && previous !== null && previous !== undefined && isWithin(context, previous);
   });
 
-function fits(element: Element, { name, conditions }: Step): boolean {
+function matchesStep(element: Element, { name, conditions }: Step): boolean {
   if (name !== undefined && element.name !== name) return false;
   for (const { attribute, value } of conditions) {
     const actual = element.get(attribute);

@@ -9,7 +9,7 @@ interface Expression {
 interface NodeSet {
   nodes: unknown[];
   size: number;
-  /** The nodes in document order, once that was asked for. */
+  /** The nodes in document order, built lazily. */
   tree: unknown;
   addArray(this: NodeSet, nodes: readonly unknown[]): void;
 }

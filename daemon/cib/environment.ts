@@ -6,7 +6,7 @@ import type { PerformEnv } from '../../cib/operations/environment.js';
 import { ReferenceIndex } from '../../cib/references/index.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Finding } from '../../cib/schema/finding.js';
-import { type EditedElement, isPlainlyValid, validatePartial } from '../../cib/schema/partial.js';
+import { type EditedElement, passesFastValidation, validatePartial } from '../../cib/schema/partial.js';
 import { loadValidator, validateConfigured } from '../../cib/schema/validate.js';
 import { isKnown, type SchemaName, versionOf } from '../../cib/schema/versions.js';
 import { upgrade } from '../../cib/upgrade/upgrade.js';
@@ -50,7 +50,7 @@ export class Validation {
     const { root, schema } = this.cib;
     if (!isKnown(schema) || schema !== this.valid) return this.checkWhole();
     const changes = [...changesOf(editor)];
-    if (isPlainlyValid(versionOf(schema), this.references, root, changes)) return undefined;
+    if (passesFastValidation(versionOf(schema), this.references, root, changes)) return undefined;
     return this.explain(schema, changes);
   }
 

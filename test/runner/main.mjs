@@ -1,7 +1,7 @@
 /** `main.mjs SUITE [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { at, bootstrap } from '../../build/bootstrap.mjs';
-import { buildExecutables, buildExecutablesQuickly, generate, unlessDone } from '../../build/compile.mjs';
+import { buildExecutables, buildExecutablesQuickly, buildIfStale, generate } from '../../build/compile.mjs';
 import { buildJs } from '../../build/typescript.mjs';
 import { checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
@@ -36,7 +36,7 @@ if (files.length === 0) {
 
 if (measuresCoverage || startsProcesses(files)) {
   await (suite.needsMachineCode ? buildExecutables() : buildExecutablesQuickly());
-  await unlessDone('.generated', generate);
+  await buildIfStale('.generated', generate);
 }
 
 // Imported late: it needs the dependencies that bootstrap() installs.

@@ -30,7 +30,7 @@ const user = element(
 );
 const oldRole = element('acl_role', attribute('id', ID), any(oldPermission));
 
-/** Since 2.0: targets (users) and groups only refer to roles. A target's id is a user name, no XML ID. */
+/** Since 2.0: targets (users) and groups only refer to roles. A target's id is a user name, not an XML ID. */
 const roles = any(element('role', attribute('id', IDREF)));
 const name = since('3.8', may('name'));
 const target = element('acl_target', attribute('id'), name, roles);

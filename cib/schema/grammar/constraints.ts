@@ -24,10 +24,10 @@ const ROLES = words('Stopped', 'Started', since('3.7', 'Promoted'), since('3.7',
 
 const RULE = rule({ name: 'constraint', valueSource: '2.9', operationExpressions: '3.5' });
 
-/** When the constraint holds; long deprecated. */
+/** Limits when the constraint applies; long deprecated. */
 const LIFETIME = until('3.10', optional(element('lifetime', some(RULE))));
 
-/** How strictly an order is kept, as a score or by name. */
+/** The strength of an ordering, as a score or a kind. */
 const strictness = choice(SCORE, attribute('kind', words('Optional', 'Mandatory', 'Serialize')));
 
 const SETS = some(
@@ -52,7 +52,7 @@ const SETS = some(
   ),
 );
 
-/** Which resources a location is about; since 2.6 also those whose id a pattern matches. */
+/** The resource of a location constraint, or since 2.6 a pattern of resource ids. */
 const oneOrMatching = group(
   until('2.5', attribute('rsc', IDREF)),
   since('2.6', choice(attribute('rsc', IDREF), attribute('rsc-pattern'))),

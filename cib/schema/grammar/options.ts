@@ -1,7 +1,7 @@
 import { type BlockContext, nvset, type Refusal, refuse } from './nvset.js';
 import { any, define, element, interleave, optional, type Pattern } from './pattern.js';
 
-/** Options stayed with the oldest form of blocks until 3.0. */
+/** These sections kept the original nvset syntax until 3.0. */
 const DEFAULTS: BlockContext = {
   name: 'defaults',
   valueSource: '3.0',

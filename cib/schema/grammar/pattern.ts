@@ -21,7 +21,7 @@ export type Pattern =
   | { readonly kind: 'anything' }
   | { readonly kind: 'ranged'; readonly range: Range; readonly of: Pattern };
 
-/** What an attribute may hold. */
+/** The allowed values of an attribute. */
 export type Value =
   | { readonly kind: 'text' }
   | { readonly kind: 'type'; readonly type: Datatype; readonly limits?: Readonly<Record<string, string>> }
@@ -35,7 +35,7 @@ export type Datatype = 'ID' | 'IDREF' | 'boolean' | 'integer' | 'nonNegativeInte
 
 export type Ranged<T> = T | { readonly range: Range; readonly of: T };
 
-/** A pattern with a name, for what is used in many places or contains itself. */
+/** A named pattern, for reuse or recursion. */
 export interface Definition {
   readonly name: string;
   readonly pattern: () => Pattern;
@@ -53,7 +53,7 @@ export const interleave = (...of: Pattern[]): Pattern => ({ kind: 'interleave', 
 /** Every attribute, element and text, to any depth. */
 export const ANYTHING: Pattern = { kind: 'anything' };
 
-/** An attribute that may be left out. */
+/** An optional attribute. */
 export const may = (name: string, value: Value = TEXT): Pattern => optional(attribute(name, value));
 
 export function define(name: string, pattern: () => Pattern): Pattern {

@@ -106,8 +106,8 @@ const REQUIRES = 'requires';
 const isRequired = (op: Element): boolean => retired(OPERATION_META, REQUIRES, op)?.under !== undefined;
 
 /**
- * Meta-attributes of a resource for what its start and promote operations require. Of several
- * sources one wins: what the resource says itself, then attributes of operations, then
+ * Converts `requires` of start and promote operations to resource meta-attributes. Of several
+ * sources one wins: the resource's own value, then attributes of operations, then
  * meta-attributes of operations, then their parameters; and always the last of a kind.
  */
 export function requirements(owner: Element, rewriter: Rewriter, report: ReportChange): Element[] {
@@ -122,7 +122,7 @@ export function requirements(owner: Element, rewriter: Rewriter, report: ReportC
     if (lastAttribute(section)) continue;
     for (const op of section.elements('op')) {
       for (const set of op.elements()) {
-        const winners = requiring(set, op, section);
+        const winners = requiresPairs(set, op, section);
         if (winners.length > 0) sets.push(asMeta(set, winners, rewriter));
       }
     }
@@ -145,7 +145,7 @@ function lastAttribute(section: Element): Element | undefined {
 }
 
 /** The `requires` pairs of an operation's set, unless a set with higher precedence has one. */
-function requiring(set: Element, op: Element, section: Element): Element[] {
+function requiresPairs(set: Element, op: Element, section: Element): Element[] {
   const kind = set.name;
   if ((kind !== 'meta_attributes' && kind !== 'instance_attributes') || !isRequired(op)) return [];
   const own = [...set.elements('nvpair')].filter((pair) => optionOf(pair) === REQUIRES);
@@ -160,8 +160,8 @@ function requiring(set: Element, op: Element, section: Element): Element[] {
   if (kind === 'instance_attributes') {
     winning.push(...ops.map((any): [Element, Element[]] => [any, [...any.elements('meta_attributes')]]));
   }
-  const beaten = winning.some(
-    ([its, sets]) => isRequired(its) && sets.some((other) => !hasRule(other) && hasPair(other, REQUIRES)),
+  const isOverridden = winning.some(
+    ([otherOp, sets]) => isRequired(otherOp) && sets.some((other) => !hasRule(other) && hasPair(other, REQUIRES)),
   );
-  return beaten ? [] : own.map((pair) => pair.cloneShallow());
+  return isOverridden ? [] : own.map((pair) => pair.cloneShallow());
 }

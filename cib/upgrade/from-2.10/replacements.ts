@@ -7,7 +7,7 @@ export interface Replacement {
   readonly as?: string;
   /** The destination, unless it already has the new name. If absent, the option stays in its set. */
   readonly under?: 'op_defaults' | 'rsc_defaults' | 'meta_attributes' | 'per-resource-meta_attributes';
-  /** Only for these values (for operations: of operations so named). */
+  /** Only for these values (for operations: these operation names). */
   readonly when?: readonly string[];
   /** Applies only to a single value with this prefix, which is removed. */
   readonly prefix?: string;

@@ -6,7 +6,7 @@ import { operations, requirements } from './operations.js';
 import { announce, find, type Replacement } from './replacements.js';
 import { RESOURCE_META, RESOURCE_PARAMETERS } from './retired.js';
 
-/** A primitive or template; what its operations required moves to meta-attributes of its own. */
+/** Upgrades a primitive or template. The `requires` of its operations becomes a resource meta-attribute. */
 export function resource(old: Element, rewriter: Rewriter, report: ReportChange): Element {
   const copy = rewriter.shallow(old);
   for (const child of old.children) for (const node of part(child, old, rewriter, report)) copy.append(node);

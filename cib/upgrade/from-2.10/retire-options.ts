@@ -6,7 +6,7 @@ import { announce, find, type ReplacementTable } from './replacements.js';
 import { resource } from './resources.js';
 import { COLOCATION_ATTRIBUTES, NODE_ATTRIBUTES } from './retired.js';
 
-/** Renames, moves and drops what was retired with 3.0. Expects that no set stands for another by id-ref. */
+/** Renames, moves and drops the options retired in 3.0. References to sets must already be expanded. */
 export function retireOptions(root: Element, report: ReportChange): Element {
   return rewrite(root, {
     named: {

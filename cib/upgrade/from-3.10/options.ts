@@ -27,7 +27,7 @@ function sorted(element: Element, rewriter: Rewriter): Element {
   return rewriter.copy(element, [...rest, ...sets.sort(byPrecedence)]);
 }
 
-/** The set of the cluster's own options first, then by score; equal ones stay in order. */
+/** `cib-bootstrap-options` first, then by score; equal ones stay in order. */
 function byPrecedence(a: Element, b: Element): number {
   const [ranksA, ranksB] = [ranks(a), ranks(b)];
   for (let i = 0; i < ranksA.length; i++) {

@@ -11,7 +11,7 @@ export function removeUnsupported(
   report: ReportChange,
   corrected: boolean,
 ): Element {
-  const gone = new Unsupported(root, corrected);
+  const unsupported = new Unsupported(root, corrected);
   const unless =
     (drop: (element: Element) => boolean, onDrop?: (element: Element) => void): Rule =>
     (element, rewriter) => {
@@ -20,22 +20,26 @@ export function removeUnsupported(
       return undefined;
     };
   const constraint = (...attributes: readonly string[]): Rule =>
-    unless((element) => gone.constraint(element, attributes));
+    unless((element) => unsupported.constraint(element, attributes));
   const emptied = (element: Element): void =>
     report('info', `Dropping ${element.name} ${element.id ?? ''} because it would become empty`);
   return rewrite(root, {
     copied: provenance.inherit,
     named: {
-      template: unless(gone.template, (element) => retiredClass('template', element, element.get('class'), report)),
-      primitive: unless(gone.primitive, (element) => retiredClass('resource', element, gone.classOf(element), report)),
-      group: unless(gone.group, emptied),
-      clone: unless(gone.clone, emptied),
-      bundle: unless(gone.bundle, ({ id = '' }) =>
+      template: unless(unsupported.template, (element) =>
+        retiredClass('template', element, element.get('class'), report),
+      ),
+      primitive: unless(unsupported.primitive, (element) =>
+        retiredClass('resource', element, unsupported.classOf(element), report),
+      ),
+      group: unless(unsupported.group, emptied),
+      clone: unless(unsupported.clone, emptied),
+      bundle: unless(unsupported.bundle, ({ id = '' }) =>
         report('warning', `Dropping bundle resource ${id} because rkt containers are no longer supported`),
       ),
       nvpair: unless(isUnsupportedMeta, (pair) => dropMeta(pair, report)),
-      resource_ref: unless(gone.reference),
-      resource_set: unless(gone.resourceSet),
+      resource_ref: unless(unsupported.reference),
+      resource_set: unless(unsupported.resourceSet),
       rsc_location: constraint('rsc'),
       rsc_ticket: constraint('rsc'),
       rsc_colocation: constraint('rsc', 'with-rsc'),

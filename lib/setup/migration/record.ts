@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { FIRST_BLOCK } from '../../../cib/options/read.js';
+import { BOOTSTRAP_SET_ID } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -79,7 +79,7 @@ export async function cibOnDisk({ runner }: Setup, node: Host): Promise<Element 
 export function checkMaintenanceSettable(cib: Element): void {
   const sets = cib.child('configuration')?.child('crm_config')?.elements() ?? [];
   const holders = sets.filter((set) => set.elements('nvpair').some((pair) => pair.get('name') === MAINTENANCE));
-  if (holders.length === 0) holders.push(...sets.filter(({ id }) => id === FIRST_BLOCK));
+  if (holders.length === 0) holders.push(...sets.filter(({ id }) => id === BOOTSTRAP_SET_ID));
   if (holders.length < 2 && !holders[0]?.child('rule')) return;
   const problem = `${MAINTENANCE} depends on a rule or is set more than once (${holders.map(({ id }) => id).join(', ')})`;
   throw new CibError('ENOTSUP', `${problem}: keep at most one value, without a rule`);

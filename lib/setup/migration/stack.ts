@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { FIRST_BLOCK } from '../../../cib/options/read.js';
+import { BOOTSTRAP_SET_ID } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -94,11 +94,12 @@ export class StackTools {
     for (const [name, value] of Object.entries(values)) {
       const hasName = (pair: Element) => pair.get('name') === name;
       const holder = known.find((set) => set.elements('nvpair').some(hasName));
-      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${FIRST_BLOCK}-${name}`;
+      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${BOOTSTRAP_SET_ID}-${name}`;
       const set =
-        sets.get(holder?.id ?? FIRST_BLOCK) ?? new Element('cluster_property_set', { id: holder?.id ?? FIRST_BLOCK });
+        sets.get(holder?.id ?? BOOTSTRAP_SET_ID) ??
+        new Element('cluster_property_set', { id: holder?.id ?? BOOTSTRAP_SET_ID });
       set.append(new Element('nvpair', { id, name, value }));
-      sets.set(set.id ?? FIRST_BLOCK, set);
+      sets.set(set.id ?? BOOTSTRAP_SET_ID, set);
     }
     const words = this.command('cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe');
     await must(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));

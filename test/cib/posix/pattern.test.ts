@@ -44,7 +44,7 @@ t.test('no pattern takes long', async (t) => {
   for (const pattern of ['(.*)*!', '(a|aa)+!', `${'.*'.repeat(30)}!`, '(a*)*\\1!']) {
     t.equal(posixPattern(pattern)?.test(name), false, pattern);
   }
-  t.ok(posixPattern('(.*)*!|a$')?.test(name), 'and none is given up');
+  t.ok(posixPattern('(.*)*!|a$')?.test(name), 'the search is still complete');
   t.equal(posixPattern('((a{1000}){1000}){1000}'), undefined);
 });
 

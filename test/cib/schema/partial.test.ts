@@ -1,6 +1,11 @@
 import t from 'tap';
 import { ReferenceIndex } from '../../../cib/references/index.js';
-import { type EditedElement, isPlainlyValid, partialDocument, validatePartial } from '../../../cib/schema/partial.js';
+import {
+  type EditedElement,
+  partialDocument,
+  passesFastValidation,
+  validatePartial,
+} from '../../../cib/schema/partial.js';
 import { loadValidator } from '../../../cib/schema/validate.js';
 import type { Version } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -115,7 +120,7 @@ for (const version of ['3.1', '3.9', '4.0'] as const) {
           const part = validatePartial(validator, index, root, changes);
           if (whole.length === 0) valid++;
           else invalid++;
-          if (isPlainlyValid(version, index, root, changes) && part.length > 0) return false;
+          if (passesFastValidation(version, index, root, changes) && part.length > 0) return false;
           const rebuilt = ReferenceIndex.of(root, version);
           return (whole.length === 0) === (part.length === 0) && rebuilt.sound === index.sound;
         },
@@ -168,7 +173,7 @@ t.test('there is one status', async (t) => {
   t.not(validatePartial(validator, index, root, [{ element: status, deep: true }]).length, 0);
 });
 
-t.test('findings are about the tree', async (t) => {
+t.test('findings refer to the original tree', async (t) => {
   const root = example('3.9');
   const index = ReferenceIndex.of(root, '3.9');
   const order = [...root.walk()].find(({ name }) => name === 'rsc_order') as Element;

@@ -63,7 +63,7 @@ t.test('findings name line, element and attribute', async (t) => {
   t.ok(extra.some(({ message }) => message.includes('bogus')));
 });
 
-t.test('which schema', async (t) => {
+t.test('schema selection', async (t) => {
   const bogus = '<rsc_location id="l"/>';
   t.same(await validateConfigured(parseXml(cibText('3.9').replace(/pacemaker-3.9/, 'none'))), []);
   t.same((await loadValidator('none')).validate(parseXml('<anything/>')), []);
@@ -90,7 +90,7 @@ t.test('the status may contain anything', async (t) => {
   t.same(await validateConfigured(parseXml(text)), []);
 });
 
-t.test('text and unknown elements are seen', async (t) => {
+t.test('text and unknown elements are reported', async (t) => {
   for (const extra of ['<nonsense/>', 'text', '<![CDATA[text]]>']) {
     t.not((await validateConfigured(parseXml(cibText('3.0', { nodes: extra })))).length, 0, extra);
   }

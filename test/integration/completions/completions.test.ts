@@ -5,7 +5,7 @@ import { generatedFiles } from '../../../completions/main.js';
 import { allOptions } from '../../../lib/command/help.js';
 import { TOOLS } from '../../../tools/registry.js';
 
-t.test('names that others chose are quoted, and never run', async (t) => {
+t.test('untrusted names are quoted, and never run', async (t) => {
   const { crm_resource, cibadmin } = TOOLS;
   const folder = t.testdir({ 'a$(touch RUN)': '', 'plain.xml': '' });
   const hostile = ['$(touch RUN)', '`touch RUN`', 'a b', '*', "it's", 'plain', '-x;touch RUN'];

@@ -24,7 +24,7 @@ const progress = (steps: readonly UpgradeStep[]): string[] =>
     .flatMap((step) => (step.kind === 'progress' ? logLines(step) : []))
     .map(({ level, text }) => `${level}: ${text}`);
 
-t.test('how far it goes', async (t) => {
+t.test('the resulting schema', async (t) => {
   const cases: { from: string; validate: Validate; limit?: string; to: string; failure?: string; why: string }[] = [
     { from: '3.8', validate: validFor('3.8', '3.9', '3.10', '4.0'), to: '4.0', why: 'valid everywhere' },
     { from: '4.0', validate: validFor(), to: '4.0', why: 'the latest is not even validated' },
@@ -47,13 +47,13 @@ t.test('how far it goes', async (t) => {
   }
 });
 
-t.test('a limit that is unknown or "none" is none', async (t) => {
+t.test('a limit that is unknown or "none" is ignored', async (t) => {
   for (const to of ['none', 'pacemaker-9.9', '']) {
     t.equal((await upgrade(cib('pacemaker-3.10'), { to, validate: () => true })).to, 'pacemaker-4.0', to);
   }
 });
 
-t.test('schemas that lead nowhere', async (t) => {
+t.test('schemas that cannot be upgraded', async (t) => {
   for (const schema of [undefined, '', 'pacemaker-1.1', 'Pacemaker-3.0']) {
     await t.rejects(upgrade(cib(schema)), { code: 'cib_corrupt' }, `upgrade ${schema}`);
     await t.rejects(upgradeConfigured(cib(schema)), { code: 'cib_corrupt' }, `upgradeConfigured ${schema}`);
@@ -185,7 +185,7 @@ const rulesInRules = (count: number, references: number): string =>
 const sets = (references: number, pairs: number): string =>
   `<meta_attributes id="m">${'<nvpair/>'.repeat(pairs)}</meta_attributes>${'<meta_attributes id-ref="m"/>'.repeat(references)}`;
 
-t.test('documents that a transform gives up on', async (t) => {
+t.test('documents that a transform rejects', async (t) => {
   const cases = [
     { version: '3.10', text: '<rule id="r"><rule id-ref="r"/></rule>', why: 'a rule that refers to itself' },
     { version: '3.10', text: rulesInRules(2000, 1), why: 'references nested too deep' },
@@ -201,7 +201,7 @@ t.test('documents that a transform gives up on', async (t) => {
   }
 });
 
-t.test('whatever the schema and its verdicts, the tree given is left alone', async (t) => {
+t.test('the input tree is never modified', async (t) => {
   const text =
     '<cib validate-with="x"><configuration><crm_config><cluster_property_set id="o"><nvpair id="p" ' +
     'name="default-action-timeout" value="1"/></cluster_property_set><cluster_property_set id-ref="o"/></crm_config>' +
