@@ -141,13 +141,17 @@ function cachedDigest(
   return known;
 }
 
+/** The list begins and ends with a space, which must not select a parameter whose name is empty. */
+const namesIn = (operation: Element, attribute: string): string[] | undefined =>
+  operation.get(attribute)?.split(' ').filter(Boolean);
+
 function restartPart(
   all: ReadonlyMap<string, string>,
   operation: Element | undefined,
   expired: ReadonlySet<Element>,
 ): ReadonlyMap<string, string> | undefined {
   if (!operation || !(operation.has('op-restart-digest') || expired.has(operation))) return undefined;
-  const listed = operation.get('op-force-restart')?.split(' ');
+  const listed = namesIn(operation, 'op-force-restart');
   return listed ? new Map([...all].filter(([name]) => listed.includes(name))) : all;
 }
 
@@ -158,7 +162,7 @@ function securePart(
   { operation, overrides }: DigestQuery,
 ): Map<string, string> {
   const old = compareVersions(featureSetOf(resource, operation), FULL_SECURE_DIGEST_SINCE) < 0;
-  const secret = operation ? operation.get('op-secure-params')?.split(' ') : ['passwd', 'password', 'user'];
+  const secret = operation ? namesIn(operation, 'op-secure-params') : ['passwd', 'password', 'user'];
   const fencing = agentCapabilities(resource.xml.get('class')).fencing;
   const kept = new Map<string, string>();
   for (const [name, value] of old ? [...(overrides ?? []), ...own] : all) {
