@@ -39,7 +39,7 @@ export class DirectorDriver {
   private modified = 0;
   private configuration: Configuration | undefined;
   /** Fallback commands run one at a time, so that a `stop` cannot overtake its `start`. */
-  private lastCommand = Promise.resolve();
+  lastCommand = Promise.resolve();
   private end = () => {};
   /** Resolves when the director has stopped and cleaned up the table. */
   readonly ended = new Promise<void>((resolve) => {

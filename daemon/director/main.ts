@@ -7,7 +7,7 @@ import { DirectorDriver, loadConfiguration } from './driver.js';
 import type { Instance } from './instance.js';
 import { openDirectorLog } from './log.js';
 
-/** How long to wait for the `execute` instances to stop. */
+/** How long to wait for the `execute` instances to stop, and for queued fallback commands. */
 const STOP_TIMEOUT_MS = 10_000;
 
 /**
@@ -48,8 +48,8 @@ export async function runDirector(
   if (!foreground) writeFileSync(pidFile, `${process.pid}\n`);
   ready();
   await driver.ended;
-  // A restart would otherwise find them running, just before they end
-  await Promise.race([Promise.all(stopping), pause(STOP_TIMEOUT_MS)]);
+  // A restart would otherwise find the instances running, just before they end
+  await Promise.race([Promise.all([...stopping, driver.lastCommand]), pause(STOP_TIMEOUT_MS)]);
   if (!foreground) rmSync(pidFile, { force: true });
   // Pending checks would keep the process alive until they time out
   process.exit();

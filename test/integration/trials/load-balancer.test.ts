@@ -140,3 +140,19 @@ t.test('ldirectord runs fallback commands in order, through the shell', async (t
   }
   t.same(failures, ['start 7 fwm failed: two words', 'stop 7 fwm failed: two words']);
 });
+
+t.test('ldirectord runs its queued fallback commands before it exits', async (t) => {
+  const directory = t.testdir({
+    // The stop is still queued behind the slow start when the signal arrives.
+    hook: '[ "$1" = stop ] || sleep 1; echo "$1" >> calls',
+    calls: '',
+    'trial.cf': 'virtual=7\n real=127.0.0.2 gate\n checktype=external\n fallbackcommand=sh hook\n',
+  });
+  await new Recorder().install(directory);
+  const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
+  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'trial.cf', 'start'], { env, cwd: directory });
+  const exited = once(child, 'exit');
+  for await (const line of createInterface(child.stdout)) if (/(Added|Restored) real server/.test(line)) child.kill();
+  await exited;
+  t.equal(readFileSync(`${directory}/calls`, 'utf8'), 'start\nstop\n');
+});
