@@ -10,7 +10,7 @@ import {
   type Template,
   type Values,
 } from './model.js';
-import type { Resolved, Settings } from './parameters.js';
+import { type Resolved, type Settings, visibleCommon } from './parameters.js';
 import { joinedLines, prose, spacedCib, tidyCib, withoutEmptyLines } from './prose.js';
 import { isYesValue } from './source.js';
 import { fill, hasTags, textOf } from './template.js';
@@ -55,7 +55,8 @@ export interface Action {
 }
 
 /** The parameter values as plain data, for a script's helper programs. */
-export function plainSettings(script: Script, { settings, common }: Resolved): Record<string, unknown> {
+export function plainSettings(script: Script, resolved: Resolved): Record<string, unknown> {
+  const { settings } = resolved;
   const run = new Run();
   run.actions({ ...script, actions: [] }, settings);
   const plain = (from: Settings): Record<string, unknown> =>
@@ -65,7 +66,7 @@ export function plainSettings(script: Script, { settings, common }: Resolved): R
         value instanceof Map ? plain(value) : isTemplate(value) ? run.resolve(value) : value,
       ]),
     );
-  return { ...plain(settings), ...common };
+  return { ...plain(settings), ...Object.fromEntries(visibleCommon(script, resolved)) };
 }
 
 /** Expands a template with the script's parameter values. */
@@ -76,15 +77,9 @@ export function filledIn(script: Script, { settings }: Resolved, template: strin
 }
 
 /** Expands a script's actions. @throws CibError `EINVAL` */
-export function actionsOf(script: Script, { settings, common }: Resolved): Action[] {
-  const run = new Run();
-  return run.actions(
-    script,
-    new Map([...Object.entries(common).map(([name, value]) => [name, value ?? null] as const), ...settings] as [
-      string,
-      never,
-    ][]),
-  );
+export function actionsOf(script: Script, resolved: Resolved): Action[] {
+  const common = visibleCommon(script, resolved).map(([name, value]) => [name, value ?? null]);
+  return new Run().actions(script, new Map([...common, ...resolved.settings] as [string, never][]));
 }
 
 const MERGED: readonly string[] = ['cib', 'crm', 'install', 'service'];
@@ -92,6 +87,7 @@ const MERGED: readonly string[] = ['cib', 'crm', 'install', 'service'];
 /** Expands actions. Values are kept per script, since a template refers to those of the script that defines it. */
 class Run {
   private readonly values = new Map<object, Values>();
+  private readonly expanding = new Set<Template>();
 
   actions(script: Script, settings: Settings): Action[] {
     const values: Values = new Map();
@@ -153,7 +149,7 @@ class Run {
     if ('when' in raw && !this.holds(raw['when'], values)) return [];
     const text = (key: string) => this.text(raw[key], values).trim();
     const isCib = kind === 'cib' || kind === 'crm';
-    const value = isCib ? tidyCib(this.text(raw[kind], values).trim()) : text(kind);
+    const value = isCib ? tidyCib(this.text(raw[kind], values, true).trim()) : text(kind);
     const packages = kind === 'install' ? listOf(raw[kind], (item) => this.text(item, values)) : [];
     const services = kind === 'service' ? servicesOf(raw[kind], (item) => this.text(item, values)) : [];
     const to = kind === 'copy' ? text('to') || value : '';
@@ -186,19 +182,23 @@ class Run {
     return isTruthy(evaluate(text, (name) => scalarOf(values.get(name), this.resolve)));
   }
 
-  private text(value: unknown, values: Values): string {
+  private text(value: unknown, values: Values, isCib = false): string {
     if (isTemplate(value)) return this.resolve(value);
     if (value == null) return '';
     const text = String(value);
-    return hasTags(text) ? fill(text, values, this.resolve) : text;
+    return hasTags(text) ? fill(text, values, this.resolve, isCib) : text;
   }
 
   filled(template: string, { scope }: Script): string {
     return fill(template, this.values.get(scope) ?? new Map(), this.resolve);
   }
 
-  readonly resolve = ({ template, scope, isCib }: Template): string => {
-    const text = fill(template, this.values.get(scope) ?? new Map(), this.resolve).trim();
+  readonly resolve = (item: Template): string => {
+    const { template, scope, isCib } = item;
+    if (this.expanding.has(item)) throw new CibError('EINVAL', `The value '${template}' refers to itself`);
+    this.expanding.add(item);
+    const text = fill(template, this.values.get(scope) ?? new Map(), this.resolve, isCib).trim();
+    this.expanding.delete(item);
     return isCib ? tidyCib(text) : text;
   };
 }

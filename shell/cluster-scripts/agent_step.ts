@@ -1,14 +1,15 @@
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Draft, Parts } from './assemble.js';
-import type { Parameter, Step } from './model.js';
+import type { Parameter, RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
 
 /**
- * Include a resource agent: a step with the agent's parameters, and the primitive that they make.
+ * Includes a resource agent as a step with the agent's parameters, which expands to a primitive.
+ * @returns the name of the include, and the action that creates the primitive
  */
-export async function includeAgent(draft: Draft, include: Source, parts: Parts): Promise<void> {
+export async function includeAgent(draft: Draft, include: Source, parts: Parts): Promise<[string, RawAction]> {
   const agent = textIn(include, 'agent');
   const metadata = parseXml((await parts.agent(agent)).replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
   const name = textIn(include, 'name') || metadata.get('name') || (agent.split(':').at(-1) as string);
@@ -24,10 +25,7 @@ export async function includeAgent(draft: Draft, include: Source, parts: Parts):
     override(parameter, wanted, draft.scope);
   }
   hoistOrScope(draft, step, agent, textIn(include, 'ops'));
-  draft.actions = draft.actions.map((action) => {
-    const { include: included, ...rest } = action;
-    return included === name ? { ...rest, cib: step.made } : action;
-  });
+  return [name, { cib: step.made }];
 }
 
 function stepNamed(steps: Step[], name: string): Step {

@@ -18,7 +18,6 @@ export interface Draft {
   readonly name: string;
   readonly scope: Scope;
   steps: Step[];
-  actions: RawAction[];
 }
 
 /** Builds a script and resolves its includes. @throws CibError `EINVAL` */
@@ -32,25 +31,23 @@ export async function assemble(
   if (String(version) !== String(FORMAT)) {
     throw new CibError('EINVAL', `Unsupported script version (expected ${FORMAT}, got ${version ?? 'None'})`);
   }
-  const includes = records(source['include']).map(nameOf);
   const scope: Scope = { name };
-  const draft: Draft = {
-    name,
-    scope,
-    steps: stepsOf(source, scope),
-    // By default, each include is an action.
-    actions: 'actions' in source ? records(source['actions']) : includes.map((include) => ({ include })),
-  };
-  for (const [at, include] of records(source['include']).entries()) {
-    if ('agent' in include) await includeAgent(draft, include, parts);
-    else if ('script' in include) await includeScript(draft, include, parts);
+  const draft: Draft = { name, scope, steps: stepsOf(source, scope) };
+  const includes = new Map<string, RawAction>();
+  for (const include of records(source['include'])) {
+    if ('agent' in include) includes.set(...(await includeAgent(draft, include, parts)));
+    else if ('script' in include) includes.set(...(await includeScript(draft, include, parts)));
     else throw new CibError('EINVAL', `Unknown include type: ${Object.keys(include).join(', ')}`);
-    includes[at] ||= draft.steps.at(-1)?.name ?? '';
   }
-  for (const { include } of draft.actions) {
-    if (include === undefined || includes.includes(String(include))) continue;
-    throw new CibError('EINVAL', `Script references '${include}', but only includes: ${includes.join(', ')}`);
-  }
+  const actions = records(source['actions']).map(({ include, ...action }) => {
+    if (include === undefined) return action;
+    const included = includes.get(String(include));
+    if (included) return { ...action, ...included };
+    throw new CibError(
+      'EINVAL',
+      `Script references '${include}', but only includes: ${[...includes.keys()].join(', ')}`,
+    );
+  });
   return {
     name,
     scope,
@@ -59,11 +56,10 @@ export async function assemble(
     shortdesc: described(source, draft.steps, 'shortdesc'),
     longdesc: described(source, draft.steps, 'longdesc'),
     steps: draft.steps,
-    actions: draft.actions,
+    // By default, each include is an action.
+    actions: 'actions' in source ? actions : [...includes.values()],
   };
 }
-
-const nameOf = (include: Source): string => textIn(include, 'name') || textIn(include, 'script');
 
 /** A script without a description takes that of its first step. */
 function described(source: Source, steps: readonly Step[], key: 'shortdesc' | 'longdesc'): string {

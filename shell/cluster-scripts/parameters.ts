@@ -24,6 +24,17 @@ export interface Resolved {
   readonly common: Readonly<Record<CommonName, string | undefined>>;
 }
 
+const declares = ({ steps }: Script, name: string): boolean =>
+  steps[0]?.parameters.some((parameter) => parameter.name === name) === true;
+
+/** Many agents have parameters with these names, which have nothing to do with SSH. */
+const isShadowed = (script: Script, name: string): boolean =>
+  ['user', 'port', 'timeout'].includes(name) && declares(script, name);
+
+/** The common parameters that a script's templates and helper programs see. */
+export const visibleCommon = (script: Script, { common }: Resolved): [string, string | undefined][] =>
+  Object.entries(common).filter(([name]) => !isShadowed(script, name));
+
 /** `a=1 b:c=2` as a tree. */
 export function givenBy(pairs: readonly string[]): Given {
   const given: Record<string, unknown> = {};
@@ -50,10 +61,9 @@ export function resolve(script: Script, given: Given): Resolved {
     Object.entries(COMMON).map(([name, entry]) => [name, 'initial' in entry ? entry.initial : undefined]),
   );
   for (const [name, value] of Object.entries(given)) {
-    if (name in COMMON) common[name] = value == null ? undefined : String(value);
-    // A script may have a parameter of the same name.
-    if (!(name in COMMON) || script.steps[0]?.parameters.some((parameter) => parameter.name === name))
-      own[name] = value;
+    const isCommon = Object.hasOwn(COMMON, name) && !isShadowed(script, name);
+    if (isCommon) common[name] = value == null ? undefined : String(value);
+    if (!isCommon || declares(script, name)) own[name] = value;
   }
   const errors: string[] = [];
   const settings = settingsOf(script, own, [], errors);
@@ -74,7 +84,8 @@ function settingsOf(holder: Holder, given: Given, path: readonly string[], error
   for (const [name, value] of Object.entries(given)) {
     const direct = settingFor(holder, name, value, path, errors);
     if (direct !== undefined) {
-      settings.set(name, direct);
+      const earlier = settings.get(name);
+      settings.set(name, earlier instanceof Map && direct instanceof Map ? new Map([...earlier, ...direct]) : direct);
       continue;
     }
     // Parameters of the first step need no prefix.

@@ -34,9 +34,11 @@ function wrapped(paragraph: string): string {
   return [...lines, line.trimEnd()].filter((one) => one !== '').join('\n');
 }
 
-/** Collapses spaces in crm syntax, and indents continuation lines with a tab. */
+/** Collapses unquoted spaces in crm syntax, and indents continuation lines with a tab. */
 export function tidyCib(text: string): string {
-  let tidy = text.replace(/ +/g, ' ').replace(/\n[ \t\f\v]+/g, '\n\t');
+  let tidy = text
+    .replace(/("(?:\\.|[^"\\\n])*"|'[^'\n]*')| +/g, (_, quoted) => quoted ?? ' ')
+    .replace(/\n[ \t\f\v]+/g, '\n\t');
   while (tidy.includes('\n\t\n')) tidy = tidy.replace('\n\t\n', '\n');
   return tidy;
 }

@@ -29,7 +29,7 @@ export interface ScriptHost {
 export async function runScript(script: Script, given: Given, progress: Progress, host: ScriptHost): Promise<boolean> {
   const resolved = resolve(script, given);
   const { common } = resolved;
-  if (!isYesValue(common.dry_run) && !/^(?:no?|false|off|0|)$/i.test(common.dry_run ?? '')) {
+  if (!isYesValue(common.dry_run) && !/^(?:no?|false|off|0)$/i.test(common.dry_run ?? 'no')) {
     throw new CibError('EINVAL', `invalid dry_run=${common.dry_run}: expected yes or no`);
   }
   const actions = actionsOf(script, resolved);

@@ -1,11 +1,14 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Draft, Parts } from './assemble.js';
-import type { Step } from './model.js';
+import type { RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
 
-/** Include another script: a step that holds its steps. Its actions are done where the script includes it. */
-export async function includeScript(draft: Draft, include: Source, parts: Parts): Promise<void> {
+/**
+ * Includes another script as a step that contains its steps.
+ * @returns the name of the include, and the action that runs the script
+ */
+export async function includeScript(draft: Draft, include: Source, parts: Parts): Promise<[string, RawAction]> {
   const script = await parts.script(textIn(include, 'script'));
   const name = textIn(include, 'name') || script.name;
   const step: Step = {
@@ -25,6 +28,7 @@ export async function includeScript(draft: Draft, include: Source, parts: Parts)
     } else change(stepNamed(name, step.steps, ''), wanted, name, draft);
   }
   draft.steps.push(step);
+  return [name, { include: name }];
 }
 
 /** Overrides apply to a copy, because other scripts may include the same one. */

@@ -9,13 +9,14 @@ export type Resolve = (template: Template) => string;
 /**
  * Fill in a template: `{{a}}` and `{{a:b}}` are values, `{{#a}}…{{/a}}` is kept if there is a value
  * (once for each, if it is a list) and `{{^a}}…{{/a}}` if there is none.
+ * @param isCib the template is crm syntax, so quotes in the value of `"{{a}}"` are escaped unless they already are
  * @throws CibError `EINVAL` if a block is not closed
  */
-export function fill(template: string, values: Values, resolve: Resolve): string {
-  return filled(template, [values], resolve);
+export function fill(template: string, values: Values, resolve: Resolve, isCib = false): string {
+  return filled(template, [values], resolve, isCib);
 }
 
-function filled(template: string, context: readonly Values[], resolve: Resolve): string {
+function filled(template: string, context: readonly Values[], resolve: Resolve, isCib: boolean): string {
   let text = '';
   let rest = template;
   for (;;) {
@@ -27,7 +28,9 @@ function filled(template: string, context: readonly Values[], resolve: Resolve):
     const path = key.split(':');
     const item = lookUp(path, context);
     if (block === undefined) {
-      text += textOf(item, resolve);
+      const value = textOf(item, resolve);
+      const isQuoted = isCib && text.endsWith('"') && rest.startsWith('"');
+      text += isQuoted ? value.replace(/\\.|"/g, (match) => (match === '"' ? '\\"' : match)) : value;
       continue;
     }
     const end = `{{/${key}}}`;
@@ -37,7 +40,7 @@ function filled(template: string, context: readonly Values[], resolve: Resolve):
     rest = rest.slice(at + end.length);
     // A tag that has a line to itself leaves no empty one behind.
     if (body.startsWith('\n') && (text === '' || text.endsWith('\n'))) text = text.slice(0, -1);
-    for (const inner of contexts(block === '^', item, path, context)) text += filled(body, inner, resolve);
+    for (const inner of contexts(block === '^', item, path, context)) text += filled(body, inner, resolve, isCib);
     if (text.endsWith('\n') && rest.startsWith('\n')) rest = rest.slice(1);
   }
 }
