@@ -58,8 +58,18 @@ export function instantiate(
 }
 
 /** Adds a template and its dependencies. @returns the prefix of its parameters */
-function pull(template: string, parts: Parts, load: LoadTemplate, onInclude: (template: string) => void): string {
-  const lines = load(template).split('\n');
+function pull(
+  template: string,
+  parts: Parts,
+  load: LoadTemplate,
+  onInclude: (template: string) => void,
+  ancestors: readonly string[] = [],
+): string {
+  if (ancestors.includes(template)) throw new CibError('EINVAL', `template ${template} depends on itself`);
+  const lines = load(template)
+    .replace(/^\ufeff/, '')
+    .split('\n')
+    .map((line) => line.trimEnd());
   const at = lines.indexOf('%generate');
   const head = at < 0 ? lines : lines.slice(0, at);
   check(template, at, head);
@@ -68,7 +78,7 @@ function pull(template: string, parts: Parts, load: LoadTemplate, onInclude: (te
   for (const line of head) {
     const [word, needed] = line.split(/\s+/);
     if (word !== '%depends_on' || needed === undefined) continue;
-    const prefix = pull(needed, parts, load, onInclude);
+    const prefix = pull(needed, parts, load, onInclude, [...ancestors, template]);
     body = body.map((text) => text.replaceAll(`%${needed}`, `%${prefix}`));
   }
   const own = head.find((line) => line.startsWith('%name '))?.split(/\s+/)[1] as string;

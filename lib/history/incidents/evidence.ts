@@ -71,7 +71,18 @@ export const beginOf = ({ at, took }: Operation): number => at - took;
 /** The request to fence a node that was pending at a time. */
 export function pendingFencing(facts: readonly Fact[], node: string, time: number): FactOf<'fencing'> | undefined {
   const finished = ofKind(facts, 'fenced').findLast(({ target, at }) => target === node && at < time);
-  return ofKind(facts, 'fencing').find(({ target, action, at }) => {
-    return target === node && action !== 'on' && at <= time && at > (finished?.at ?? 0);
+  return ofKind(facts, 'fencing').find((request) => {
+    const { target, action, at } = request;
+    const isOpen = target === node && action !== 'on' && at <= time && at > (finished?.at ?? 0);
+    return isOpen && !isAbandoned(facts, request, time);
   });
+}
+
+/** A request gets no result once its node has restarted and the cluster has completed a transition since. */
+function isAbandoned(facts: readonly Fact[], request: FactOf<'fencing'>, time: number): boolean {
+  const restart = ofKind(facts, 'started').find(({ node, at }) => node === request.node && at > request.at);
+  if (!restart) return false;
+  return ofKind(facts, 'transition-end').some(
+    ({ outcome, at }) => outcome === 'complete' && restart.at < at && at < time,
+  );
 }

@@ -19,11 +19,8 @@ export function lineTime(line: string, now: Date): number | undefined {
   // Events are lines of JSON that begin with their time
   const exact = /^(?:\{"time":")?(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d))/.exec(line)?.[1];
   if (exact !== undefined) return Date.parse(exact.replace(/([+-]\d\d)(\d\d)$/, '$1:$2'));
-  const time = stampOf(line, now.getFullYear())?.time;
-  if (time === undefined) return undefined;
-  // A timestamp in the future belongs to the previous year.
-  const far = time * 1000 > now.getTime() + 24 * 3600 * 1000;
-  return (far ? (stampOf(line, now.getFullYear() - 1)?.time ?? time) : time) * 1000;
+  const time = stampOf(line, now)?.time;
+  return time === undefined ? undefined : time * 1000;
 }
 
 /** The lines in a time range. A line without a timestamp continues the previous one. */

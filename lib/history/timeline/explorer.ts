@@ -87,7 +87,7 @@ export class Explorer {
       kind,
       names: kind === 'resource' ? this.membersOf(names) : names,
       isDetailed: detail > 0,
-      year: report.year,
+      collected: report.collected,
       from: this.from,
       to: this.to,
       secrets,
@@ -133,7 +133,7 @@ export class Explorer {
   private timesOf(lines: readonly string[]): number[] {
     let last = 0;
     return lines.map((line) => {
-      last = stampOf(line, this.report.year)?.time ?? last;
+      last = stampOf(line, this.report.collected)?.time ?? last;
       return last;
     });
   }
@@ -144,7 +144,7 @@ export class Explorer {
     if (set !== undefined) return set;
     const times = this.report.logs.flatMap(({ lines }) => {
       const line = which === 'from' ? lines[0] : lines.at(-1);
-      return stampOf(line ?? '', this.report.year)?.time ?? [];
+      return stampOf(line ?? '', this.report.collected)?.time ?? [];
     });
     if (times.length === 0) return undefined;
     return which === 'from' ? Math.min(...times) : Math.max(...times);
@@ -193,7 +193,7 @@ export class Explorer {
   }
 
   private isInSpan(line: string): boolean {
-    const time = stampOf(line, this.report.year)?.time;
+    const time = stampOf(line, this.report.collected)?.time;
     if (time === undefined) return true;
     return !(this.from !== undefined && time < this.from) && !(this.to !== undefined && time > this.to);
   }

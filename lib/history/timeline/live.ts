@@ -71,9 +71,10 @@ const stampFile = (directory: string): string => `${directory}.json`;
 
 function cachedReport(directory: string, now: number, cacheKey: string): Explorer['live'] {
   try {
-    const { from, made, of } = JSON.parse(readFileSync(stampFile(directory), 'utf8'));
+    const { from, made, of, nodes } = JSON.parse(readFileSync(stampFile(directory), 'utf8'));
     const there = of === cacheKey && statSync(directory).isDirectory() && made <= now && now - made < CACHE_LIFETIME_MS;
-    return there ? { from, made, of } : undefined;
+    // A report of selected nodes would hide the events of the others.
+    return there && nodes === undefined ? { from, made, of } : undefined;
   } catch {
     return undefined;
   }
@@ -111,7 +112,7 @@ async function make(
     // No node is reachable, so fall back to the local logs.
     await collectReport(context, { ...request, nodes: [context.host] });
   }
-  writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: cacheKey }));
+  writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: cacheKey, nodes }));
   return { from: request.from, made, of: cacheKey };
 }
 

@@ -22,8 +22,8 @@ export interface Report {
   readonly events: ReadonlyMap<string, readonly EventRecord[]>;
   readonly created: string;
   readonly creator: string;
-  /** The year of timestamps that lack one. */
-  readonly year: number;
+  /** When the report was collected. It supplies the year of timestamps that lack one. */
+  readonly collected: Date;
   readonly primitives: readonly string[];
   readonly groups: ReadonlyMap<string, readonly string[]>;
   readonly clones: ReadonlyMap<string, readonly string[]>;
@@ -63,7 +63,7 @@ export function openReport(source: string, name = source): Report {
   const field = (name: string) => new RegExp(`^${name}: (.*)$`, 'm').exec(about)?.[1]?.trimEnd();
   const written = statSync(description).mtime;
   const nodes = readdirSync(directory)
-    .filter((name) => statSync(join(directory, name)).isDirectory())
+    .filter((name) => statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory())
     .filter((name) => existsSync(join(directory, name, 'cib.xml')) || logOf(join(directory, name)) !== undefined)
     .sort();
   if (nodes.length === 0) throw new CibError('EINVAL', `${source}: no nodes in report`);
@@ -75,9 +75,15 @@ export function openReport(source: string, name = source): Report {
     events: eventsOf(directory, nodes),
     created: field('Date') ?? written.toString(),
     creator: field('By') ?? 'unknown',
-    year: written.getFullYear(),
+    collected: parseDate(field('Date') ?? '') ?? written,
     ...resourcesOf(nodes.map((node) => join(directory, node, 'cib.xml')).find((file) => existsSync(file))),
   };
+}
+
+/** Parses the output of date(1) or `Date`. JavaScript knows few zone abbreviations, so they are ignored. */
+function parseDate(text: string): Date | undefined {
+  const time = /\b\d{4}\b/.test(text) ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
+  return Number.isNaN(time) ? undefined : new Date(time);
 }
 
 /**
@@ -143,16 +149,25 @@ function eventsOf(directory: string, nodes: readonly string[]): Map<string, read
   return new Map(there.map(([node, file]) => [node, readEvents(readFileSync(file, 'utf8'))]));
 }
 
-function linesOf(file: string): string[] {
+/** @throws CibError `EINVAL`, which names the file, if it is damaged */
+function decodeFile<T>(file: string, decode: (bytes: Buffer) => T): T {
   const bytes = readFileSync(file);
-  const text = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
+  try {
+    return decode(bytes);
+  } catch (error) {
+    throw new CibError('EINVAL', `cannot read ${file}: ${(error as Error).message}`);
+  }
+}
+
+function linesOf(file: string): string[] {
+  const text = decodeFile(file, (bytes) => (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8'));
   return text.replace(/\n$/, '').split('\n');
 }
 
 function resourcesOf(file: string | undefined): Pick<Report, 'primitives' | 'groups' | 'clones'> {
   const [groups, clones] = [new Map<string, string[]>(), new Map<string, string[]>()];
   const primitives: string[] = [];
-  const root = file === undefined ? undefined : parseDocument(readFileSync(file, 'utf8'));
+  const root = file === undefined ? undefined : decodeFile(file, (bytes) => parseDocument(bytes.toString('utf8')));
   for (const element of root?.child('configuration')?.child('resources')?.walk() ?? []) {
     const inside = () => [...element.walk()].flatMap(({ name, id }) => (name === 'primitive' && id ? [id] : []));
     if (element.name === 'primitive') primitives.push(element.id ?? '');

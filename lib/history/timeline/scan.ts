@@ -48,14 +48,14 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
   const events = new Map<EventKind, Event[]>(EVENTS.map((kind) => [kind, []]));
   const transitions = new Map<string, Transition>();
   let current: Transition | undefined;
-  for (const [log, { lines }] of report.logs.entries()) {
+  for (const [log, { node, lines }] of report.logs.entries()) {
     let next = 0;
     for (const [line, text] of lines.entries()) {
       const offset = next;
       next += Buffer.byteLength(text) + 1;
       const begun = START.exec(text);
       if (begun) {
-        current = begin(report, transitions, (begun[1] ?? begun[2]) as string, text) ?? current;
+        current = begin(report, transitions, (begun[1] ?? begun[2]) as string, text, node) ?? current;
         continue;
       }
       const ended = current ? END.exec(text) : null;
@@ -63,7 +63,7 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
       for (const [kind, patterns] of search) {
         for (const pattern of patterns) {
           const match = pattern.exec(text);
-          const stamp = match ? stampOf(text, report.year) : undefined;
+          const stamp = match ? stampOf(text, report.collected) : undefined;
           if (!match || !stamp) continue;
           events.get(kind)?.push({ log, line, time: Math.floor(stamp.time), offset });
           for (const tag of match.slice(1)) if (tag) current?.tags.add(tag.toLowerCase());
@@ -89,27 +89,32 @@ function searchFor({ nodes, primitives }: Report, detail: number): [EventKind, R
   return EVENTS.map((kind) => [kind, expressions(kind, names[kind], detail)]);
 }
 
+const isSameHost = (a: string, b: string): boolean => a.split('.')[0] === b.split('.')[0];
+
 function begin(
-  { directory, year }: Report,
+  { directory, collected, nodes }: Report,
   known: Map<string, Transition>,
   source: string,
   line: string,
+  logNode: string,
 ): Transition | undefined {
-  const { time, node } = stampOf(line, year) ?? {};
+  const { time, node } = stampOf(line, collected) ?? {};
   if (time === undefined || node === undefined) return undefined;
   const file = basename(source);
   const key = `${node}:${shortName(file)}`;
   let transition = known.get(key);
   if (!transition) {
-    const path = join(directory, node, 'pengine', file);
+    // Syslog has the short host name, while the node name may be fully qualified.
+    const owner = nodes.includes(node) || !isSameHost(logNode, node) ? node : logNode;
+    const path = join(directory, owner, 'pengine', file);
     transition = { node, start: Math.floor(time), end: undefined, file, path, actions: undefined, tags: new Set() };
     known.set(key, transition);
   }
   return transition;
 }
 
-function finish({ year }: Report, known: Map<string, Transition>, source: string, line: string): void {
-  const { time, node } = stampOf(line, year) ?? {};
+function finish({ collected }: Report, known: Map<string, Transition>, source: string, line: string): void {
+  const { time, node } = stampOf(line, collected) ?? {};
   const transition = known.get(`${node}:${shortName(source)}`);
   if (!transition || time === undefined) return;
   transition.end = Math.floor(time);

@@ -35,8 +35,8 @@ interface Filter {
   readonly kind?: 'node' | 'resource' | undefined;
   readonly names: readonly string[];
   readonly isDetailed: boolean;
-  /** The year of timestamps that lack one. */
-  readonly year: number;
+  /** When the report was collected. It supplies the year of timestamps that lack one. */
+  readonly collected: Date;
   /** Seconds since 1970. */
   readonly from: number | undefined;
   readonly to: number | undefined;
@@ -58,7 +58,7 @@ function maskedEvent<Event extends ClusterEvent>(event: Event, secrets: RegExp |
 export function tellStory(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
   lines: readonly string[],
-  { kind, names, isDetailed, year, secrets, from = 0, to = Number.POSITIVE_INFINITY }: Filter,
+  { kind, names, isDetailed, collected, secrets, from = 0, to = Number.POSITIVE_INFINITY }: Filter,
 ): Story {
   const { entries, clocks } = timelineOf(logs);
   const patterns = names.map(namePattern);
@@ -75,7 +75,7 @@ export function tellStory(
     const { time, node: _, program, kind: what, ...data } = event;
     return { time, nodes, text: eventText(event), kind: what, event: { program, ...data } };
   });
-  const older = olderLines(logs, lines, year);
+  const older = olderLines(logs, lines, collected);
   return { events: older.length === 0 ? described : merge(older, described), clocks };
 }
 
@@ -83,12 +83,11 @@ export function tellStory(
 function olderLines(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
   lines: readonly string[],
-  year: number,
+  collected: Date,
 ): DescribedEvent[] {
   const begins = new Map([...logs].map(([node, [first]]) => [node, first ? Date.parse(first.time) : undefined]));
-  const end = new Date(year, 11, 31);
   const older = lines.flatMap((text): DescribedEvent[] => {
-    const [at, node = ''] = [lineTime(text, end), stampOf(text, year)?.node];
+    const [at, node = ''] = [lineTime(text, collected), stampOf(text, collected)?.node];
     const begin = begins.get(node);
     if (at === undefined || (begin !== undefined && at >= begin)) return [];
     return [{ time: new Date(at).toISOString(), nodes: [node], text, kind: 'log' }];

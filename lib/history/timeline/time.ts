@@ -12,23 +12,33 @@ const OLD = /^(\d{4})\/(\d\d)\/(\d\d)_(\d\d:\d\d:\d\d)/;
 
 /**
  * Read the stamp at the beginning of a line; undefined if there is none.
- * @param year of stamps that have none
+ * @param now a time after the line was written, which supplies a missing year
  */
-export function stampOf(line: string, year: number): Stamp | undefined {
+export function stampOf(line: string, now: Date): Stamp | undefined {
   const exact = RFC3339.exec(line);
   if (exact) {
     const [, y, month, day, hour, minute, second, fraction, sign, hours, minutes, node] = exact as unknown as string[];
     const local = new Date(Number(y), Number(month) - 1, Number(day), Number(hour), Number(minute), Number(second));
-    // crmsh adds the offset to the local time; limits and saved sessions count by that clock.
     const offset = (Number(hours) * 3600 + Number(minutes) * 60) * (sign === '-' ? -1 : 1);
-    return { time: local.getTime() / 1000 + offset + Number(`0.${fraction ?? 0}`), node };
+    // crmsh adds the offset to the local time. That is kept only for logs from another time zone.
+    const shift = offset === -60 * local.getTimezoneOffset() ? 0 : offset;
+    return { time: local.getTime() / 1000 + shift + Number(`0.${fraction ?? 0}`), node };
   }
   const [, iso, isoNode] = ISO.exec(line) ?? [];
   if (iso !== undefined) return stamp(iso, isoNode);
   const [, plain, plainNode] = SYSLOG.exec(line) ?? [];
-  if (plain !== undefined) return stamp(`${plain} ${year}`, plainNode);
+  if (plain !== undefined) return withInferredYear(plain, plainNode, now);
   const [, y, month, day, clock] = OLD.exec(line) ?? [];
   return y === undefined ? undefined : stamp(`${y}-${month}-${day}T${clock}`, undefined);
+}
+
+/** Time zones and clock offsets can put a timestamp this far into the future. */
+const MAX_AHEAD_MS = 24 * 3_600_000;
+
+function withInferredYear(text: string, node: string | undefined, now: Date): Stamp | undefined {
+  const latest = new Date(now.getTime() + MAX_AHEAD_MS);
+  const found = stamp(`${text} ${latest.getFullYear()}`, node);
+  return found && found.time * 1000 <= latest.getTime() ? found : stamp(`${text} ${latest.getFullYear() - 1}`, node);
 }
 
 function stamp(text: string, node: string | undefined): Stamp | undefined {

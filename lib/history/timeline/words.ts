@@ -60,6 +60,9 @@ export function eventText(event: ClusterEvent): string {
       return `${event.daemon} ${event.end}`;
     case 'problem':
       return `${event.level}: ${event.text}`;
+    default:
+      // A newer release wrote it.
+      return `unknown event: ${(event satisfies never as ClusterEvent).kind}`;
   }
 }
 

@@ -224,7 +224,7 @@ export const SETNODES = command({
 export const LATEST = command({
   name: 'latest',
   summary: 'Show what happened in the last transition of the cluster',
-  help: 'On a live cluster, waits for the current transition to complete.',
+  help: 'Collects the logs of the live cluster again. A transition that is still running is shown up to now.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session): Promise<CommandResult<readonly string[]>> {

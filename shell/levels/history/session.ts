@@ -9,7 +9,7 @@ import { found } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { historyCache } from './context.js';
-import { explorerOf, forget, keep, restoreSession } from './state.js';
+import { closeSavedSession, explorerOf, keep, restoreSession } from './state.js';
 
 const NAMED = ['save', 'load', 'delete'];
 
@@ -64,7 +64,7 @@ function resultText({ session, sessions, archive }: SessionResult): string {
 
 async function remove(session: Session, name: string): Promise<void> {
   deleteSession(await historyCache(session), name);
-  forget(session);
+  closeSavedSession(session, name);
 }
 
 function pack({ env }: Session, directory: string): string {

@@ -106,6 +106,11 @@ export const restoreSession = async (session: Session, name: string): Promise<Ex
 /** Whether a source has been selected. */
 export const isChosen = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;
 export const keep = (session: Session, explorer: Explorer): void => void explorers.set(session, explorer);
-export const forget = (session: Session): void => void explorers.delete(session);
+
+/** Returns to the default source if this saved session is the current one. */
+export function closeSavedSession(session: Session, name: string): void {
+  if (explorers.get(session)?.session === name) explorers.delete(session);
+}
+
 export const sourceOf = (session: Session): string =>
   explorers.get(session)?.report.source ?? session.options.history ?? 'live';

@@ -84,7 +84,7 @@ t.test('the event log records a recovery', async (t) => {
   await cluster.until('all resources run again', () => allRun(cluster));
   const logs = new Map(cluster.members.map(({ name }) => [name, cluster.events.filter(({ node }) => node === name)]));
   const { events } = tellStory(logs, [], {
-    ...{ names: [], isDetailed: false, year: 1970, from: undefined, to: undefined },
+    ...{ names: [], isDetailed: false, collected: new Date(1970, 11, 31), from: undefined, to: undefined },
   });
   t.same(
     events.map(({ nodes, text }) => `${nodes.length}: ${text.replace(/ after \d+ ms/, '')}`),

@@ -68,7 +68,7 @@ t.test("format 2: terms, events, lab and pcsd's files", async (t) => {
       tellStory(new Map([['node1', events]]), [], {
         names: [],
         isDetailed: true,
-        year: 2026,
+        collected: new Date(2026, 11, 31),
         from: undefined,
         to: undefined,
       }),

@@ -12,17 +12,20 @@ const REPORT = { 'description.txt': 'By: first\n', alpha: { 'ha-log.txt': LOG } 
 
 function shell(t: Test, files: Parameters<Test['testdir']>[0]) {
   const directory = t.testdir(files);
+  return { directory, crm: shellIn(directory) };
+}
+
+function shellIn(directory: string) {
   const settings: [string, string][] = [
     ['path.cache', directory],
     ['path.sharedir', directory],
     ['report.single_node', 'yes'],
   ];
   const { run, output } = bench(directory, { now: Date.UTC(2020, 0, 5), options: { settings } });
-  const crm = async (line: string): Promise<string> => {
+  return async (line: string): Promise<string> => {
     await run(line);
     return output();
   };
-  return { directory, crm };
 }
 
 t.test('an archive replaces only an older report', async (t) => {
@@ -95,6 +98,8 @@ t.test('template parameters are matched by their whole names', async (t) => {
 t.test('invalid script requests are refused', async (t) => {
   const { crm } = shell(t, { scripts: { 'empty.yml': 'version: 2.2\n' } });
   t.match(await crm('script run empty dry_run=ye'), 'invalid dry_run=ye');
+  t.match(await crm('script run empty dry_run'), 'invalid dry_run=:');
+  t.match(await crm('script verify empty constructor=1'), 'Unknown parameter');
   t.match(await crm(`script json '["constructor"]'`), 'Unknown command');
 });
 
@@ -135,4 +140,76 @@ t.test('options of crm report and crm_report', async (t) => {
     /Collecting from alpha.* -4 .*me@beta/s,
   );
   t.equal(read('two/alpha/ha-log.txt'), LOG);
+});
+
+t.test('timestamps without a year precede the date of the report', async (t) => {
+  const { directory, crm } = shell(t, {
+    'description.txt': 'Date: Thu Jan  2 12:00:00 CET 2020\n',
+    alpha: { 'ha-log.txt': 'Jan 01 00:00:01 alpha second\n' },
+    beta: { 'ha-log.txt': 'Dec 31 23:59:59 beta first\n' },
+  });
+  await crm(`history source ${directory}`);
+  t.match(await crm('history info'), 'Period: 2019-12-31 23:59:59 - 2020-01-01 00:00:01');
+  t.match(await crm('history log'), /first\n.*second\n/);
+});
+
+t.test('timestamps with the local offset are not shifted', async (t) => {
+  const cwd = t.testdir({ ...REPORT, alpha: { 'ha-log.txt': '2020-01-02T10:00:00+01:00 alpha line\n' } });
+  const env = { ...process.env, HOME: cwd, TZ: 'Europe/Berlin' };
+  const output = execFileSync(process.execPath, [MAIN, 'crm', '-H', cwd, 'history', 'info'], { env });
+  t.match(String(output), 'Period: 2020-01-02 10:00:00');
+});
+
+t.test("inputs are found if the log's host name is not the node name", async (t) => {
+  const log = 'Jan 02 10:00:00 alpha pacemaker-schedulerd[3]: Calculated transition 1, saving in /pe/pe-input-7.bz2\n';
+  const { directory, crm } = shell(t, { 'description.txt': '', 'alpha.example': { 'ha-log.txt': log } });
+  await crm(`history source ${directory}`);
+  t.equal(await crm('history peinputs'), `${directory}/alpha.example/pengine/pe-input-7.bz2\n`);
+});
+
+t.test('a damaged file of a report is named, and a dangling link is ignored', async (t) => {
+  const { directory, crm } = shell(t, {
+    log: { 'description.txt': '', beta: { 'ha-log.txt.gz': 'damaged' } },
+    cib: { 'description.txt': '', beta: { 'cib.xml': '<cib' } },
+    link: { ...REPORT, 'sysinfo.txt': t.fixture('symlink', 'missing') },
+  });
+  t.equal(await crm(`history source ${directory}/link`), '');
+  t.match(await crm(`history source ${directory}/cib`), /^ERROR: .*beta\/cib.xml/);
+  t.match(await crm(`history source ${directory}/log`), /^ERROR: .*beta\/ha-log.txt.gz/);
+});
+
+t.test('an event of a newer release is shown by its kind', async (t) => {
+  const event = '{"time":"2020-01-02T10:00:00.000Z","node":"alpha","kind":"novel"}\n';
+  const { directory, crm } = shell(t, { ...REPORT, alpha: { 'ha-log.txt': LOG, 'events.jsonl': event } });
+  await crm(`history source ${directory}`);
+  t.match(await crm('history events'), 'alpha: unknown event: novel\n');
+});
+
+t.test('deleting another session keeps the source', async (t) => {
+  const { directory, crm } = shell(t, { report: REPORT });
+  await crm(`history source ${directory}/report`);
+  for (const action of ['save one', 'save two', 'delete one']) await crm(`history session ${action}`);
+  t.equal(await crm('history source'), `Current source: ${directory}/report\n`);
+  await crm('history session delete two');
+  t.equal(await crm('history source'), 'Current source: live\n');
+});
+
+t.test('a later shell does not reuse a collection from selected nodes', async (t) => {
+  const { directory, crm } = shell(t, { 'pacemaker.log': LOG });
+  await crm('history setnodes alpha');
+  await crm('history log');
+  t.match(await shellIn(directory)('history log'), 'Retrieving information');
+  t.notMatch(await shellIn(directory)('history log'), 'Retrieving information');
+});
+
+t.test('templates may have CRLF, but no circular dependency', async (t) => {
+  const { crm } = shell(t, {
+    templates: {
+      dos: '\ufeff%name dos\r\n%required \r\n%% id\r\n%generate\r\nprimitive %_:id Dummy\r\n',
+      loop: '%name loop\n%depends_on loop\n%required\n%generate\n',
+    },
+  });
+  await crm('configure template new one dos');
+  t.equal(await crm('configure template show one'), 'primitive one Dummy\n');
+  t.match(await crm('configure template new two loop'), 'loop depends on itself');
 });

@@ -17,7 +17,6 @@ interface Request {
   readonly at: number;
   readonly transition?: number;
   readonly coordinator?: string;
-  readonly expected?: number;
 }
 
 interface Line {
@@ -31,7 +30,7 @@ type Rule = readonly [program: string, pattern: RegExp, read: (groups: Groups, l
 
 const OPERATION = String.raw`(?<action>\S+) operation for (?<resource>\S+) on (?<target>[^\s:]+)`;
 /** Pacemaker 3.0.1 changed its label. */
-const KEY = String.raw`transition(?:_key=| )\d+:(?<transition>\d+):(?<expected>\d+):(?<coordinator>[\w-]+)`;
+const KEY = String.raw`transition(?:_key=| )\d+:(?<transition>\d+):\d+:(?<coordinator>[\w-]+)`;
 
 const RULES: readonly Rule[] = [
   ['controld', new RegExp(`Requesting local execution of ${OPERATION}(?:.*${KEY})?`), requested],
@@ -89,8 +88,8 @@ const RULES: readonly Rule[] = [
 ];
 
 function requested(groups: Groups, { at, pending }: Line): undefined {
-  const { action, resource, target, transition, coordinator, expected } = groups;
-  const key = coordinator && { transition: Number(transition), coordinator, expected: Number(expected) };
+  const { action, resource, target, transition, coordinator } = groups;
+  const key = coordinator && { transition: Number(transition), coordinator };
   pending.operations.set(`${resource} ${action} ${target}`, { at, ...key });
 }
 
@@ -164,7 +163,7 @@ export function pacemakerEvents(
       const rule = RULES.find(([name, pattern]) => name === program && pattern.test(text));
       const at = rule && lineTime(text, now);
       if (!rule || at === undefined) continue;
-      const node = log.node || (stampOf(text, now.getFullYear())?.node ?? '');
+      const node = log.node || (stampOf(text, now)?.node ?? '');
       const pending = pendingOn.get(node) ?? { operations: new Map(), reasons: [] };
       pendingOn.set(node, pending);
       const event = rule[2](rule[1].exec(text)?.groups ?? {}, { at: Math.round(at), node, pending });

@@ -77,8 +77,7 @@ const endedBefore = ({ at }: Transition, operations: readonly Operation[]): Oper
   operations.map((operation) => (operation.at < at ? operation : { ...operation, at: at - 1 }));
 
 /** Event logs, and text logs for the nodes and times that have none. */
-function loggedFacts({ events, logs, year }: Report) {
-  const now = new Date(year, 11, 31);
+function loggedFacts({ events, logs, collected: now }: Report) {
   const coveredFrom = (node: string): number =>
     Date.parse(events.get(node)?.[0]?.time ?? '') - 1000 || Number.POSITIVE_INFINITY;
   const uncovered = logs.map(({ node, lines }) => {

@@ -445,3 +445,15 @@ t.test("a secret in a commit's comment is masked", async (t) => {
   t.equal(found?.cause.comment, 'new password=******');
   t.notMatch(JSON.stringify(found), 'S1');
 });
+
+t.test('a fencing request that was lost in a restart causes no later outage', async (t) => {
+  const facts = [
+    fact(2, 'b', { kind: 'fencing', target: 'a', action: 'reboot', client: 'stonith_admin.1' }),
+    launcher(10, 'b', 'started'),
+    fact(12, 'a', { kind: 'transition-end', transition: 1, coordinator: 'a', outcome: 'complete', actions: 0 }),
+    lost(100, 'b', 'a'),
+    ...fencing(101, 103, 'b', 'a'),
+    operation(105, 'b', 'start'),
+  ];
+  t.match(await why(analyse(facts)), { cause: { kind: 'node-lost' }, downtime: { detection: 3, fencing: 2 } });
+});

@@ -16,7 +16,7 @@ const folder = join(repository(dirname(fileURLToPath(import.meta.url))), 'test',
 const logs = new Map<string, readonly EventRecord[]>(
   ['node1', 'node2', 'node3'].map((node) => [node, readEvents(readFileSync(join(folder, `${node}.jsonl`), 'utf8'))]),
 );
-const all = { names: [], isDetailed: false, year: 2026, from: undefined, to: undefined };
+const all = { names: [], isDetailed: false, collected: new Date(2026, 11, 31), from: undefined, to: undefined };
 
 t.test('causes come before what follows from them, whatever the clocks say', async (t) => {
   const { events, clocks } = tellStory(logs, [], all);

@@ -36,7 +36,9 @@ async function incidentsIn(name: string, damage = (_directory: string): void => 
     copyFileSync(join(GOLDEN, `${name}.tar.gz`), join(scratch, `${name}.tar.gz`));
     const { directory } = openReport(join(scratch, `${name}.tar.gz`));
     damage(directory);
-    return await new Analysis((await readEvidence({ ...openReport(directory), year: 2026 })).evidence).incidents();
+    return await new Analysis(
+      (await readEvidence({ ...openReport(directory), collected: new Date(2026, 11, 31) })).evidence,
+    ).incidents();
   } finally {
     if (zone === undefined) delete process.env['TZ'];
     else process.env['TZ'] = zone;
