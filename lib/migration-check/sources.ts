@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { CibError, inFile } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
-import { Recent } from '../history/incidents/recent.js';
+import { LruCache } from '../history/incidents/lru-cache.js';
 import { openReport } from '../history/timeline/report.js';
 import { nodeError, onEach } from '../hosts/fanout.js';
 import type { Runner } from '../hosts/runner.js';
@@ -59,7 +59,7 @@ async function inputsOn(runner: Runner, node: string): Promise<SavedInput[]> {
     .filter(([file]) => INPUT_NAME.test(file))
     .map(([file, seconds]) => ({ file, written: 1000 * Number(seconds) }))
     .sort((a, b) => b.written - a.written);
-  const fetched = new Recent<number, Promise<Map<string, string>>>(2);
+  const fetched = new LruCache<number, Promise<Map<string, string>>>(2);
   const fetchFrom = async (first: number): Promise<Map<string, string>> => {
     const names = files.slice(first, first + FILES_PER_FETCH).map(({ file }) => file);
     return new Map(await pairsOf(runner, node, ['sh', '-c', PRINT_FILES, INPUT_DIRECTORY, ...names]));

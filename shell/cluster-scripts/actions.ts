@@ -1,8 +1,9 @@
 import { CibError } from '../../cib/result/error.js';
 import { evaluate, isTruthy } from './condition.js';
+import { joinedLines, spacedCib, tidyCib, withoutEmptyLines, wrapParagraphs } from './format.js';
 import {
   type Item,
-  isPart,
+  isStepValues,
   isTemplate,
   type RawAction,
   type Script,
@@ -11,7 +12,6 @@ import {
   type Values,
 } from './model.js';
 import { type Resolved, type Settings, visibleCommon } from './parameters.js';
-import { joinedLines, prose, spacedCib, tidyCib, withoutEmptyLines } from './prose.js';
 import { isYesValue } from './source.js';
 import { fill, hasTags, textOf } from './template.js';
 
@@ -57,55 +57,56 @@ export interface Action {
 /** The parameter values as plain data, for a script's helper programs. */
 export function plainSettings(script: Script, resolved: Resolved): Record<string, unknown> {
   const { settings } = resolved;
-  const run = new Run();
-  run.actions({ ...script, actions: [] }, settings);
+  const expander = new Expander();
+  expander.actions({ ...script, actions: [] }, settings);
   const plain = (from: Settings): Record<string, unknown> =>
     Object.fromEntries(
       [...from].map(([name, value]) => [
         name,
-        value instanceof Map ? plain(value) : isTemplate(value) ? run.resolve(value) : value,
+        value instanceof Map ? plain(value) : isTemplate(value) ? expander.resolve(value) : value,
       ]),
     );
   return { ...plain(settings), ...Object.fromEntries(visibleCommon(script, resolved)) };
 }
 
 /** Expands a template with the script's parameter values. */
-export function filledIn(script: Script, { settings }: Resolved, template: string): string {
-  const run = new Run();
-  run.actions({ ...script, actions: [] }, settings);
-  return run.filled(template, script);
+export function expandTemplate(script: Script, { settings }: Resolved, template: string): string {
+  const expander = new Expander();
+  expander.actions({ ...script, actions: [] }, settings);
+  return expander.filled(template, script);
 }
 
 /** Expands a script's actions. @throws CibError `EINVAL` */
 export function actionsOf(script: Script, resolved: Resolved): Action[] {
   const common = visibleCommon(script, resolved).map(([name, value]) => [name, value ?? null]);
-  return new Run().actions(script, new Map([...common, ...resolved.settings] as [string, never][]));
+  return new Expander().actions(script, new Map([...common, ...resolved.settings] as [string, never][]));
 }
 
 const MERGED: readonly string[] = ['cib', 'crm', 'install', 'service'];
 
 /** Expands actions. Values are kept per script, since a template refers to those of the script that defines it. */
-class Run {
+class Expander {
   private readonly values = new Map<object, Values>();
   private readonly expanding = new Set<Template>();
 
   actions(script: Script, settings: Settings): Action[] {
     const values: Values = new Map();
     this.values.set(script.scope, values);
-    const made = new Map<string, readonly Action[]>();
-    this.enter(values, script, script.steps, settings, made);
+    const includes = new Map<string, readonly Action[]>();
+    this.bind(values, script, script.steps, settings, includes);
     for (const step of script.steps) {
       const below = settings.get(step.name ?? '');
       const given: Settings = below instanceof Map ? below : new Map();
       if (!step.script || (!step.required && given.size === 0)) continue;
-      made.set(step.name ?? '', this.included(step.script, step, given));
-      this.enter(values, script, script.steps, settings, made);
+      includes.set(step.name ?? '', this.included(step.script, step, given));
+      this.bind(values, script, script.steps, settings, includes);
     }
     const actions: Action[] = [];
     for (const raw of script.actions) {
       const kind = (Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]).find((name) => name in raw);
       if (kind === undefined) throw new CibError('EINVAL', `Unknown action: ${Object.keys(raw).join(', ')}`);
-      const ready = kind === 'include' ? (made.get(String(raw['include'])) ?? []) : this.prepared(kind, raw, values);
+      const ready =
+        kind === 'include' ? (includes.get(String(raw['include'])) ?? []) : this.expandAction(kind, raw, values);
       for (const action of ready) add(actions, action);
     }
     return actions;
@@ -121,7 +122,13 @@ class Run {
   }
 
   /** Binds template variables to their values. */
-  private enter(into: Values, script: Script, steps: readonly Step[], settings: Settings, made: Made): void {
+  private bind(
+    into: Values,
+    script: Script,
+    steps: readonly Step[],
+    settings: Settings,
+    includes: IncludedActions,
+  ): void {
     for (const [name, value] of settings) if (!(value instanceof Map)) into.set(name, value);
     for (const step of steps) {
       // Omitted parameters and steps are defined as null.
@@ -129,24 +136,24 @@ class Run {
         if (name !== undefined && !into.has(name)) into.set(name, null);
       }
       if (step.name === undefined) {
-        this.enter(into, script, step.steps, settings, made);
+        this.bind(into, script, step.steps, settings, includes);
         continue;
       }
       const below = settings.get(step.name);
       if (!step.required && below === undefined) continue;
       const values: Values = new Map();
-      into.set(step.name, { values, text: this.madeBy(script, step, made) });
-      this.enter(values, script, step.steps, below instanceof Map ? below : new Map(), made);
+      into.set(step.name, { values, text: this.expansionOf(script, step, includes) });
+      this.bind(values, script, step.steps, below instanceof Map ? below : new Map(), includes);
     }
   }
 
-  private madeBy({ scope }: Script, step: Step, made: Made): Template | string {
-    const last = step.script ? made.get(step.name ?? '')?.at(-1) : undefined;
-    return last?.kind === 'cib' ? { template: last.value, scope, isCib: true } : (step.made ?? '');
+  private expansionOf({ scope }: Script, step: Step, includes: IncludedActions): Template | string {
+    const last = step.script ? includes.get(step.name ?? '')?.at(-1) : undefined;
+    return last?.kind === 'cib' ? { template: last.value, scope, isCib: true } : (step.expansion ?? '');
   }
 
-  private prepared(kind: ActionKind, raw: RawAction, values: Values): Action[] {
-    if ('when' in raw && !this.holds(raw['when'], values)) return [];
+  private expandAction(kind: ActionKind, raw: RawAction, values: Values): Action[] {
+    if ('when' in raw && !this.isConditionMet(raw['when'], values)) return [];
     const text = (key: string) => this.text(raw[key], values).trim();
     const isCib = kind === 'cib' || kind === 'crm';
     const value = isCib ? tidyCib(this.text(raw[kind], values, true).trim()) : text(kind);
@@ -159,9 +166,9 @@ class Run {
         value: isCib ? withoutEmptyLines(value) : value,
         packages,
         services,
-        text: shown(kind, value, packages, services, to),
+        text: displayText(kind, value, packages, services, to),
         shortdesc: 'shortdesc' in raw ? text('shortdesc') : ACTIONS[kind],
-        longdesc: prose(text('longdesc')).trim(),
+        longdesc: wrapParagraphs(text('longdesc')).trim(),
         nodes: Array.isArray(raw['nodes']) ? raw['nodes'].join(' ') : text('nodes'),
         sudo: raw['sudo'],
         force: isYesValue(raw['force']),
@@ -172,7 +179,7 @@ class Run {
   }
 
   /** Evaluates a `when` condition: a parameter name or an expression. */
-  private holds(condition: unknown, values: Values): boolean {
+  private isConditionMet(condition: unknown, values: Values): boolean {
     if (typeof condition === 'boolean') return condition;
     const text = this.text(condition, values).trim();
     if (condition == null || condition === '') return true;
@@ -203,11 +210,11 @@ class Run {
   };
 }
 
-type Made = ReadonlyMap<string, readonly Action[]>;
+type IncludedActions = ReadonlyMap<string, readonly Action[]>;
 
 function scalarOf(item: Item | undefined, resolve: (template: Template) => string) {
   if (item === undefined || typeof item !== 'object' || item === null) return item;
-  return isTemplate(item) || isPart(item) ? textOf(item, resolve) : String(item);
+  return isTemplate(item) || isStepValues(item) ? textOf(item, resolve) : String(item);
 }
 
 const listOf = (value: unknown, text: (item: unknown) => string): string[] =>
@@ -222,7 +229,7 @@ function servicesOf(value: unknown, text: (item: unknown) => string): [string, s
   );
 }
 
-function shown(
+function displayText(
   kind: ActionKind,
   value: string,
   packages: readonly string[],

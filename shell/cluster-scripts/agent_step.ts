@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { Draft, Parts } from './assemble.js';
+import type { Draft, Loaders } from './assemble.js';
 import type { Parameter, RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
@@ -9,23 +9,25 @@ import { override } from './steps.js';
  * Includes a resource agent as a step with the agent's parameters, which expands to a primitive.
  * @returns the name of the include, and the action that creates the primitive
  */
-export async function includeAgent(draft: Draft, include: Source, parts: Parts): Promise<[string, RawAction]> {
+export async function includeAgent(draft: Draft, include: Source, loaders: Loaders): Promise<[string, RawAction]> {
   const agent = textIn(include, 'agent');
-  const metadata = parseXml((await parts.agent(agent)).replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
+  const metadata = parseXml((await loaders.agent(agent)).replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
   const name = textIn(include, 'name') || metadata.get('name') || (agent.split(':').at(-1) as string);
   const step = stepNamed(draft.steps, name);
   step.longdesc = textIn(include, 'longdesc') || textOf(metadata, 'longdesc');
   step.shortdesc = (textIn(include, 'shortdesc') || textOf(metadata, 'shortdesc')).trim();
   step.required = isYesValue(include['required'] ?? true);
-  step.parameters.push(blank('id', { shortdesc: 'Identifier for the cluster resource', required: true, unique: true }));
+  step.parameters.push(
+    newParameter('id', { shortdesc: 'Identifier for the cluster resource', required: true, unique: true }),
+  );
   for (const element of metadata.child('parameters')?.elements('parameter') ?? []) describe(step, element);
-  for (const wanted of records(include['parameters'])) {
-    const parameter = parameterNamed(step, textIn(wanted, 'name'));
+  for (const overrides of records(include['parameters'])) {
+    const parameter = parameterNamed(step, textIn(overrides, 'name'));
     parameter.advanced = false;
-    override(parameter, wanted, draft.scope);
+    override(parameter, overrides, draft.scope);
   }
   hoistOrScope(draft, step, agent, textIn(include, 'ops'));
-  return [name, { cib: step.made }];
+  return [name, { cib: step.expansion }];
 }
 
 function stepNamed(steps: Step[], name: string): Step {
@@ -40,12 +42,12 @@ function stepNamed(steps: Step[], name: string): Step {
 function parameterNamed(step: Step, name: string): Parameter {
   const found = step.parameters.find((parameter) => parameter.name === name);
   if (found) return found;
-  const parameter = blank(name, {});
+  const parameter = newParameter(name, {});
   step.parameters.push(parameter);
   return parameter;
 }
 
-const blank = (name: string, given: Partial<Parameter>): Parameter => ({
+const newParameter = (name: string, given: Partial<Parameter>): Parameter => ({
   name,
   shortdesc: '',
   longdesc: '',
@@ -90,7 +92,7 @@ function hoistOrScope(draft: Draft, step: Step, agent: string, operations: strin
       return `{{#${path}}}${name}="{{${path}}}"{{/${path}}}`;
     });
   const head = `primitive {{${prefix}id}} ${agent}`;
-  step.made = { template: [head, ...parameters, ...lines].join('\n\t'), scope: draft.scope, isCib: true };
+  step.expansion = { template: [head, ...parameters, ...lines].join('\n\t'), scope: draft.scope, isCib: true };
   if (!hoisted) return;
   delete step.name;
   if (!base) return;

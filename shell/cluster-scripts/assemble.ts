@@ -6,7 +6,7 @@ import { stepsOf } from './steps.js';
 import { includeScript } from './subscript.js';
 
 /** Loaders for a script's includes. */
-export interface Parts {
+export interface Loaders {
   /** An agent's metadata XML. @throws CibError if there is none */
   agent(name: string): Promise<string>;
   /** Another script. @throws CibError if there is none */
@@ -25,7 +25,7 @@ export async function assemble(
   name: string,
   source: Source,
   directory: string | undefined,
-  parts: Parts,
+  loaders: Loaders,
 ): Promise<Script> {
   const { version } = source;
   if (String(version) !== String(FORMAT)) {
@@ -35,8 +35,8 @@ export async function assemble(
   const draft: Draft = { name, scope, steps: stepsOf(source, scope) };
   const includes = new Map<string, RawAction>();
   for (const include of records(source['include'])) {
-    if ('agent' in include) includes.set(...(await includeAgent(draft, include, parts)));
-    else if ('script' in include) includes.set(...(await includeScript(draft, include, parts)));
+    if ('agent' in include) includes.set(...(await includeAgent(draft, include, loaders)));
+    else if ('script' in include) includes.set(...(await includeScript(draft, include, loaders)));
     else throw new CibError('EINVAL', `Unknown include type: ${Object.keys(include).join(', ')}`);
   }
   const actions = records(source['actions']).map(({ include, ...action }) => {
@@ -53,8 +53,8 @@ export async function assemble(
     scope,
     directory,
     category: textIn(source, 'category') || 'Custom',
-    shortdesc: described(source, draft.steps, 'shortdesc'),
-    longdesc: described(source, draft.steps, 'longdesc'),
+    shortdesc: takeDescription(source, draft.steps, 'shortdesc'),
+    longdesc: takeDescription(source, draft.steps, 'longdesc'),
     steps: draft.steps,
     // By default, each include is an action.
     actions: 'actions' in source ? actions : [...includes.values()],
@@ -62,7 +62,7 @@ export async function assemble(
 }
 
 /** A script without a description takes that of its first step. */
-function described(source: Source, steps: readonly Step[], key: 'shortdesc' | 'longdesc'): string {
+function takeDescription(source: Source, steps: readonly Step[], key: 'shortdesc' | 'longdesc'): string {
   const own = textIn(source, key);
   const [first] = steps;
   if (own !== '' || !first) return own;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
-import { assemble, type Parts } from './assemble.js';
+import { assemble, type Loaders } from './assemble.js';
 import type { Script } from './model.js';
 import { readYaml, type Source } from './source.js';
 
@@ -18,7 +18,7 @@ export class Catalog {
   constructor(
     directories: readonly string[],
     private readonly own: ReadonlyMap<string, Source>,
-    private readonly agent: Parts['agent'],
+    private readonly agent: Loaders['agent'],
   ) {
     for (const directory of directories) {
       for (const [name, file] of scriptsIn(directory)) if (!this.files.has(name)) this.files.set(name, file);

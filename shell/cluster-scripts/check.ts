@@ -3,9 +3,9 @@ import type { Parameter } from './model.js';
 import { isYesValue } from './source.js';
 
 /** Validates and normalizes a parameter value. Problems are added to `errors`. */
-export function checked(parameter: Parameter, given: unknown, errors: string[]): string {
+export function validateValue(parameter: Parameter, given: unknown, errors: string[]): string {
   const value = given == null ? '' : String(given);
-  const wrong = (problem: string) => void errors.push(`${parameter.name}=${value} ${problem}`);
+  const reportError = (problem: string) => void errors.push(`${parameter.name}=${value} ${problem}`);
   switch (parameter.type) {
     case '':
     case 'string':
@@ -13,28 +13,28 @@ export function checked(parameter: Parameter, given: unknown, errors: string[]):
     case 'boolean':
       return isYesValue(given) ? 'true' : 'false';
     case 'integer':
-      if (!INTEGER.test(value)) wrong('is not an integer');
+      if (!INTEGER.test(value)) reportError('is not an integer');
       break;
     case 'resource':
-      if (!/^[a-z0-9_#$-][^\s=]*$/i.test(value)) wrong('invalid resource identifier');
+      if (!/^[a-z0-9_#$-][^\s=]*$/i.test(value)) reportError('invalid resource identifier');
       break;
     case 'enum':
-      return oneOf(parameter.values, value, wrong);
+      return oneOf(parameter.values, value, reportError);
     case 'ip_address':
-      if (!isAddress(value)) wrong('is not an IP address');
+      if (!isAddress(value)) reportError('is not an IP address');
       break;
     case 'ip_network':
-      if (!isNetwork(value)) wrong('is not a valid IP network');
+      if (!isNetwork(value)) reportError('is not a valid IP network');
       break;
     case 'port':
-      if (!INTEGER.test(value)) wrong('is not a valid port');
-      else if (Number(value) < 0 || Number(value) > 65535) wrong('is out of port range');
+      if (!INTEGER.test(value)) reportError('is not a valid port');
+      else if (Number(value) < 0 || Number(value) > 65535) reportError('is out of port range');
       break;
     case 'email':
-      if (!/^[^@]+@[^@]+/.test(value)) wrong('is not a valid email address');
+      if (!/^[^@]+@[^@]+/.test(value)) reportError('is not a valid email address');
       break;
     default:
-      wrong(`is unknown type ${parameter.type}`);
+      reportError(`is unknown type ${parameter.type}`);
   }
   return value;
 }
@@ -48,13 +48,13 @@ function isNetwork(value: string): boolean {
   return isAddress(address) && more.length === 0 && (bits === undefined || /^\d+$/.test(bits));
 }
 
-function oneOf(values: unknown, value: string, wrong: (problem: string) => void): string {
+function oneOf(values: unknown, value: string, reportError: (problem: string) => void): string {
   if (values == null) {
-    wrong('enum without list of values');
+    reportError('enum without list of values');
     return value;
   }
   const known = Array.isArray(values) ? values.map(String) : String(values).split(/[\s,]+/);
   const found = known.find((one) => one.toLowerCase() === value.toLowerCase());
-  if (found === undefined) wrong(`does not match '${known.join('|')}'`);
+  if (found === undefined) reportError(`does not match '${known.join('|')}'`);
   return found ?? value;
 }

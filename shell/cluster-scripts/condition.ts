@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 
 /**
- * Conditions of actions, in the part of Python's expressions that crmsh has for them: names,
+ * Evaluates `when` conditions, in the subset of Python expressions that crmsh supports: names,
  * strings, numbers, comparisons, `in`, `is`, `not`, `and`, `or`, and `a if b else c`.
  */
 
@@ -19,7 +19,7 @@ export function evaluate(expression: string, named: (name: string) => Result | u
   const tokens = tokensOf(expression);
   const state: State = { tokens, at: 0, expression, named };
   if (tokens.length === 0) return false;
-  const result = choice(state);
+  const result = conditional(state);
   if (state.at < tokens.length) fail(state);
   return result;
 }
@@ -61,25 +61,25 @@ function take(state: State, ...words: string[]): string | undefined {
   return token.word;
 }
 
-function choice(state: State): Result {
-  const value = either(state);
+function conditional(state: State): Result {
+  const value = disjunction(state);
   if (!take(state, 'if')) return value;
-  const condition = either(state);
+  const condition = disjunction(state);
   if (!take(state, 'else')) fail(state);
-  const other = choice(state);
+  const other = conditional(state);
   return isTruthy(condition) ? value : other;
 }
 
-function either(state: State): Result {
-  let value = both(state);
+function disjunction(state: State): Result {
+  let value = conjunction(state);
   while (take(state, 'or')) {
-    const next = both(state);
+    const next = conjunction(state);
     if (!isTruthy(value)) value = next;
   }
   return value;
 }
 
-function both(state: State): Result {
+function conjunction(state: State): Result {
   let value = negation(state);
   while (take(state, 'and')) {
     const next = negation(state);
@@ -125,7 +125,7 @@ function compare(operator: string, left: Result, right: Result): boolean {
 
 function operand(state: State): Result {
   if (take(state, '(')) {
-    const inner = choice(state);
+    const inner = conditional(state);
     if (!take(state, ')')) fail(state);
     return inner;
   }

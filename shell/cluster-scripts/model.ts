@@ -19,10 +19,10 @@ export interface Template {
 export type Scalar = string | number | boolean;
 
 /** The value of a template variable. */
-export type Item = Scalar | Template | Part | readonly Item[] | null;
+export type Item = Scalar | Template | StepValues | readonly Item[] | null;
 
 /** A step's values, and the text that the step expands to. */
-export interface Part {
+export interface StepValues {
   readonly values: Values;
   text: Template | string;
 }
@@ -55,12 +55,12 @@ export interface Step {
   /** The included script. */
   script?: Script;
   /** The crm syntax of an included agent's primitive. */
-  made?: Template;
+  expansion?: Template;
   /** The keys present in the source, which the JSON output mirrors. */
   readonly has: ReadonlySet<'parameters' | 'steps'>;
 }
 
-/** As written: one key names the kind of action. */
+/** An action as parsed from the source. One key names its kind. */
 export type RawAction = Readonly<Record<string, unknown>>;
 
 export interface Script {
@@ -76,12 +76,12 @@ export interface Script {
 }
 
 /** The user's parameter values, nested by step. */
-export type Given = { readonly [name: string]: unknown };
+export type UserValues = { readonly [name: string]: unknown };
 
 export const isTemplate = (item: unknown): item is Template =>
   typeof item === 'object' && item !== null && 'template' in item;
 
-export const isPart = (item: unknown): item is Part => isRecord(item) && 'values' in item;
+export const isStepValues = (item: unknown): item is StepValues => isRecord(item) && 'values' in item;
 
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

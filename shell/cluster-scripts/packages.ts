@@ -9,7 +9,7 @@ const MANAGERS: readonly (readonly [program: string, install: string])[] = [
 ];
 
 /** A command that installs packages with the node's package manager. */
-export function installing(packages: readonly string[]): readonly string[] {
+export function installCommand(packages: readonly string[]): readonly string[] {
   const branches = MANAGERS.map(
     ([program, install]) => `command -v ${program} >/dev/null 2>&1 && exec ${install} "$@"`,
   );
@@ -23,7 +23,7 @@ export function installing(packages: readonly string[]): readonly string[] {
 }
 
 /** A command that brings a service into a state: start, stop, restart, enable, disable … */
-export function settingService(name: string, state: string): readonly string[] {
+export function serviceCommand(name: string, state: string): readonly string[] {
   return [
     '/bin/sh',
     '-c',

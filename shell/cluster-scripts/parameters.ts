@@ -1,6 +1,14 @@
 import { CibError } from '../../cib/result/error.js';
-import { checked } from './check.js';
-import { type Given, isRecord, type Parameter, type Scalar, type Script, type Step, type Template } from './model.js';
+import { validateValue } from './check.js';
+import {
+  isRecord,
+  type Parameter,
+  type Scalar,
+  type Script,
+  type Step,
+  type Template,
+  type UserValues,
+} from './model.js';
 
 /** Parameters that every script has. */
 export const COMMON = {
@@ -36,7 +44,7 @@ export const visibleCommon = (script: Script, { common }: Resolved): [string, st
   Object.entries(common).filter(([name]) => !isShadowed(script, name));
 
 /** `a=1 b:c=2` as a tree. */
-export function givenBy(pairs: readonly string[]): Given {
+export function parseAssignments(pairs: readonly string[]): UserValues {
   const given: Record<string, unknown> = {};
   for (const pair of pairs) {
     const equals = pair.indexOf('=');
@@ -55,7 +63,7 @@ export function givenBy(pairs: readonly string[]): Given {
  * Validates the user's parameters and adds the defaults.
  * @throws CibError `EINVAL` for unknown, invalid or missing parameters
  */
-export function resolve(script: Script, given: Given): Resolved {
+export function resolve(script: Script, given: UserValues): Resolved {
   const own: Record<string, unknown> = {};
   const common: Record<string, string | undefined> = Object.fromEntries(
     Object.entries(COMMON).map(([name, entry]) => [name, 'initial' in entry ? entry.initial : undefined]),
@@ -69,7 +77,7 @@ export function resolve(script: Script, given: Given): Resolved {
   const settings = settingsOf(script, own, [], errors);
   if (errors.length > 0) throw new CibError('EINVAL', errors[0] as string, {}, errors.slice(1));
   const missing: string[] = [];
-  complete(settings, script, [], true, missing);
+  applyDefaults(settings, script, [], true, missing);
   if (missing.length > 0) throw new CibError('EINVAL', `Missing required parameter(s): ${missing.join(', ')}`);
   return { settings, common: common as Resolved['common'] };
 }
@@ -79,7 +87,7 @@ interface Holder {
   readonly parameters?: readonly Parameter[];
 }
 
-function settingsOf(holder: Holder, given: Given, path: readonly string[], errors: string[]): Settings {
+function settingsOf(holder: Holder, given: UserValues, path: readonly string[], errors: string[]): Settings {
   const settings: Settings = new Map();
   for (const [name, value] of Object.entries(given)) {
     const direct = settingFor(holder, name, value, path, errors);
@@ -112,7 +120,7 @@ function settingFor(
   errors: string[],
 ): Scalar | Settings | undefined {
   const parameter = holder.parameters?.find((one) => one.name === name);
-  if (parameter) return checked(parameter, value, errors);
+  if (parameter) return validateValue(parameter, value, errors);
   const step = holder.steps.find((one) => one.name === name);
   if (!step) return undefined;
   if (isRecord(value)) return settingsOf(step, value, [...path, name], errors);
@@ -121,7 +129,7 @@ function settingFor(
 }
 
 /** Adds defaults and lists missing parameters. An optional step becomes required once it has a value. */
-function complete(
+function applyDefaults(
   settings: Settings,
   holder: Holder & { readonly required?: boolean },
   path: readonly string[],
@@ -129,21 +137,21 @@ function complete(
   missing: string[],
 ): void {
   const required = holder.required === undefined ? needed : needed && (holder.required || settings.size > 0);
-  for (const { name, value, required: must } of holder.parameters ?? []) {
+  for (const { name, value, required: isMandatory } of holder.parameters ?? []) {
     if (settings.has(name)) continue;
     if (value !== undefined) settings.set(name, value);
-    else if (required && must) missing.push([...path, name].join(':'));
+    else if (required && isMandatory) missing.push([...path, name].join(':'));
   }
   for (const step of holder.steps) {
     const known = step.name === undefined ? undefined : settings.get(step.name);
     if (!step.required && known === undefined) continue;
-    const begun = step.required || (known instanceof Map && known.size > 0);
+    const isUsed = step.required || (known instanceof Map && known.size > 0);
     if (step.name === undefined) {
-      complete(settings, step, path, begun && required, missing);
+      applyDefaults(settings, step, path, isUsed && required, missing);
       continue;
     }
     const below: Settings = known instanceof Map ? known : new Map();
     settings.set(step.name, below);
-    complete(below, step, [...path, step.name], begun && required, missing);
+    applyDefaults(below, step, [...path, step.name], isUsed && required, missing);
   }
 }

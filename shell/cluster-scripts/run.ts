@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Runner } from '../../lib/hosts/runner.js';
 import { type Action, actionsOf } from './actions.js';
-import type { Given, Script } from './model.js';
+import { Executor } from './executor.js';
+import type { Script, UserValues } from './model.js';
 import { resolve } from './parameters.js';
 import type { Progress } from './progress.js';
 import { isYesValue } from './source.js';
-import { Stage } from './stage.js';
 
 /** The dependencies of a script run. */
 export interface ScriptHost {
@@ -23,10 +23,15 @@ export interface ScriptHost {
 
 /**
  * Run a script, or a single action of it.
- * @returns whether all went well
+ * @returns whether every action succeeded
  * @throws CibError `EINVAL` if it cannot be run with these parameters
  */
-export async function runScript(script: Script, given: Given, progress: Progress, host: ScriptHost): Promise<boolean> {
+export async function runScript(
+  script: Script,
+  given: UserValues,
+  progress: Progress,
+  host: ScriptHost,
+): Promise<boolean> {
   const resolved = resolve(script, given);
   const { common } = resolved;
   if (!isYesValue(common.dry_run) && !/^(?:no?|false|off|0)$/i.test(common.dry_run ?? 'no')) {
@@ -35,25 +40,25 @@ export async function runScript(script: Script, given: Given, progress: Progress
   const actions = actionsOf(script, resolved);
   const nodes = common.nodes ? common.nodes.split(/[\s,]+/).filter(Boolean) : await host.nodes();
   if (nodes.length === 0) throw new CibError('EINVAL', 'No hosts');
-  const chosen = chosenFrom(actions, common.action, common.statefile);
+  const chosen = selectActions(actions, common.action, common.statefile);
   progress.started(script, nodes);
-  const stage = new Stage(script, resolved, nodes, isYesValue(common.dry_run), progress, host);
+  const executor = new Executor(script, resolved, nodes, isYesValue(common.dry_run), progress, host);
   try {
-    await stage.prepare(chosen);
-    if (common.statefile && common.action !== '1') stage.restore(common.statefile);
+    await executor.prepare(chosen);
+    if (common.statefile && common.action !== '1') executor.restore(common.statefile);
     for (const action of chosen) {
-      const { ok, output } = await stage.perform(action);
+      const { ok, output } = await executor.perform(action);
       progress.finished(action, ok, output);
-      if (common.statefile) stage.keep(common.statefile);
+      if (common.statefile) executor.saveState(common.statefile);
       if (!ok) return false;
     }
     return true;
   } finally {
-    await stage.clear();
+    await executor.cleanUp();
   }
 }
 
-function chosenFrom(
+function selectActions(
   actions: readonly Action[],
   number: string | undefined,
   statefile: string | undefined,

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Draft, Parts } from './assemble.js';
+import type { Draft, Loaders } from './assemble.js';
 import type { RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
@@ -8,8 +8,8 @@ import { override } from './steps.js';
  * Includes another script as a step that contains its steps.
  * @returns the name of the include, and the action that runs the script
  */
-export async function includeScript(draft: Draft, include: Source, parts: Parts): Promise<[string, RawAction]> {
-  const script = await parts.script(textIn(include, 'script'));
+export async function includeScript(draft: Draft, include: Source, loaders: Loaders): Promise<[string, RawAction]> {
+  const script = await loaders.script(textIn(include, 'script'));
   const name = textIn(include, 'name') || script.name;
   const step: Step = {
     name,
@@ -21,11 +21,11 @@ export async function includeScript(draft: Draft, include: Source, parts: Parts)
     script,
     has: new Set(['steps'] as const),
   };
-  for (const wanted of records(include['parameters'])) {
-    if ('step' in wanted && !('name' in wanted)) {
-      const inner = stepNamed(name, step.steps, textIn(wanted, 'step'));
-      for (const parameter of records(wanted['parameters'])) change(inner, parameter, name, draft);
-    } else change(stepNamed(name, step.steps, ''), wanted, name, draft);
+  for (const overrides of records(include['parameters'])) {
+    if ('step' in overrides && !('name' in overrides)) {
+      const inner = stepNamed(name, step.steps, textIn(overrides, 'step'));
+      for (const parameter of records(overrides['parameters'])) overrideParameter(inner, parameter, name, draft);
+    } else overrideParameter(stepNamed(name, step.steps, ''), overrides, name, draft);
   }
   draft.steps.push(step);
   return [name, { include: name }];
@@ -47,9 +47,9 @@ function stepNamed(script: string, steps: readonly Step[], name: string): Step {
   throw new CibError('EINVAL', problem);
 }
 
-function change(step: Step, wanted: Source, script: string, { scope }: Draft): void {
-  const name = textIn(wanted, 'name');
+function overrideParameter(step: Step, overrides: Source, script: string, { scope }: Draft): void {
+  const name = textIn(overrides, 'name');
   const parameter = step.parameters.find((one) => one.name === name);
   if (!parameter) throw new CibError('EINVAL', `Referenced parameter '${name}' not found in '${script}'`);
-  override(parameter, wanted, scope);
+  override(parameter, overrides, scope);
 }

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { type Item, isPart, isTemplate, type Template, type Values } from './model.js';
+import { type Item, isStepValues, isTemplate, type Template, type Values } from './model.js';
 
 const TAG = /\{\{([#^])?([A-Za-z0-9#$:_-]+)\}\}/;
 
@@ -38,7 +38,7 @@ function filled(template: string, context: readonly Values[], resolve: Resolve, 
     if (at < 0) throw new CibError('EINVAL', `Unclosed conditional: ${tag[0]}`);
     const body = rest.slice(0, at);
     rest = rest.slice(at + end.length);
-    // A tag that has a line to itself leaves no empty one behind.
+    // A block tag on its own line leaves no empty line.
     if (body.startsWith('\n') && (text === '' || text.endsWith('\n'))) text = text.slice(0, -1);
     for (const inner of contexts(block === '^', item, path, context)) text += filled(body, inner, resolve, isCib);
     if (text.endsWith('\n') && rest.startsWith('\n')) rest = rest.slice(1);
@@ -62,8 +62,8 @@ function nested([first = '', ...rest]: readonly string[], item: Item): Values {
 function lookUp(path: readonly string[], context: readonly Values[]): Item {
   for (const values of context) {
     let item: Item | undefined = { values, text: '' };
-    for (const name of path) item = isPart(item) ? item.values.get(name) : undefined;
-    if (isPart(item)) item = item.text;
+    for (const name of path) item = isStepValues(item) ? item.values.get(name) : undefined;
+    if (isStepValues(item)) item = item.text;
     if (item !== undefined && item !== null) return item;
   }
   return null;
@@ -72,7 +72,7 @@ function lookUp(path: readonly string[], context: readonly Values[]): Item {
 export function textOf(item: Item, resolve: Resolve): string {
   if (item === null) return '';
   if (isTemplate(item)) return resolve(item);
-  if (isPart(item)) return textOf(item.text, resolve);
+  if (isStepValues(item)) return textOf(item.text, resolve);
   return String(item);
 }
 

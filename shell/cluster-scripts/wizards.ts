@@ -1,7 +1,7 @@
 import { FORMAT, type Source } from './source.js';
 
 const parameter = (name: string, rest: Source = {}): Source => ({ name, ...rest });
-const needed = (name: string, rest: Source = {}): Source => ({ name, required: true, ...rest });
+const required = (name: string, rest: Source = {}): Source => ({ name, required: true, ...rest });
 
 const operations = (start: string, stop: string, interval: string, timeout: string): string =>
   `op start timeout=${start}\nop stop timeout=${stop}\nop monitor interval=${interval} timeout=${timeout}`;
@@ -32,8 +32,8 @@ const VIRTUAL_IP: Source = {
       agent: 'ocf:heartbeat:IPaddr2',
       name: 'virtual-ip',
       parameters: [
-        needed('id', { type: 'resource' }),
-        needed('ip', { type: 'ip_address' }),
+        required('id', { type: 'resource' }),
+        required('ip', { type: 'ip_address' }),
         parameter('cidr_netmask', { type: 'integer' }),
         parameter('nic', { type: 'string' }),
       ],
@@ -53,10 +53,10 @@ const FILESYSTEM: Source = {
       agent: 'ocf:heartbeat:Filesystem',
       name: 'filesystem',
       parameters: [
-        needed('id', { type: 'resource' }),
-        needed('device', { type: 'string' }),
-        needed('directory', { type: 'string' }),
-        needed('fstype', { type: 'string' }),
+        required('id', { type: 'resource' }),
+        required('device', { type: 'string' }),
+        required('directory', { type: 'string' }),
+        required('fstype', { type: 'string' }),
         parameter('options', { type: 'string' }),
       ],
       ops: operations('60s', '60s', '20s', '40s'),
@@ -75,8 +75,8 @@ const MAILTO: Source = {
       agent: 'ocf:heartbeat:MailTo',
       name: 'mailto',
       parameters: [
-        needed('id', { type: 'resource' }),
-        needed('email', { type: 'email' }),
+        required('id', { type: 'resource' }),
+        required('email', { type: 'email' }),
         parameter('subject', { type: 'string' }),
       ],
       ops: operations('10s', '10s', '10s', '10s'),
@@ -130,10 +130,10 @@ const EXPORTFS: Source = {
       agent: 'ocf:heartbeat:exportfs',
       name: 'exportfs',
       parameters: [
-        needed('id', { type: 'resource' }),
-        needed('fsid', { type: 'string' }),
-        needed('directory', { type: 'string' }),
-        needed('options', { type: 'string' }),
+        required('id', { type: 'resource' }),
+        required('fsid', { type: 'string' }),
+        required('directory', { type: 'string' }),
+        required('options', { type: 'string' }),
         parameter('clientspec', { type: 'string', value: '*' }),
       ],
       ops: operations('40s', '120s', '30s', '20s'),
@@ -152,7 +152,7 @@ const NFSSERVER: Source = {
     {
       agent: 'ocf:heartbeat:nfsserver',
       name: 'nfsserver',
-      parameters: [needed('id', { type: 'resource' }), needed('nfs_shared_infodir', { type: 'string' })],
+      parameters: [required('id', { type: 'resource' }), required('nfs_shared_infodir', { type: 'string' })],
       ops: operations('40s', '20s', '10s', '20s'),
     },
     { ...FILES, required: true },
@@ -178,7 +178,7 @@ const DATABASE: Source = {
       agent: 'ocf:heartbeat:mysql',
       name: 'database',
       parameters: [
-        needed('id', { type: 'resource' }),
+        required('id', { type: 'resource' }),
         parameter('datadir', { type: 'string' }),
         parameter('config', { type: 'string' }),
       ],

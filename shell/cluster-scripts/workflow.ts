@@ -18,24 +18,24 @@ export function readWorkflow(text: string, file: string): Source {
     const template = readTemplate(join(dirname(file), '..', 'templates', `${use.get('type') ?? name}.xml`));
     steps.push({
       name,
-      shortdesc: own(template, 'shortdesc').trim() || own(use, 'stepdesc').trim(),
-      longdesc: own(template, 'longdesc'),
+      shortdesc: childText(template, 'shortdesc').trim() || childText(use, 'stepdesc').trim(),
+      longdesc: childText(template, 'longdesc'),
       required: true,
       parameters: parametersOf(template).map((parameter) => overridden(parameter, use)),
     });
-    actions.push({ cib: handles(name, template.child('crm_script')) });
+    actions.push({ cib: toTemplate(name, template.child('crm_script')) });
   }
   const parameters = workflow.child('parameters');
   return {
     version: FORMAT,
     category: workflow.get('category') || 'Wizard',
-    shortdesc: own(workflow, 'shortdesc').trim(),
-    longdesc: own(workflow, 'longdesc'),
+    shortdesc: childText(workflow, 'shortdesc').trim(),
+    longdesc: childText(workflow, 'longdesc'),
     steps: [
-      { shortdesc: parameters ? own(parameters, 'stepdesc').trim() : '', parameters: parametersOf(workflow) },
+      { shortdesc: parameters ? childText(parameters, 'stepdesc').trim() : '', parameters: parametersOf(workflow) },
       ...steps,
     ],
-    actions: [...actions, { cib: handles('', workflow.child('crm_script')) }],
+    actions: [...actions, { cib: toTemplate('', workflow.child('crm_script')) }],
   };
 }
 
@@ -49,15 +49,16 @@ function readTemplate(file: string): Element {
 }
 
 /** Keeps white space between two elements, which matters in a script, from being dropped. */
-const BETWEEN = '\ue000';
+const SPACE_MARKER = '\ue000';
 
 const parsed = (text: string): Element =>
   parseXml(
-    text.replace(/<crm_script>.*?<\/crm_script>/gs, (script) => script.replace(/>(\s+)(?=<)/g, `>${BETWEEN}$1`)),
+    text.replace(/<crm_script>.*?<\/crm_script>/gs, (script) => script.replace(/>(\s+)(?=<)/g, `>${SPACE_MARKER}$1`)),
   );
 
 /** The text of all children of that name. */
-const own = (element: Element, name: string): string => [...element.elements(name)].map((child) => child.text).join('');
+const childText = (element: Element, name: string): string =>
+  [...element.elements(name)].map((child) => child.text).join('');
 
 const parametersOf = (element: Element): Source[] =>
   [...(element.child('parameters')?.elements('parameter') ?? [])].map((parameter) => {
@@ -69,8 +70,8 @@ const parametersOf = (element: Element): Source[] =>
       unique: parameter.get('unique') ?? false,
       type: content?.get('type') ?? 'string',
       ...(value ? { value } : {}),
-      shortdesc: own(parameter, 'shortdesc').trim(),
-      longdesc: own(parameter, 'longdesc'),
+      shortdesc: childText(parameter, 'shortdesc').trim(),
+      longdesc: childText(parameter, 'longdesc'),
     };
   });
 
@@ -81,14 +82,14 @@ function overridden(parameter: Source, use: Element): Source {
 }
 
 /** Converts `insert` and `if` elements to template tags. */
-function handles(scope: string, script: Element | undefined): string {
+function toTemplate(scope: string, script: Element | undefined): string {
   if (!script) throw new CibError('EINVAL', 'the workflow has no crm_script');
   const tag = (sign: string, name: string, within = scope) => `{{${sign}${within ? `${within}:` : ''}${name}}}`;
   return script.children
     .map((child) => {
-      if (child.kind !== 'element') return child.kind === 'text' ? child.text.replaceAll(BETWEEN, '') : '';
+      if (child.kind !== 'element') return child.kind === 'text' ? child.text.replaceAll(SPACE_MARKER, '') : '';
       const condition = child.name === 'if' ? child.get('set') : undefined;
-      if (condition) return tag('#', condition) + handles(scope, child) + tag('/', condition);
+      if (condition) return tag('#', condition) + toTemplate(scope, child) + tag('/', condition);
       if (child.name === 'insert') return tag('', child.get('param') ?? '', child.get('from_template') ?? scope);
       return '';
     })

@@ -33,7 +33,7 @@ export function instantiate(
   onInclude: (template: string) => void,
 ): string {
   const parts: Parts = { head: [], body: [], prefixes: [] };
-  for (const template of templates) pull(template, parts, load, onInclude);
+  for (const template of templates) addTemplate(template, parts, load, onInclude);
   const values = new Map(Object.entries({ id: name, ...parameters }));
   const filled = parts.head.map((line) => {
     const [marker, parameter = ''] = line.trim().split(/\s+/);
@@ -42,7 +42,7 @@ export function instantiate(
     return `%% ${parameter}  ${/^[^"']*\s[^"']*$/.test(value) ? `"${value}"` : value}`;
   });
   const prefix = new RegExp(`%(${parts.prefixes.join('|')})([^:]|$)`, 'g');
-  const body = chosen(parts.body.map((line) => line.replace(prefix, '$1$2')));
+  const body = evaluateConditionals(parts.body.map((line) => line.replace(prefix, '$1$2')));
   return [
     `# Configuration: ${name}`,
     '',
@@ -58,7 +58,7 @@ export function instantiate(
 }
 
 /** Adds a template and its dependencies. @returns the prefix of its parameters */
-function pull(
+function addTemplate(
   template: string,
   parts: Parts,
   load: LoadTemplate,
@@ -78,7 +78,7 @@ function pull(
   for (const line of head) {
     const [word, needed] = line.split(/\s+/);
     if (word !== '%depends_on' || needed === undefined) continue;
-    const prefix = pull(needed, parts, load, onInclude, [...ancestors, template]);
+    const prefix = addTemplate(needed, parts, load, onInclude, [...ancestors, template]);
     body = body.map((text) => text.replaceAll(`%${needed}`, `%${prefix}`));
   }
   const own = head.find((line) => line.startsWith('%name '))?.split(/\s+/)[1] as string;
@@ -108,7 +108,7 @@ function unique(name: string, taken: readonly string[]): string {
 }
 
 /** Evaluates `%if VALUE`, `%else` and `%fi`. A condition is true if its value has been substituted. */
-function chosen(lines: readonly string[]): string[] {
+function evaluateConditionals(lines: readonly string[]): string[] {
   const kept: string[] = [];
   let keep: boolean | undefined;
   for (const line of lines) {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
+import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
-import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../lib/history/incidents/words.js';
 import type { IncidentList } from '../queries/incidents.js';
 import type { ClusterView } from '../view/view.js';
 import { get } from './request.js';

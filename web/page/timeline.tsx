@@ -1,5 +1,5 @@
+import { downText, longestFirst, secondsText } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
-import { downText, longestFirst, secondsText } from '../../lib/history/incidents/words.js';
 import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
 const MAX_RESOURCES = 6;

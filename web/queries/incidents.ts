@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
+import { unplannedFirst } from '../../lib/history/incidents/format.js';
 import type { Incident } from '../../lib/history/incidents/incident.js';
-import { unplannedFirst } from '../../lib/history/incidents/words.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 
 export interface IncidentList {

@@ -1,6 +1,7 @@
 /** The geometry of an incident's timeline. */
+
+import { secondsText } from '../../lib/history/incidents/format.js';
 import type { Incident, Step } from '../../lib/history/incidents/incident.js';
-import { secondsText } from '../../lib/history/incidents/words.js';
 
 export interface Axis {
   /** Labelled with the time since the first resource went down. */

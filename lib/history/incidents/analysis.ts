@@ -1,4 +1,4 @@
-/** From evidence to interruptions and incidents. Scheduler inputs are read and replayed only as they are needed. */
+/** Derives interruptions and incidents from evidence. Scheduler inputs are read and replayed on demand. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
@@ -17,13 +17,13 @@ import {
 } from './downtime.js';
 import { beginOf, type Evidence, type Fact, type Operation, ofKind, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
-import { isOrdered, type Outage, outagesIn } from './outages.js';
+import { isScheduledStop, type Outage, outagesIn } from './outages.js';
 import { newIdOf } from './renames.js';
 import { Replays } from './replay/replays.js';
 import { restartsIn } from './restarts.js';
 import { Transitions } from './transitions.js';
 
-/** A longer chain is shown by its ends. */
+/** The middle of a longer chain is omitted. */
 const MAX_LINKS = 6;
 const PLANNED: ReadonlySet<Cause['kind']> = new Set(['commit', 'time', 'join', 'shutdown', 'cleanup']);
 const NEVER = Number.POSITIVE_INFINITY;
@@ -40,7 +40,7 @@ function maskedFact(fact: Fact, secrets: RegExp | undefined): Fact {
 }
 
 /** An outage classified by the configuration at its time. */
-interface Finding {
+interface ClassifiedOutage {
   readonly outage: Outage;
   readonly isPartial: boolean;
   readonly isDeleted: boolean;
@@ -56,7 +56,7 @@ export class Analysis {
   private readonly causes: Causes;
   private readonly fencing: readonly Span[];
   private readonly operations: ReadonlyMap<Operation, Span>;
-  /** Without recurring operations. */
+  /** The non-recurring operations of each resource. */
   private readonly byResource = new Map<string, Operation[]>();
   private readonly neighbourhoods = new Map<Transition | undefined, (resource: string) => Neighbourhood>();
 
@@ -84,7 +84,7 @@ export class Analysis {
   async incidents(): Promise<Incident[]> {
     const byCause = new Map<string, { interruptions: Interruption[]; spans: Set<Span>; hasFault: boolean }>();
     for (const outage of this.outages.filter((each) => !each.isPartial && !isMigration(each))) {
-      const finding = await this.examine(outage);
+      const finding = await this.classify(outage);
       if (!finding || finding.isPartial || finding.isFenceDevice) continue;
       const { cause, hasFault = false } = await this.causes.of(outage);
       const group = byCause.get(causeKey(cause)) ?? { interruptions: [], spans: new Set(), hasFault };
@@ -98,8 +98,8 @@ export class Analysis {
       const [{ start, cause }] = interruptions as [Interruption];
       const ends = interruptions.map((each) => each.end ?? (each.deleted ? each.start : undefined));
       const steps = [...spans].sort((a, b) => a.start - b.start).map(stepOf);
-      const hasSetback = steps.some(({ failed, kind }) => failed || kind === 'fencing');
-      const planned = PLANNED.has(cause.kind) && !hasFault && !hasSetback;
+      const hasRecoveryFailure = steps.some(({ failed, kind }) => failed || kind === 'fencing');
+      const planned = PLANNED.has(cause.kind) && !hasFault && !hasRecoveryFailure;
       return {
         start,
         end: ends.includes(undefined) ? undefined : ends.sort().at(-1),
@@ -112,23 +112,23 @@ export class Analysis {
   }
 
   /**
-   * The last interruption of any of these resources that began by a time. An interruption of service goes before
-   * that of a single instance with the same cause; of a group's members, the one that was down longest.
+   * The last interruption of any of these resources that began by `time`. Among overlapping ones with the same cause,
+   * it prefers the longest, and a service outage to the loss of one clone instance.
    */
   async last(resources: readonly string[], time: number): Promise<Interruption | undefined> {
     const candidates = this.outages.filter(({ resource, start }) => {
       return start <= time && (resources.includes(resource) || resources.includes(withoutInstance(resource)));
     });
-    let latest: Finding | undefined;
-    while (!latest && candidates.length > 0) latest = await this.examine(candidates.pop() as Outage);
+    let latest: ClassifiedOutage | undefined;
+    while (!latest && candidates.length > 0) latest = await this.classify(candidates.pop() as Outage);
     if (!latest) return undefined;
     const { cause } = await this.causes.of(latest.outage);
-    const weight = ({ isPartial, outage: { start, end } }: Finding): number =>
+    const weight = ({ isPartial, outage: { start, end } }: ClassifiedOutage): number =>
       isPartial ? 0 : (end?.at ?? time + 1) - start;
     let chosen = latest;
     for (const outage of candidates) {
       if (outage.isPartial || (outage.end?.at ?? time) < latest.outage.start) continue;
-      const finding = await this.examine(outage);
+      const finding = await this.classify(outage);
       if (!finding || weight(finding) <= weight(chosen)) continue;
       if ((await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
     }
@@ -136,14 +136,14 @@ export class Analysis {
   }
 
   /** @returns undefined if the resource had been deleted before */
-  private async examine(outage: Outage): Promise<Finding | undefined> {
+  private async classify(outage: Outage): Promise<ClassifiedOutage | undefined> {
     const { resource, role, onset, start, end } = outage;
     const { present } = this.evidence;
     const ordering = onset.kind === 'action' && onset.interval === 0 ? this.transitions.of(onset) : undefined;
     const inventory = (await this.replays.decisionOf(ordering ?? this.transitions.after(start)))?.inventory;
     const [then, now] = [inventory?.get(resource), present?.get(resource)];
-    const exists = (standing: typeof then): boolean =>
-      standing?.isConfigured === true && (role === 'Started' || standing.isPromotable);
+    const exists = (state: typeof then): boolean =>
+      state?.isConfigured === true && (role === 'Started' || state.isPromotable);
     if (inventory && !then?.isConfigured && onset.kind !== 'action') return undefined;
     // Only the promoted instance of a promotable clone serves.
     const isDemoted = (): boolean =>
@@ -159,13 +159,13 @@ export class Analysis {
     };
   }
 
-  private async interruption({ outage: found, isPartial, isDeleted }: Finding): Promise<Interruption> {
+  private async interruption({ outage: found, isPartial, isDeleted }: ClassifiedOutage): Promise<Interruption> {
     const { cause, otherCauses, chain, gaps } = await this.causes.of(found);
-    // A resource of the same name that was created later is another one.
+    // A later resource with the same id does not end a deleted resource's outage.
     const { end: _, ...unended } = found;
     const outage: Outage = isDeleted ? unended : found;
     const { resource, node, start, end } = outage;
-    const links = [...new Set([...chain, ...(await this.setbacks(outage))])];
+    const links = [...new Set([...chain, ...(await this.recoveryFailures(outage))])];
     const placement = await this.placement(outage);
     return {
       resource,
@@ -200,7 +200,7 @@ export class Analysis {
     return downtimeOf(start, until, await this.spansOf(outage), detection, isEndExact, downSince);
   }
 
-  /** The scheduler's inputs show the operations of a node without a log, but those that it saved as DC are missing. */
+  /** Scheduler inputs show the operations of a node without a log, but the inputs that it saved as DC are missing. */
   private mayHaveRunUnseen({ onset, start }: Outage, end: Operation): boolean {
     const { unobservedNodes, facts } = this.evidence;
     if (unobservedNodes.length === 0 || onset.kind !== 'action') return false;
@@ -211,7 +211,7 @@ export class Analysis {
   }
 
   /** The failures during the recovery. */
-  private async setbacks(outage: Outage): Promise<string[]> {
+  private async recoveryFailures(outage: Outage): Promise<string[]> {
     const failures = (await this.operationsOf(outage)).filter(({ failed, action }) => failed && action !== 'monitor');
     const fencing = this.fencingOf(outage).flatMap(({ node, text, failed }) => {
       if (failed) return [`${text} failed`];
@@ -222,7 +222,10 @@ export class Analysis {
     return [...failures.map(failureText), ...fencing];
   }
 
-  /** From the first transition that chose the node: later ones see its effects. Undefined if no input shows it. */
+  /**
+   * Explains the placement from the first transition that chose the node, since later ones see its effects.
+   * @returns undefined if no input shows it
+   */
   private async placement({ resource, node, end }: Outage): Promise<readonly string[] | undefined> {
     if (!end || end.target === node || end.action === 'monitor') return [];
     let placement: readonly string[] | undefined;
@@ -234,26 +237,26 @@ export class Analysis {
     return placement;
   }
 
-  /** Of an outage without an end, only the resource's own operations are known to belong to it. */
+  /** The operations that the recovery waited for. For an ongoing outage, only the resource's own are known. */
   private async operationsOf({ resource, start, end }: Outage): Promise<Operation[]> {
     const transition = end && this.transitions.of(end);
-    const around =
+    const relatedTo =
       this.neighbourhoods.get(transition) ??
       neighbourhoods((await this.replays.decisionOf(transition))?.predecessors() ?? new Map());
-    this.neighbourhoods.set(transition, around);
-    const { dependencies, dependants } = around(resource);
+    this.neighbourhoods.set(transition, relatedTo);
+    const { dependencies, dependants } = relatedTo(resource);
     const limit = end?.at ?? NEVER;
     return [...dependants]
       .flatMap((each) => this.byResource.get(each) ?? [])
       .filter((operation) => {
-        const isAwaited = isOrdered(operation) || dependencies.has(operation.resource);
+        const isAwaited = isScheduledStop(operation) || dependencies.has(operation.resource);
         const isLaterProbe = !end && operation.action === 'monitor';
         return operation.at > start && beginOf(operation) < limit && isAwaited && !isLaterProbe;
       })
       .sort((a, b) => a.at - b.at);
   }
 
-  /** Of an outage without an end, the attempts to fence its node up to the first success. */
+  /** The fencing during an outage. For an ongoing one, the attempts to fence its node up to the first success. */
   private fencingOf({ start, end, node, onset }: Outage): Span[] {
     const later = this.fencing.filter((span) => span.end >= start);
     if (end) return later.filter((span) => span.end <= end.at);
@@ -267,7 +270,7 @@ export class Analysis {
   }
 
   private timingGaps({ resource, onset, end }: Outage): string[] {
-    const isOneTransition = onset.kind === 'action' && isOrdered(onset) && onset.transition === end?.transition;
+    const isOneTransition = onset.kind === 'action' && isScheduledStop(onset) && onset.transition === end?.transition;
     const unseen = this.evidence.unobservedNodes.filter(
       (node) => onset.kind === 'action' || onset.kind === 'started' || node !== onset.target,
     );

@@ -1,15 +1,15 @@
-/** How long an outage can have lasted before the cluster noticed it. */
+/** Calculates an upper bound of the time from a failure to its detection. */
 import type { Element } from '../../../cib/xml/element.js';
 import { historiesOf, nodeStatesOf } from '../../simulation/causes/node-state.js';
 import { beginOf, type Evidence, type FactOf, type Operation, ofKind, pendingFencing } from './evidence.js';
-import { isOrdered, type Outage } from './outages.js';
+import { isScheduledStop, type Outage } from './outages.js';
 import { lastEntryOf } from './restarts.js';
 import type { Transitions } from './transitions.js';
 
 /** How many inputs are read to find when a monitor was cancelled. */
 const MAX_INPUTS = 12;
 
-/** The previous monitor succeeded, but may have looked at the service as soon as it began. */
+/** The previous monitor succeeded, but may have checked the service at the very start of its run. */
 const sincePreviousMonitor = (interval: number, took: number): number => interval + 2 * took;
 
 /** @returns milliseconds; undefined if there is no bound */
@@ -28,12 +28,12 @@ export async function detectionMs(
     if (request) return start - request.at;
     return onset.kind === 'lost' ? evidence.detectionMs : undefined;
   }
-  if (isOrdered(onset)) return 0;
+  if (isScheduledStop(onset)) return 0;
   const ignored = firstIgnoredBefore(evidence, onset);
   if (ignored) return onset.at - ignored.at + sincePreviousMonitor(ignored.interval, ignored.took);
   const transition = transitions.of(onset);
   const isOfThisMonitor = lastSeen?.interval === onset.interval && transitions.of(lastSeen) === transition;
-  // A monitor's first result follows no other, as after maintenance.
+  // The interval gives no bound for a monitor's first run, for example after maintenance.
   if (onset.interval > 0 && (!transition || isOfThisMonitor || onset.resource !== outage.resource)) {
     return Number.isFinite(onset.interval) ? sincePreviousMonitor(onset.interval, onset.took) : undefined;
   }

@@ -74,7 +74,7 @@ export type Neighbourhood = Readonly<Record<'dependencies' | 'dependants', Reado
 
 /**
  * Where fencing and an agent run at the same time, that time counts for the agent.
- * @param isEndExact a start or promotion ended it; otherwise a monitor found that it had ended
+ * @param isEndExact a start or promotion ended the outage, rather than a monitor finding the service running
  * @param downSince from when the service was certainly down
  */
 export function downtimeOf(

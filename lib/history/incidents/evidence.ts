@@ -1,4 +1,4 @@
-/** What the readers in `read/` extract from a report, and all that the analysis knows. */
+/** The input of the analysis, which the modules in `read/` extract from a report. */
 import type { EventRecord } from '../../os/logging/events.js';
 import type { Input } from '../../simulation/causes/difference.js';
 
@@ -7,7 +7,7 @@ export type Fact = EventRecord & {
   readonly at: number;
   /** It comes from a CIB's operation history instead of a log, so its time is exact only to a second. */
   readonly isCoarse?: boolean;
-  /** Its node had been lost, and acted by itself. */
+  /** Its node logged it while cut off from the cluster. */
   readonly isIsolated?: boolean;
 };
 
@@ -20,20 +20,20 @@ export interface Evidence {
   readonly facts: readonly Fact[];
   readonly inputs: SavedInputs;
   readonly nodesWithoutLog: readonly string[];
-  /** Those of them whose operations are not in the other nodes' logs either. */
+  /** The nodes without a log whose operations are not in other nodes' logs either. */
   readonly unobservedNodes: readonly string[];
   /** The longest time that the membership timeouts allow from a node's failure to its detection. */
   readonly detectionMs: number | undefined;
   /** The resource whose failure takes a remote or guest node down, by node. */
   readonly hosts: ReadonlyMap<string, NodeHost>;
-  /** The resources when the report was made, unless it has no CIB. */
+  /** The resources at collection time; undefined if the report has no CIB. */
   readonly present: Inventory | undefined;
-  readonly forgotten: readonly Forgotten[];
+  readonly erased: readonly ErasedInstance[];
 }
 
 /** The history of a running instance was erased, and its node was not probed again. */
-export interface Forgotten {
-  readonly kind: 'forgotten';
+export interface ErasedInstance {
+  readonly kind: 'erased';
   readonly resource: string;
   readonly target: string;
   readonly at: number;
@@ -52,9 +52,9 @@ export interface NodeHost {
 }
 
 /** The primitives of a CIB, by their names in logs. */
-export type Inventory = ReadonlyMap<string, Standing>;
+export type Inventory = ReadonlyMap<string, ResourceState>;
 
-export interface Standing {
+export interface ResourceState {
   readonly isConfigured: boolean;
   readonly isFenceDevice: boolean;
   readonly isPromotable: boolean;

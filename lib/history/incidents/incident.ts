@@ -60,14 +60,14 @@ export interface Interruption {
   readonly placement: readonly string[];
   /** Absent until it has ended, and if the service was not interrupted. */
   readonly downtime?: Downtime | undefined;
-  /** What the evidence does not show. */
+  /** Descriptions of missing evidence. */
   readonly gaps: readonly string[];
 }
 
 export interface Downtime {
   /** From detection, or the beginning of the stop, to the end of the start or promotion. */
   readonly seconds: number;
-  /** Upper bound of the time before that; absent if unknown. */
+  /** Upper bound of the time before detection; absent if unknown. */
   readonly detection?: number | undefined;
   /** The part of `seconds` in which a lost node may still have served. */
   readonly unconfirmed?: number | undefined;
@@ -84,7 +84,7 @@ export interface Downtime {
 export interface Step {
   readonly kind: 'fencing' | 'operation';
   readonly node: string;
-  /** Of an operation. */
+  /** `action` and `resource` are set only for operations. */
   readonly action?: string | undefined;
   readonly resource?: string | undefined;
   readonly text: string;

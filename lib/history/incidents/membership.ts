@@ -3,13 +3,13 @@ import { type Fact, type FactOf, ofKind } from './evidence.js';
 type Loss = FactOf<'lost'>;
 
 /** Both sides of a partition report it within this time. */
-export const MUTUAL_MS = 30_000;
+export const MUTUAL_LOSS_MS = 30_000;
 /** A node reports the loss of quorum within this time of the loss of its peers. */
 export const SAME_MEMBERSHIP_MS = 1000;
 
 /**
  * The facts as the surviving partition saw them. Each side of a partition reports the other as lost, and the losing
- * side goes on to schedule. Only its stops are kept: they show that its services did not outlast the partition.
+ * side keeps scheduling. Only its stops and demotions are kept: they show that its services went down.
  */
 export function survivorsView(facts: readonly Fact[]): Fact[] {
   const times = lossTimes(facts);
@@ -45,7 +45,7 @@ class Members {
   }
 }
 
-/** The losses that count, each with the time at which either side first noticed. */
+/** The node losses that the surviving partition logged, each with the time at which either side first detected it. */
 function lossTimes(facts: readonly Fact[]): Map<Loss, number> {
   const losses = ofKind(facts, 'lost');
   const quorum = ofKind(facts, 'quorum');
@@ -61,7 +61,7 @@ function lossTimes(facts: readonly Fact[]): Map<Loss, number> {
   const rejoins = ofKind(facts, 'member');
   const isMutual = (own: Loss, other: Loss): boolean => {
     const [first, second] = own.at < other.at ? [own, other] : [other, own];
-    if (other.node !== own.target || other.target !== own.node || second.at - first.at > MUTUAL_MS) return false;
+    if (other.node !== own.target || other.target !== own.node || second.at - first.at > MUTUAL_LOSS_MS) return false;
     return !rejoins.some(({ node, target, at }) => {
       return node === first.node && target === first.target && at > first.at && at < second.at;
     });

@@ -1,10 +1,10 @@
-/** Follows where each resource runs, and finds the times in which it did not. */
+/** Tracks where each resource runs, and finds its outages. */
 import {
   beginOf,
+  type ErasedInstance,
   type Evidence,
   type Fact,
   type FactOf,
-  type Forgotten,
   type Inventory,
   type Operation,
 } from './evidence.js';
@@ -28,7 +28,7 @@ export interface Outage {
   end?: Operation;
 }
 
-interface Holder {
+interface Instance {
   readonly role: Role;
   readonly lastSeen: Operation | undefined;
   /** The monitor that found it in a role that the cluster had not given it. */
@@ -45,32 +45,32 @@ const STOPPING: ReadonlySet<string> = new Set(['stop', 'demote', 'migrate_to']);
 /** The probes of one refresh end within this time. */
 const SAME_REFRESH_MS = 60_000;
 
-/** An operation that begins an outage on the scheduler's order, and not by failing. */
-export const isOrdered = (onset: Onset): boolean => onset.kind === 'action' && STOPPING.has(onset.action);
+/** Whether an outage began with a scheduled stop, demotion or migration, rather than a failure. */
+export const isScheduledStop = (onset: Onset): boolean => onset.kind === 'action' && STOPPING.has(onset.action);
 
 export const foundStopped = ({ result }: Operation): boolean => result.toLowerCase() === 'not running';
 
-/** The role in which a monitor found a resource. A failed recurring monitor has found another than it should. */
+/** The role that a monitor reported; undefined for a failed recurring monitor. */
 export function roleFound({ action, interval, failed, result }: Operation): Role | undefined {
   if (action !== 'monitor' || (failed && interval > 0)) return undefined;
   if (/^(?:promoted|master)(?! \(failed\))/i.test(result)) return 'Promoted';
   return /^ok\b/i.test(result) ? 'Started' : undefined;
 }
 
-export function outagesIn({ facts, forgotten, hosts, present }: Evidence, restarts: readonly Restart[]): Outage[] {
-  const effectOf = (fact: Fact | Forgotten): number =>
-    fact.kind === 'action' && isOrdered(fact) ? beginOf(fact) : fact.at;
+export function outagesIn({ facts, erased, hosts, present }: Evidence, restarts: readonly Restart[]): Outage[] {
+  const effectiveTime = (fact: Fact | ErasedInstance): number =>
+    fact.kind === 'action' && isScheduledStop(fact) ? beginOf(fact) : fact.at;
   const tracker = new Tracker(hosts);
-  for (const fact of [...forgotten, ...facts].sort((a, b) => effectOf(a) - effectOf(b))) {
+  for (const fact of [...erased, ...facts].sort((a, b) => effectiveTime(a) - effectiveTime(b))) {
     if (fact.kind === 'action') tracker.operation(fact);
-    else if (fact.kind === 'forgotten') tracker.forget(fact);
-    else if (fact.kind === 'lost') tracker.outOfSight(fact.target, fact as FactOf<'lost'>, fact.at);
-    else if (fact.kind === 'member') tracker.backInSight(fact.target);
-    else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.resume(fact.target);
+    else if (fact.kind === 'erased') tracker.erase(fact);
+    else if (fact.kind === 'lost') tracker.markUnreachable(fact.target, fact as FactOf<'lost'>, fact.at);
+    else if (fact.kind === 'member') tracker.markReachable(fact.target);
+    else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.confirmSurvival(fact.target);
     else if (fact.kind === 'fenced' && fact.succeeded && fact.action !== 'on') tracker.fenced(fact);
     else if (fact.kind === 'started') {
-      const isOfAll = restarts.some(({ started }) => started === fact);
-      for (const node of isOfAll ? tracker.clusterNodes() : [fact.node])
+      const isClusterRestart = restarts.some(({ started }) => started === fact);
+      for (const node of isClusterRestart ? tracker.clusterNodes() : [fact.node])
         tracker.restarted(node, fact as FactOf<'started'>);
     }
   }
@@ -78,27 +78,27 @@ export function outagesIn({ facts, forgotten, hosts, present }: Evidence, restar
 }
 
 /**
- * An outage is in doubt if it began because a node was out of sight, or a monitor returned an error. A later
+ * An outage is tentative if it began because a node was unreachable, or a monitor returned an error. A later
  * operation confirms it, or shows that the resource has kept running, which withdraws it.
  */
-interface Doubt {
+interface TentativeOutage {
   readonly outage: Outage;
-  /** `back`: the node is in sight again, and has not restarted. */
+  /** `back`: the node has rejoined without a restart. */
   state: 'away' | 'back' | 'restarted' | 'error';
 }
 
 class Tracker {
   private readonly outages = new Set<Outage>();
   /** By resource, then node. */
-  private readonly holders = new Map<string, Map<string, Holder>>();
+  private readonly instances = new Map<string, Map<string, Instance>>();
   private readonly open = new Map<string, Outage[]>();
   /** By node, then resource. */
-  private readonly doubts = new Map<string, Map<string, Doubt>>();
+  private readonly tentatives = new Map<string, Map<string, TentativeOutage>>();
 
   constructor(private readonly hosts: Evidence['hosts']) {}
 
   finish(present: Inventory | undefined): Outage[] {
-    for (const { outage } of [...this.doubts.values()].flatMap((doubts) => [...doubts.values()])) {
+    for (const { outage } of [...this.tentatives.values()].flatMap((tentatives) => [...tentatives.values()])) {
       if (present?.get(outage.resource)?.roles.get(outage.node) === outage.role) this.withdraw(outage);
     }
     return [...this.outages].sort((a, b) => a.start - b.start);
@@ -106,126 +106,128 @@ class Tracker {
 
   operation(operation: Operation): void {
     const { resource, target, action, failed, isCoarse } = operation;
-    const isFirst = !this.holders.has(resource);
-    const holders = this.holdersOf(resource);
+    const isFirst = !this.instances.has(resource);
+    const instances = this.instancesOf(resource);
     const hasFailedMonitor = action === 'monitor' && operation.interval > 0 && failed;
     // It was started before the evidence begins.
-    if (isFirst && !isCoarse && (isOrdered(operation) || hasFailedMonitor)) {
-      holders.set(target, { role: action === 'demote' ? 'Promoted' : 'Started', lastSeen: undefined });
+    if (isFirst && !isCoarse && (isScheduledStop(operation) || hasFailedMonitor)) {
+      instances.set(target, { role: action === 'demote' ? 'Promoted' : 'Started', lastSeen: undefined });
     }
-    this.resolveDoubt(operation);
+    this.resolveTentative(operation);
     if (action === 'demote') this.demote(operation, beginOf(operation));
     else if (STOPPING.has(action)) this.down(resource, target, operation, beginOf(operation));
     else if (hasFailedMonitor) {
       const outage = this.down(resource, target, operation, operation.at);
-      if (outage && !foundStopped(operation)) this.doubtsOn(target).set(resource, { outage, state: 'error' });
-    } else if (action === 'monitor') this.found(operation);
+      if (outage && !foundStopped(operation)) this.tentativesOn(target).set(resource, { outage, state: 'error' });
+    } else if (action === 'monitor') this.applyMonitor(operation);
     else if (!failed && ROLE_AFTER[action]) this.up(operation, ROLE_AFTER[action]);
   }
 
   /** No agent has found the instance down, so no outage begins. */
-  forget({ resource, target }: Forgotten): void {
-    this.holders.get(resource)?.delete(target);
+  erase({ resource, target }: ErasedInstance): void {
+    this.instances.get(resource)?.delete(target);
   }
 
   clusterNodes(): string[] {
-    const nodes = [...this.holders.values()].flatMap((holders) => [...holders.keys()]);
-    return [...new Set([...nodes, ...this.doubts.keys()])].filter((node) => !this.hosts.has(node));
+    const nodes = [...this.instances.values()].flatMap((instances) => [...instances.keys()]);
+    return [...new Set([...nodes, ...this.tentatives.keys()])].filter((node) => !this.hosts.has(node));
   }
 
-  outOfSight(node: string, onset: Onset, start: number): void {
-    this.resume(node);
-    for (const resource of this.holders.keys()) {
+  markUnreachable(node: string, onset: Onset, start: number): void {
+    this.confirmSurvival(node);
+    for (const resource of this.instances.keys()) {
       const outage = this.down(resource, node, onset, start);
-      if (outage) this.doubtsOn(node).set(resource, { outage, state: 'away' });
+      if (outage) this.tentativesOn(node).set(resource, { outage, state: 'away' });
     }
   }
 
-  backInSight(node: string): void {
-    for (const doubt of this.doubtsOn(node).values()) if (doubt.state === 'away') doubt.state = 'back';
+  markReachable(node: string): void {
+    for (const tentative of this.tentativesOn(node).values()) if (tentative.state === 'away') tentative.state = 'back';
   }
 
-  /** Something new happens to a node that has come back, so its resources have outlasted its absence. */
-  resume(node: string): void {
-    for (const { outage, state } of this.doubtsOn(node).values()) if (state === 'back') this.withdraw(outage);
+  /** Called on a new event for a node. If it had rejoined, its resources survived its absence. */
+  confirmSurvival(node: string): void {
+    for (const { outage, state } of this.tentativesOn(node).values()) if (state === 'back') this.withdraw(outage);
   }
 
   restarted(node: string, started: FactOf<'started'>): void {
-    for (const doubt of this.doubtsOn(node).values()) doubt.state = 'restarted';
-    this.outOfSight(node, started, started.at);
-    for (const doubt of this.doubtsOn(node).values()) doubt.state = 'restarted';
+    for (const tentative of this.tentativesOn(node).values()) tentative.state = 'restarted';
+    this.markUnreachable(node, started, started.at);
+    for (const tentative of this.tentativesOn(node).values()) tentative.state = 'restarted';
   }
 
   fenced(fact: FactOf<'fenced'>): void {
-    for (const resource of this.holders.keys()) this.down(resource, fact.target, fact, fact.at);
-    this.doubts.delete(fact.target);
+    for (const resource of this.instances.keys()) this.down(resource, fact.target, fact, fact.at);
+    this.tentatives.delete(fact.target);
   }
 
-  private holdersOf(resource: string): Map<string, Holder> {
-    if (!this.holders.has(resource)) this.holders.set(resource, new Map());
-    return this.holders.get(resource) as Map<string, Holder>;
+  private instancesOf(resource: string): Map<string, Instance> {
+    if (!this.instances.has(resource)) this.instances.set(resource, new Map());
+    return this.instances.get(resource) as Map<string, Instance>;
   }
 
-  private doubtsOn(node: string): Map<string, Doubt> {
-    if (!this.doubts.has(node)) this.doubts.set(node, new Map());
-    return this.doubts.get(node) as Map<string, Doubt>;
+  private tentativesOn(node: string): Map<string, TentativeOutage> {
+    if (!this.tentatives.has(node)) this.tentatives.set(node, new Map());
+    return this.tentatives.get(node) as Map<string, TentativeOutage>;
   }
 
-  private resolveDoubt(operation: Operation): void {
+  private resolveTentative(operation: Operation): void {
     const { resource, target, interval, isIsolated } = operation;
-    const doubt = this.doubtsOn(target).get(resource);
-    if (!doubt) return;
-    const { outage, state } = doubt;
+    const tentative = this.tentativesOn(target).get(resource);
+    if (!tentative) return;
+    const { outage, state } = tentative;
     const role = roleFound(operation);
     // The cluster stops and monitors only what it knows to be running.
-    const wasRunning = state === 'back' && !isIsolated && (isOrdered(operation) || interval > 0);
+    const wasRunning = state === 'back' && !isIsolated && (isScheduledStop(operation) || interval > 0);
     const isAnotherError = state === 'error' && interval > 0 && !foundStopped(operation);
     if (role === outage.role || role === 'Promoted' || wasRunning) this.withdraw(outage);
-    else if (!isAnotherError) this.doubtsOn(target).delete(resource);
+    else if (!isAnotherError) this.tentativesOn(target).delete(resource);
   }
 
-  /** An outage stands if the resource has been started since. */
+  /** Discards a tentative outage, unless the resource has been started since. */
   private withdraw(outage: Outage): void {
     const { resource, node, role, lastSeen, end } = outage;
-    this.doubtsOn(node).delete(resource);
+    this.tentativesOn(node).delete(resource);
     if (end) return;
     this.outages.delete(outage);
     this.open.set(resource, this.open.get(resource)?.filter((each) => each !== outage) ?? []);
-    this.holdersOf(resource).set(node, { role, lastSeen });
+    this.instancesOf(resource).set(node, { role, lastSeen });
   }
 
-  private found(monitor: Operation): void {
+  private applyMonitor(monitor: Operation): void {
     const { resource, target, at } = monitor;
     const role = roleFound(monitor);
-    if (role === 'Started' && this.holdersOf(resource).get(target)?.role === 'Promoted') this.demote(monitor, at);
+    if (role === 'Started' && this.instancesOf(resource).get(target)?.role === 'Promoted') this.demote(monitor, at);
     if (role) this.up(monitor, role);
     else if (foundStopped(monitor)) this.down(resource, target, monitor, at);
   }
 
   private demote(operation: Operation, start: number): void {
     const { resource, target, isCoarse } = operation;
-    const holders = this.holdersOf(resource);
-    const holder = holders.get(target);
-    if (holder || isCoarse) holders.set(target, { role: 'Started', lastSeen: operation });
-    if (holder?.role === 'Promoted') this.begin(resource, target, holder, operation, start);
+    const instances = this.instancesOf(resource);
+    const instance = instances.get(target);
+    if (instance || isCoarse) instances.set(target, { role: 'Started', lastSeen: operation });
+    if (instance?.role === 'Promoted') this.begin(resource, target, instance, operation, start);
   }
 
   private down(resource: string, node: string, onset: Onset, start: number): Outage | undefined {
-    const holder = this.holdersOf(resource).get(node);
-    if (!holder) return undefined;
-    this.holdersOf(resource).delete(node);
-    const outage = this.begin(resource, node, holder, onset, start);
+    const instance = this.instancesOf(resource).get(node);
+    if (!instance) return undefined;
+    this.instancesOf(resource).delete(node);
+    const outage = this.begin(resource, node, instance, onset, start);
     for (const [name, host] of this.hosts) {
       if (host.resource !== resource) continue;
-      // A connection can move without its remote node's resources; a guest's end with it.
-      if (host.isGuest || !isOrdered(onset)) this.outOfSight(name, onset, start);
-      if (host.isGuest && isOrdered(onset)) this.doubts.delete(name);
+      // A remote connection can move without stopping the node's resources, but a guest's resources stop with it.
+      if (host.isGuest || !isScheduledStop(onset)) this.markUnreachable(name, onset, start);
+      if (host.isGuest && isScheduledStop(onset)) this.tentatives.delete(name);
     }
     return outage;
   }
 
-  private begin(resource: string, node: string, { role, lastSeen }: Holder, onset: Onset, start: number): Outage {
-    const others = [...this.holdersOf(resource).values()].filter((other) => role === 'Started' || other.role === role);
+  private begin(resource: string, node: string, { role, lastSeen }: Instance, onset: Onset, start: number): Outage {
+    const others = [...this.instancesOf(resource).values()].filter(
+      (other) => role === 'Started' || other.role === role,
+    );
     // The probes that find a resource moved by hand can end in any order.
     const since = Math.max(lastSeen?.at ?? 0, start - SAME_REFRESH_MS);
     const isProbed = onset.kind === 'action' && onset.action === 'monitor' && !onset.isCoarse;
@@ -249,12 +251,16 @@ class Tracker {
 
   private up(operation: Operation, role: Role): void {
     const { resource, target } = operation;
-    const holders = this.holdersOf(resource);
-    const holder = holders.get(target);
+    const instances = this.instancesOf(resource);
+    const instance = instances.get(target);
     const discovery = operation.action === 'monitor' ? operation : undefined;
-    holders.set(target, { role, lastSeen: operation, discovery: holder?.role === role ? holder.discovery : discovery });
-    if (holder?.role === role) return;
-    for (const [name, host] of this.hosts) if (host.resource === resource) this.backInSight(name);
+    instances.set(target, {
+      role,
+      lastSeen: operation,
+      discovery: instance?.role === role ? instance.discovery : discovery,
+    });
+    if (instance?.role === role) return;
+    for (const [name, host] of this.hosts) if (host.resource === resource) this.markReachable(name);
     const open = this.open.get(resource) ?? [];
     const restored = open.filter((outage) => outage.role === 'Started' || role === 'Promoted');
     const ended = restored.filter(({ isPartial, node }) => !isPartial || node === target);

@@ -1,7 +1,7 @@
-/** To the scheduler, a renamed resource is deleted and another one created. This tells the two cases apart. */
+/** Distinguishes a rename from a deletion. The scheduler sees a rename as a deletion and a creation. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { renamesBetween } from '../../editing/changes.js';
-import { isOrdered, type Outage } from './outages.js';
+import { isScheduledStop, type Outage } from './outages.js';
 import type { Replays } from './replay/replays.js';
 import type { Transitions } from './transitions.js';
 
@@ -11,9 +11,9 @@ export async function newIdOf(
   transitions: Transitions,
   replays: Replays,
 ): Promise<string | undefined> {
-  if (onset.kind !== 'action' || !isOrdered(onset)) return undefined;
+  if (onset.kind !== 'action' || !isScheduledStop(onset)) return undefined;
   const transition = transitions.of(onset);
-  const verdict = transition && (await replays.explain({ ...onset, node }, transition));
-  if (!verdict || 'gap' in verdict) return undefined;
-  return renamesBetween(verdict.before.cib, verdict.after.cib).get(withoutInstance(resource));
+  const replay = transition && (await replays.explain({ ...onset, node }, transition));
+  if (!replay || 'gap' in replay) return undefined;
+  return renamesBetween(replay.before.cib, replay.after.cib).get(withoutInstance(resource));
 }

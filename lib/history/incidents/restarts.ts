@@ -2,26 +2,26 @@
 import { type Evidence, type Fact, type FactOf, ofKind } from './evidence.js';
 
 export interface Restart {
-  /** Of the first node. */
+  /** The start of the first node. */
   readonly started: FactOf<'started'>;
   /** The time of the last log entry before; undefined if the logs begin later. */
   readonly lastEntry: number | undefined;
-  /** The last nodes that were up had been told to stop. */
+  /** The last running nodes were shutting down cleanly. */
   readonly wasShutDown: boolean;
 }
 
 const PRESENCE: readonly Fact['kind'][] = ['member', 'lost', 'left'];
 
 /** The embedded engine and CIBs do not show that a node's daemons were running. */
-const isSignOfLife = ({ program }: Fact): boolean => program !== 'corosync' && program !== 'cib';
+const provesNodeUp = ({ program }: Fact): boolean => program !== 'corosync' && program !== 'cib';
 
 /** The last log entry of a node before a time. */
 export const lastEntryOf = (facts: readonly Fact[], node: string, time: number): Fact | undefined =>
-  facts.findLast((fact) => fact.node === node && fact.at < time && isSignOfLife(fact));
+  facts.findLast((fact) => fact.node === node && fact.at < time && provesNodeUp(fact));
 
 /** A node that is running logs the return of another. So all were down if each one's next entry is its own start. */
 export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
-  const logged = facts.filter(isSignOfLife);
+  const logged = facts.filter(provesNodeUp);
   const nodes = [...new Set([...logged.map(({ node }) => node), ...nodesWithoutLog])];
   return ofKind(logged, 'started').flatMap((started): Restart[] => {
     const index = logged.indexOf(started);

@@ -1,8 +1,8 @@
 import { clockText, dateText } from '../timeline/time.js';
+import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from './format.js';
 import type { Incident, Interruption } from './incident.js';
-import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from './words.js';
 
-/** Resources that are listed for one incident. */
+/** How many resources are listed for one incident. */
 const MAX_RESOURCES = 8;
 
 const clockOf = (time: string): string => clockText(Date.parse(time) / 1000);

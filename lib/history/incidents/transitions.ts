@@ -1,5 +1,5 @@
 import { beginOf, type Fact, type FactOf, type Operation, ofKind, type Transition } from './evidence.js';
-import { MUTUAL_MS } from './membership.js';
+import { MUTUAL_LOSS_MS } from './membership.js';
 
 /** How far a run of aborted transitions is followed back. */
 const MAX_ABORTED = 10;
@@ -33,14 +33,14 @@ export class Transitions {
     return this.all.findLast(({ at }) => at <= beginOf(operation));
   }
 
-  /** The previous one. The partitions of a cluster without a majority each have their own sequence. */
+  /** The previous transition. In a split without a majority, each partition has its own sequence. */
   before(transition: Transition): Transition | undefined {
     const earlier = this.all.slice(0, this.all.indexOf(transition));
     const split = this.quorumLoss(transition);
     const isOfOtherPartition = (other: Transition): boolean =>
       split !== undefined &&
       other.node !== transition.node &&
-      Math.abs((this.quorumLoss(other) ?? 0) - split) <= MUTUAL_MS;
+      Math.abs((this.quorumLoss(other) ?? 0) - split) <= MUTUAL_LOSS_MS;
     const own = earlier.findLast(({ node }) => node === transition.node);
     const last = earlier.findLast((each) => !isOfOtherPartition(each));
     return own?.coordinator === transition.coordinator ? own : last;
@@ -57,7 +57,7 @@ export class Transitions {
     return this.all.findLast((transition) => transition.node === node && transition.at <= time);
   }
 
-  /** The first one that can have reacted to an event, or else the last. */
+  /** The first transition at or after a time, or else the last one. */
   after(time: number): Transition | undefined {
     return this.all.find(({ at }) => at >= time) ?? this.all.at(-1);
   }

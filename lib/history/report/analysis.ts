@@ -24,9 +24,9 @@ export function analyse(files: Files, nodes: readonly string[], patterns: readon
       const text = contentOf(files, node, name);
       return text === undefined ? undefined : createHash('sha1').update(withoutStatus(name, text)).digest('hex');
     });
-    const there = sums.filter((sum) => sum !== undefined);
-    if (there.length === 0) continue;
-    const same = new Set(there).size === 1;
+    const present = sums.filter((sum) => sum !== undefined);
+    if (present.length === 0) continue;
+    const same = new Set(present).size === 1;
     const missing = nodes.filter((_, at) => sums[at] === undefined);
     lines.push(
       `Checking ${name}: ${same ? 'the same on all nodes' : 'DIFFERS between nodes'}${missing.length > 0 ? `; missing on ${missing.join(' ')}` : ''}`,

@@ -15,14 +15,14 @@ import { EVENTS_FILE } from '../../os/logging/events.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
 import { readStoredCib } from '../../store/stored.js';
 import type { ReportContext } from '../context.js';
-import { transitionGraph } from '../timeline/drawing.js';
+import { transitionGraph } from '../timeline/graph.js';
 import type { Files } from './files.js';
 import { MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
 /** The state shared by a node's collectors. A failed collector does not stop the others. */
-interface Gathering {
+interface Collection {
   readonly context: ReportContext;
   readonly runner: Runner;
   readonly request: GatherOptions;
@@ -30,7 +30,7 @@ interface Gathering {
   warn(text: string): void;
 }
 
-const COLLECTORS: readonly ((gathering: Gathering) => Promise<void>)[] = [
+const COLLECTORS: readonly ((collection: Collection) => Promise<void>)[] = [
   cluster,
   logs,
   events,
@@ -64,14 +64,14 @@ export async function gather(
       warn((error as Error).message);
     }
   }
-  const left = request.without.map((name) => new RegExp(`^${name.split('*').map(literal).join('.*')}$`));
-  for (const path of [...files.keys()]) if (left.some((rule) => rule.test(basename(path)))) files.delete(path);
+  const excluded = request.without.map((name) => new RegExp(`^${name.split('*').map(literal).join('.*')}$`));
+  for (const path of [...files.keys()]) if (excluded.some((rule) => rule.test(basename(path)))) files.delete(path);
   return files;
 }
 
 const literal = (text: string): string => text.replace(/[.+?^${}()|[\]\\]/g, '\\$&');
 
-const put = ({ files }: Gathering, path: string, text: string | Buffer): void => {
+const put = ({ files }: Collection, path: string, text: string | Buffer): void => {
   files.set(path, Buffer.from(text));
 };
 
@@ -84,18 +84,18 @@ const VIEWS: readonly [options: readonly string[], title: string][] = [
 ];
 
 /** Collects the CIB and the status, or the stored CIB if the cluster is down. */
-async function cluster(gathering: Gathering): Promise<void> {
-  const { context } = gathering;
+async function cluster(collection: Collection): Promise<void> {
+  const { context } = collection;
   try {
     const client = await context.cib();
-    put(gathering, 'cib.xml', await client.queryText({ operation: 'query' }));
-    put(gathering, 'RUNNING', '');
+    put(collection, 'cib.xml', await client.queryText({ operation: 'query' }));
+    put(collection, 'RUNNING', '');
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const file = join(context.cibDirectory, 'cib.xml');
     if (!existsSync(file)) throw new CibError('ENOENT', `Cannot find cib.xml in ${context.cibDirectory}`);
-    put(gathering, 'cib.xml', await readStoredCib(context.cibDirectory));
-    put(gathering, 'STOPPED', '');
+    put(collection, 'cib.xml', await readStoredCib(context.cibDirectory));
+    put(collection, 'STOPPED', '');
     return;
   }
   let state = '';
@@ -103,54 +103,54 @@ async function cluster(gathering: Gathering): Promise<void> {
     const { output, errorOutput } = await context.runTool('crm_mon', options);
     state += `\n#### Display cluster state with ${title}: crm_mon ${options.join(' ')} ####\n${output}${errorOutput}\n`;
   }
-  put(gathering, 'crm_mon.txt', state);
+  put(collection, 'crm_mon.txt', state);
   const { parseXml } = await import('../../../cib/xml/parse.js');
-  put(gathering, 'configure_show.txt', context.show(parseXml(String(gathering.files.get('cib.xml')))));
+  put(collection, 'configure_show.txt', context.show(parseXml(String(collection.files.get('cib.xml')))));
   const verdict = await context.runTool('crm_verify', ['-V', '-L']);
-  put(gathering, 'crm_verify.txt', verdict.output + verdict.errorOutput);
-  if ((await context.currentDc()) === context.host) put(gathering, 'DC', '');
+  put(collection, 'crm_verify.txt', verdict.output + verdict.errorOutput);
+  if ((await context.currentDc()) === context.host) put(collection, 'DC', '');
 }
 
 const OLD_LOG = '/var/log/pacemaker.log';
 /** The output of a lab node's daemons. */
 const LAB_OUTPUT = 'output.log';
 
-async function mainLog({ context: { env }, runner, request }: Gathering): Promise<string | undefined> {
+async function mainLog({ context: { env }, runner, request }: Collection): Promise<string | undefined> {
   const ofHost = async () => env['PCMK_logfile'] ?? (await configuredLog(runner));
   const named = request.log ?? (isLab(env) ? undefined : await ofHost());
   return named ?? [logFile(env), OLD_LOG].find((file) => existsSync(file));
 }
 
 /** Collects logs and extra files. The cluster log is stored as `MAIN_LOG`, which history prefers. */
-async function logs(gathering: Gathering): Promise<void> {
-  const { context, runner, request } = gathering;
+async function logs(collection: Collection): Promise<void> {
+  const { context, runner, request } = collection;
   const { env } = context;
-  const main = await mainLog(gathering);
+  const main = await mainLog(collection);
   const membership = existsSync(configurationFile(env)) ? valuesAt(readConfiguration(env), 'logging.logfile') : [];
   const extra = request.extra.map((file) => file.replace(/^~(?=\/)/, env['HOME'] ?? homedir()));
-  const taken = new Set<string>();
+  const collected = new Set<string>();
   const printed = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
   for (const file of [main, ...membership, ...printed, systemFile(env), userFile(env), ...extra]) {
-    if (file === undefined || taken.has(file)) continue;
+    if (file === undefined || collected.has(file)) continue;
     // Configuration files are collected whole. A log may exist only as rotated files.
     const isLog = !/\.(conf|ya?ml|xml|cfg)$/.test(file);
     if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
-    taken.add(file);
+    collected.add(file);
     const name = file === main ? MAIN_LOG : basename(file);
     const read = extra.includes(file) ? readExtraFile : readLog;
-    const text = isLog ? await read(runner, file, request, context.now(), gathering.warn) : readFileSync(file);
+    const text = isLog ? await read(runner, file, request, context.now(), collection.warn) : readFileSync(file);
     // Corosync creates its log file even with `to_logfile: no`.
     if (text.length === 0 && membership.includes(file)) continue;
-    put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
+    put(collection, collection.files.has(name) ? file.slice(1) : name, text);
   }
 }
 
 /** Collects the structured event log. */
-async function events(gathering: Gathering): Promise<void> {
-  const { context, runner, request } = gathering;
-  const directory = dirname((await mainLog(gathering)) ?? logFile(context.env));
-  const text = await readLog(runner, join(directory, EVENTS_FILE), request, context.now(), gathering.warn);
-  if (text !== '') put(gathering, EVENTS_FILE, text);
+async function events(collection: Collection): Promise<void> {
+  const { context, runner, request } = collection;
+  const directory = dirname((await mainLog(collection)) ?? logFile(context.env));
+  const text = await readLog(runner, join(directory, EVENTS_FILE), request, context.now(), collection.warn);
+  if (text !== '') put(collection, EVENTS_FILE, text);
 }
 
 async function configuredLog(runner: Runner): Promise<string | undefined> {
@@ -164,8 +164,8 @@ async function configuredLog(runner: Runner): Promise<string | undefined> {
 
 const UNITS = ['pacemaker', 'corosync', 'sbd'];
 
-async function journal(gathering: Gathering): Promise<void> {
-  const { runner, request } = gathering;
+async function journal(collection: Collection): Promise<void> {
+  const { runner, request } = collection;
   const span = ['--since', `@${Math.floor(request.from / 1000)}`, '--until', `@${Math.ceil(request.to / 1000)}`];
   for (const unit of [undefined, ...UNITS]) {
     const which = unit === undefined ? [] : ['-u', unit];
@@ -174,21 +174,21 @@ async function journal(gathering: Gathering): Promise<void> {
     if (status !== 0) return;
     // Remove journalctl's own markers.
     const text = stdout.replace(/^-- .* --\n/gm, '');
-    if (text !== '') put(gathering, unit === undefined ? 'journal.log' : `journal_${unit}.log`, text);
+    if (text !== '') put(collection, unit === undefined ? 'journal.log' : `journal_${unit}.log`, text);
   }
 }
 
 const CONFIGURATIONS = ['/etc/booth/booth.conf', '/etc/drbd.conf', '/etc/os-release'];
 
-async function configurations(gathering: Gathering): Promise<void> {
-  const { context, runner } = gathering;
+async function configurations(collection: Collection): Promise<void> {
+  const { context, runner } = collection;
   for (const path of [configurationFile(context.env), ...CONFIGURATIONS]) {
     const content = await runner.read(undefined, path);
-    if (content) put(gathering, basename(path), content);
+    if (content) put(collection, basename(path), content);
   }
   if (!(await isActive(servicesBy(runner), undefined, 'corosync'))) return;
   put(
-    gathering,
+    collection,
     'corosync_status.txt',
     await commandOutput(runner, [
       ['corosync-cfgtool', '-s'],
@@ -203,8 +203,8 @@ async function configurations(gathering: Gathering): Promise<void> {
 const MAX_GRAPHS = 20;
 
 /** The saved inputs of the time range, and the last one before it, with which the first is compared. */
-async function inputs(gathering: Gathering): Promise<void> {
-  const { context, request } = gathering;
+async function inputs(collection: Collection): Promise<void> {
+  const { context, request } = collection;
   const directory = context.inputDirectory;
   if (!existsSync(directory)) return;
   const saved = readdirSync(directory)
@@ -222,14 +222,14 @@ async function inputs(gathering: Gathering): Promise<void> {
     .map(({ name }) => name);
   for (const name of found) {
     const path = join(directory, name);
-    put(gathering, `pengine/${name}`, readFileSync(path));
+    put(collection, `pengine/${name}`, readFileSync(path));
     if (request.quick || found.length > MAX_GRAPHS) continue;
-    const drawing = await transitionGraph(context, path);
-    if (drawing !== undefined) put(gathering, `pengine/${name.replace(/\.(bz2|xml)$/, '')}.dot`, drawing);
+    const graph = await transitionGraph(context, path);
+    if (graph !== undefined) put(collection, `pengine/${name.replace(/\.(bz2|xml)$/, '')}.dot`, graph);
   }
 }
 
-async function traces({ context, request, files }: Gathering): Promise<void> {
+async function traces({ context, request, files }: Collection): Promise<void> {
   if (isCopy(context.env)) return;
   // After `untrace`, only the journal knows the directory.
   const changes = files.has('RUNNING') ? await changesSince(await context.cib(), '0.0.0') : [];
@@ -239,21 +239,21 @@ async function traces({ context, request, files }: Gathering): Promise<void> {
   }
 }
 
-async function sbd(gathering: Gathering): Promise<void> {
-  const { runner } = gathering;
+async function sbd(collection: Collection): Promise<void> {
+  const { runner } = collection;
   const settings = await readSettings(runner, undefined);
   if (!settings.exists) return;
-  put(gathering, 'sbd', settings.text);
+  put(collection, 'sbd', settings.text);
   const lines = devicesOf(settings).flatMap((device) => [
     ['sbd', '-d', device, 'dump'],
     ['sbd', '-d', device, 'list'],
   ]);
-  if (lines.length > 0) put(gathering, 'sbd.txt', await commandOutput(runner, lines));
+  if (lines.length > 0) put(collection, 'sbd.txt', await commandOutput(runner, lines));
 }
 
 /** Directories that the daemons have to be able to write to. */
-async function permissions(gathering: Gathering): Promise<void> {
-  const { context, runner } = gathering;
+async function permissions(collection: Collection): Promise<void> {
+  const { context, runner } = collection;
   const id = Number((await runner.run(undefined, ['id', '-u', context.daemonUser])).stdout.trim() || Number.NaN);
   const directories = [context.inputDirectory, context.cibDirectory];
   const lines = directories.map((directory) => {
@@ -265,7 +265,7 @@ async function permissions(gathering: Gathering): Promise<void> {
         : `Permissions or ownership for ${directory} are incorrect`;
     return `##### Check perms for ${directory}: ${verdict}\n`;
   });
-  put(gathering, 'permissions.txt', lines.join(''));
+  put(collection, 'permissions.txt', lines.join(''));
 }
 
 const PACKAGES = [
@@ -280,15 +280,15 @@ const PACKAGES = [
   'drbd-utils',
 ];
 
-async function systemInfo(gathering: Gathering): Promise<void> {
-  const { runner } = gathering;
+async function systemInfo(collection: Collection): Promise<void> {
+  const { runner } = collection;
   const { PACEMAKER_VERSION } = await import('../../../cib/document/product.js');
   const packages = await commandOutput(runner, [
     ['rpm', '-q', ...PACKAGES],
     ['dpkg-query', '-W', ...PACKAGES],
   ]);
   put(
-    gathering,
+    collection,
     'sysinfo.txt',
     [
       '##### System info #####',
@@ -320,10 +320,10 @@ const STATE: readonly (readonly string[])[] = [
   ['df'],
 ];
 
-async function systemState(gathering: Gathering): Promise<void> {
-  const { runner, request } = gathering;
+async function systemState(collection: Collection): Promise<void> {
+  const { runner, request } = collection;
   const lines = request.quick ? STATE.filter(([name]) => name !== 'top' && name !== 'lspci') : STATE;
-  put(gathering, 'sysstats.txt', await commandOutput(runner, lines));
+  put(collection, 'sysstats.txt', await commandOutput(runner, lines));
 }
 
 /** Runs commands and joins their output, skipping those that are not installed. */

@@ -120,7 +120,7 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
 }
 
 /** Collects the local files for a requesting node, encoded as one line. */
-export async function gatherForOther(
+export async function gatherForPeer(
   context: ReportContext,
   options: GatherOptions,
   warn: (text: string) => void,

@@ -32,13 +32,19 @@ export function clockErrors(events: readonly LoggedEvent[]): ReadonlyMap<string,
     if (event.kind !== 'action' || !transition || transition.node === node) continue;
     const { begin, end = Number.POSITIVE_INFINITY } = transition;
     const [least, most] = [at - end, at - event.took - begin];
-    limit(nodes, transition.node, node, least, most);
-    limit(nodes, node, transition.node, -most, -least);
+    narrowBounds(nodes, transition.node, node, least, most);
+    narrowBounds(nodes, node, transition.node, -most, -least);
   }
-  return spread(nodes);
+  return propagateOffsets(nodes);
 }
 
-function limit(nodes: Map<string, Map<string, Bounds>>, from: string, to: string, least: number, most: number): void {
+function narrowBounds(
+  nodes: Map<string, Map<string, Bounds>>,
+  from: string,
+  to: string,
+  least: number,
+  most: number,
+): void {
   const others = nodes.get(from) ?? new Map<string, Bounds>();
   nodes.set(from, others);
   const known = others.get(to);
@@ -46,7 +52,7 @@ function limit(nodes: Map<string, Map<string, Bounds>>, from: string, to: string
 }
 
 /** Propagates pairwise offsets through each connected group of nodes, relative to its median clock. */
-function spread(nodes: ReadonlyMap<string, ReadonlyMap<string, Bounds>>): Map<string, number> {
+function propagateOffsets(nodes: ReadonlyMap<string, ReadonlyMap<string, Bounds>>): Map<string, number> {
   const errors = new Map<string, number>();
   const roots = [...nodes].sort(([a, one], [b, other]) => other.size - one.size || (a < b ? -1 : 1));
   for (const [root] of roots) {

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
+import { type DescribedEvent, type DescribedTimeline, describeTimeline } from './describe.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import { openReport, type Report } from './report.js';
 import { type Scan, scan, shortName, type Transition } from './scan.js';
-import { type DescribedEvent, type Story, tellStory } from './story.js';
 import { clockText, stampOf } from './time.js';
 
 /** Input file names are reused, so the times must also match within this tolerance. */
@@ -79,11 +79,15 @@ export class Explorer {
    * no node has an event log.
    * @param names of nodes or resources, or regular expressions
    */
-  async story(kind?: 'node' | 'resource', names: readonly string[] = [], secrets?: RegExp): Promise<Story | undefined> {
+  async timeline(
+    kind?: 'node' | 'resource',
+    names: readonly string[] = [],
+    secrets?: RegExp,
+  ): Promise<DescribedTimeline | undefined> {
     const { report, detail } = this;
     if (report.events.size === 0) return undefined;
     const lines = await (kind === 'resource' ? this.resourceEvents(names) : this.events(kind, names));
-    const story = tellStory(report.events, lines, {
+    const timeline = describeTimeline(report.events, lines, {
       kind,
       names: kind === 'resource' ? this.membersOf(names) : names,
       isDetailed: detail > 0,
@@ -92,18 +96,21 @@ export class Explorer {
       to: this.to,
       secrets,
     });
-    return { ...story, events: story.events.filter(({ text }) => this.isShown(text)) };
+    return { ...timeline, events: timeline.events.filter(({ text }) => this.isShown(text)) };
   }
 
   /** The timeline of one transition; undefined if the DC's event log lacks it. */
-  async storyOf({ node, file, start }: Transition, secrets?: RegExp): Promise<readonly DescribedEvent[] | undefined> {
-    const events = (await this.story(undefined, [], secrets))?.events ?? [];
-    const isIt = ({ nodes, kind, time, event }: DescribedEvent) =>
+  async transitionTimeline(
+    { node, file, start }: Transition,
+    secrets?: RegExp,
+  ): Promise<readonly DescribedEvent[] | undefined> {
+    const events = (await this.timeline(undefined, [], secrets))?.events ?? [];
+    const isStart = ({ nodes, kind, time, event }: DescribedEvent) =>
       kind === 'transition' &&
       nodes[0] === node &&
       event?.['input'] === file &&
       Math.abs(Date.parse(time) / 1000 - start) < SAME_INPUT_SECONDS;
-    const begin = events.findIndex(isIt);
+    const begin = events.findIndex(isStart);
     if (begin < 0) return undefined;
     const end = events.findIndex(
       ({ kind, nodes }, at) => at > begin && nodes[0] === node && kind.startsWith('transition'),
@@ -151,21 +158,21 @@ export class Explorer {
   }
 
   /** Runs a query with the time range limited to a transition. */
-  async during<T>({ start, end }: Transition, look: () => T | Promise<T>): Promise<T> {
+  async during<T>({ start, end }: Transition, query: () => T | Promise<T>): Promise<T> {
     const { from, to } = this;
     // Both are whole seconds. In reports, crmsh omits the last second unless it is the only one.
     const isWhole = end !== undefined && (this.live !== undefined || end === start);
     [this.from, this.to] = [start, isWhole ? end + WITHIN_SECOND : end];
     try {
-      return await look();
+      return await query();
     } finally {
       [this.from, this.to] = [from, to];
     }
   }
 
   /**
-   * Finds a transition by input number, offset from the latest (0, -1 …), path substring, or node and name (`alpha:pe-
-   * input-7`).
+   * Finds a transition by input number, offset from the latest (0, -1 …), path substring, or node and name
+   * (`alpha:pe-input-7`).
    * @throws CibError `ENXIO` unless exactly one matches
    */
   async find(word = '0'): Promise<Transition> {

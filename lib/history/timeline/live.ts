@@ -32,9 +32,9 @@ export interface LiveReportOptions {
 export async function openLive(context: ReportContext, cache: string, request: LiveReportOptions): Promise<Explorer> {
   const directory = join(cache, LIVE);
   const cacheKey = await cacheKeyOf(context);
-  const kept = request.force ? undefined : cachedReport(directory, context.now().getTime(), cacheKey);
-  const usable = kept && !(request.from !== undefined && request.from < kept.from) && request.nodes === undefined;
-  const live = usable ? kept : await make(context, directory, request, cacheKey);
+  const cached = request.force ? undefined : cachedReport(directory, context.now().getTime(), cacheKey);
+  const usable = cached && !(request.from !== undefined && request.from < cached.from) && request.nodes === undefined;
+  const live = usable ? cached : await collect(context, directory, request, cacheKey);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
   return explorer;
@@ -72,15 +72,16 @@ const stampFile = (directory: string): string => `${directory}.json`;
 function cachedReport(directory: string, now: number, cacheKey: string): Explorer['live'] {
   try {
     const { from, made, of, nodes } = JSON.parse(readFileSync(stampFile(directory), 'utf8'));
-    const there = of === cacheKey && statSync(directory).isDirectory() && made <= now && now - made < CACHE_LIFETIME_MS;
+    const isValid =
+      of === cacheKey && statSync(directory).isDirectory() && made <= now && now - made < CACHE_LIFETIME_MS;
     // A report of selected nodes would hide the events of the others.
-    return there && nodes === undefined ? { from, made, of } : undefined;
+    return isValid && nodes === undefined ? { from, made, of } : undefined;
   } catch {
     return undefined;
   }
 }
 
-async function make(
+async function collect(
   context: ReportContext,
   directory: string,
   { from, nodes, defaults }: LiveReportOptions,

@@ -7,7 +7,7 @@ export type EventKind = (typeof EVENTS)[number];
  * NAME is replaced by the node or resource names. ANY is too, but matches everything if there are none. Captured text
  * becomes a tag of the current transition.
  */
-type Patterns = readonly [few: readonly string[], more: readonly string[]];
+type Patterns = readonly [basic: readonly string[], detailed: readonly string[]];
 
 const RUN = '(?:start|stop|promote|demote|migrate)';
 const LOST = 'Lost connection to (?:cluster layer|the CIB manager)';
@@ -104,14 +104,14 @@ function nameOf(text: string): string {
 }
 
 /**
- * @param names of nodes or resources, or regular expressions; without any, all are meant
- * @param detail 1 for more lines than 0
+ * @param names node or resource names, or regular expressions; empty for all
+ * @param detail the detail level, 0 or 1
  */
 export function expressions(kind: EventKind, names: readonly string[], detail: number): RegExp[] {
-  const [few, more] = PATTERNS[kind];
+  const [basic, detailed] = PATTERNS[kind];
   // Do not match the suffix of a longer name.
   const name = names.length === 0 ? '' : `(?<![\\w.-])(${names.map(nameOf).join('|')})`;
-  return [...few, ...(detail > 0 ? more : [])].map(
+  return [...basic, ...(detail > 0 ? detailed : [])].map(
     (source) => new RegExp(source.replaceAll('NAME', name).replaceAll('ANY', name || '.*')),
   );
 }

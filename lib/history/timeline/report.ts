@@ -54,7 +54,7 @@ const DESCRIPTIONS = ['description.txt', 'report.summary'];
  * @throws CibError if the source is not a report directory or archive
  */
 export function openReport(source: string, name = source): Report {
-  const top = statSync(source).isDirectory() ? source : unpacked(source);
+  const top = statSync(source).isDirectory() ? source : extract(source);
   const isSos = existsSync(join(top, SOS_REPORT));
   const directory = isSos ? join(top, SOS_REPORT) : top;
   const description = DESCRIPTIONS.map((name) => join(directory, name)).find((file) => existsSync(file));
@@ -93,7 +93,7 @@ function parseDate(text: string): Date | undefined {
 const UNTRUSTED = ['--no-same-owner', '--no-same-permissions', '--no-overwrite-dir', '--strip-components=1'];
 
 /** Extracts an archive next to itself, unless an up-to-date copy is there. @returns the directory */
-function unpacked(archive: string): string {
+function extract(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');
   const old = statUnlessPlanted(directory);
@@ -145,8 +145,8 @@ function sosLogs(top: string, [node = '']: readonly string[]): Log[] | undefined
 
 function eventsOf(directory: string, nodes: readonly string[]): Map<string, readonly EventRecord[]> {
   const files = nodes.map((node) => [node, join(directory, node, EVENTS_FILE)] as const);
-  const there = files.filter(([, file]) => existsSync(file));
-  return new Map(there.map(([node, file]) => [node, readEvents(readFileSync(file, 'utf8'))]));
+  const existing = files.filter(([, file]) => existsSync(file));
+  return new Map(existing.map(([node, file]) => [node, readEvents(readFileSync(file, 'utf8'))]));
 }
 
 /** @throws CibError `EINVAL`, which names the file, if it is damaged */

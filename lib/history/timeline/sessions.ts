@@ -57,7 +57,7 @@ export async function loadSession(
   name: string,
   openLive: (fromMs: number | undefined) => Promise<Explorer>,
 ): Promise<Explorer> {
-  const directory = existing(cache, name);
+  const directory = requireSession(cache, name);
   const values = readValues(join(directory, FILE));
   const source = values.get('report.dir') ?? '';
   const path = values.get('report.path') ?? source;
@@ -79,11 +79,11 @@ export async function loadSession(
 }
 
 export function deleteSession(cache: string, name: string): void {
-  rmSync(existing(cache, name), { recursive: true });
+  rmSync(requireSession(cache, name), { recursive: true });
 }
 
 /** @throws CibError `ENOENT` */
-export function existing(cache: string, name: string): string {
+export function requireSession(cache: string, name: string): string {
   const directory = directoryOf(cache, name);
   if (!existsSync(directory)) throw new CibError('ENOENT', `history session ${name} does not exist`);
   return directory;

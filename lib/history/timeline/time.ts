@@ -1,6 +1,6 @@
 /** Where and when a line of a log was written. */
 export interface Stamp {
-  /** Seconds since 1970, on the clock that history counts by. */
+  /** Seconds since 1970; see `stampOf` for logs from another time zone. */
   readonly time: number;
   readonly node: string | undefined;
 }
@@ -11,7 +11,7 @@ const SYSLOG = /^([A-Za-z]{2,4}\s+\d{1,2}\s+\d\d:\d\d:\d\d(?:\.\d+)?)\s+(?:\[\d+
 const OLD = /^(\d{4})\/(\d\d)\/(\d\d)_(\d\d:\d\d:\d\d)/;
 
 /**
- * Read the stamp at the beginning of a line; undefined if there is none.
+ * Parses the timestamp and host at the start of a line; undefined if there is none.
  * @param now a time after the line was written, which supplies a missing year
  */
 export function stampOf(line: string, now: Date): Stamp | undefined {

@@ -48,7 +48,7 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
       if (!known.entry.nodes.includes(node)) known.entry.nodes.push(node);
       continue;
     }
-    if (!changes(state, event)) continue;
+    if (!updateState(state, event)) continue;
     const entry = { nodes: [node], at, event };
     entries.push(entry);
     if (key !== undefined) shared.set(key, { entry, since: timeOf(logged) });
@@ -57,12 +57,12 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
 }
 
 /** A starting node logs the existing members and quorum, so only changes of state are kept. */
-function changes(state: Map<string, boolean>, event: EventRecord): boolean {
+function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
   if (!['member', 'lost', 'left', 'quorum'].includes(event.kind)) return true;
-  const what = 'target' in event ? event.target : '';
-  const is = event.kind === 'quorum' ? event.quorate : event.kind === 'member';
-  if (state.get(what) === is) return false;
-  state.set(what, is);
+  const subject = 'target' in event ? event.target : '';
+  const isUp = event.kind === 'quorum' ? event.quorate : event.kind === 'member';
+  if (state.get(subject) === isUp) return false;
+  state.set(subject, isUp);
   return true;
 }
 

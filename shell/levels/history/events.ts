@@ -1,4 +1,4 @@
-import { type DescribedEvent, storyLine } from '../../../lib/history/timeline/story.js';
+import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { type CommandResult, command, type Message } from '../../level.js';
@@ -17,12 +17,15 @@ type Entries = readonly (string | DescribedEvent)[];
 
 async function showEvents(session: Session, kind?: 'node' | 'resource', names: readonly string[] = []) {
   const explorer = await currentExplorer(session);
-  const story = await explorer.story(kind, names, await secretNames(session));
-  if (!story) {
+  const timeline = await explorer.timeline(kind, names, await secretNames(session));
+  if (!timeline) {
     const lines = await (kind === 'resource' ? explorer.resourceEvents(names) : explorer.events(kind, names));
     return { value: lines, messages: emptyNotice(lines, names) };
   }
-  return { value: story.events, messages: [...clockWarnings(story.clocks), ...emptyNotice(story.events, names)] };
+  return {
+    value: timeline.events,
+    messages: [...clockWarnings(timeline.clocks), ...emptyNotice(timeline.events, names)],
+  };
 }
 
 export const clockWarnings = (clocks: ReadonlyMap<string, number>): Message[] =>
@@ -37,7 +40,7 @@ const emptyNotice = (found: Entries, names: readonly string[]): Message[] =>
   found.length > 0 || names.length === 0 ? [] : [{ level: 'info', text: `no events found for ${names.join(', ')}` }];
 
 export const lineOf = (entry: string | DescribedEvent): string =>
-  typeof entry === 'string' ? entry : storyLine(entry);
+  typeof entry === 'string' ? entry : eventLine(entry);
 
 const asTimeline = {
   output: either(

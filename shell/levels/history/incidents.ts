@@ -11,7 +11,7 @@ import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
 import { secretNames } from '../secrets.js';
 import { clockWarnings } from './events.js';
-import { currentExplorer, renew } from './state.js';
+import { currentExplorer, refreshLive } from './state.js';
 
 const CAUSE_FIELDS = {
   kind: oneOf(CAUSE_KINDS),
@@ -131,7 +131,7 @@ export const WHY = command({
   skill: 'administrator',
   async run({ id, time }, session) {
     const given = time === undefined ? undefined : latestMoment(time, session.now());
-    if (given !== undefined) await renew(session, { from: given - HOUR_MS });
+    if (given !== undefined) await refreshLive(session, { from: given - HOUR_MS });
     const explorer = await currentExplorer(session);
     const { groups, clones, primitives } = explorer.report;
     const members = groups.get(id) ?? clones.get(id);

@@ -29,7 +29,7 @@ async function inputOf(session: Session, which: string): Promise<string> {
 }
 
 /** The configuration or status of a transition, as text. */
-async function rendered(session: Session, which: string, status: boolean, secret?: RegExp): Promise<string> {
+async function inputText(session: Session, which: string, status: boolean, secret?: RegExp): Promise<string> {
   const input = await inputOf(session, which);
   if (!status) {
     const { showAll } = await import('../../syntax/printer.js');
@@ -42,7 +42,7 @@ async function rendered(session: Session, which: string, status: boolean, secret
   });
 }
 
-/** As `rendered`, for structured output. */
+/** As `inputText`, for structured output. */
 async function describedInput(session: Session, which: string, status: boolean): Promise<Described | Elements> {
   const input = await inputOf(session, which);
   if (!status) {
@@ -80,16 +80,16 @@ async function onCib<T>(
   }
 }
 
-const statusToo = flags('status');
+const STATUS_FLAG = flags('status');
 
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration of a transition, or the status',
   examples: ['show 49', 'show 49 status'],
-  grammar: sequence({ which: word(PE), status: statusToo }),
+  grammar: sequence({ which: word(PE), status: STATUS_FLAG }),
   skill: 'administrator',
   async run({ which, status }, session): Promise<CommandResult<string | Described | Elements>> {
-    const show = session.answer ? describedInput : rendered;
+    const show = session.answer ? describedInput : inputText;
     return { value: await show(session, which, status.has('status')) };
   },
   output: either(CONFIGURATION, STATUS_OUTPUT),
@@ -98,18 +98,18 @@ export const SHOW = command({
   },
 });
 
-const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b: string) => readonly string[]) =>
+const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, b: string) => readonly string[]) =>
   command({
     name,
     summary: name === 'diff' ? 'Compare two transitions' : 'Compare two transitions, word by word',
     examples: [`${name} 48 49`, `${name} 48 49 status`],
-    grammar: sequence({ one: word(PE), other: word(PE), status: statusToo }),
+    grammar: sequence({ one: word(PE), other: word(PE), status: STATUS_FLAG }),
     skill: 'administrator',
     async run({ one, other, status }, session) {
       const secret = await secretNames(session);
-      // In turn, since the first may collect the logs from all nodes.
+      // Sequentially, since the first may collect the logs from all nodes.
       const texts: string[] = [];
-      for (const which of [one, other]) texts.push(await rendered(session, which, status.has('status'), secret));
+      for (const which of [one, other]) texts.push(await inputText(session, which, status.has('status'), secret));
       const directory = mkdtempSync(join(tmpdir(), 'crm-diff-'));
       try {
         const files = texts.map((text, at) => {
@@ -131,5 +131,5 @@ const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b:
     render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
   });
 
-export const DIFF = comparing('diff', 'diff', (a, b) => ['-U', '0', '-d', '-b', '--label', a, '--label', b]);
-export const WDIFF = comparing('wdiff', 'wdiff', () => []);
+export const DIFF = diffCommand('diff', 'diff', (a, b) => ['-U', '0', '-d', '-b', '--label', a, '--label', b]);
+export const WDIFF = diffCommand('wdiff', 'wdiff', () => []);

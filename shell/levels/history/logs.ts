@@ -8,7 +8,7 @@ import { choice, flags, many, nothing, optional, sequence, word } from '../../gr
 import { FILE, free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { NODE } from '../arguments.js';
-import { choose, explorerOf, isChosen, renew, setNodes, sourceOf } from './state.js';
+import { explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
 import { logOf } from './transitions.js';
 
 /** Commands that select and filter the history source, and show its logs. */
@@ -26,7 +26,7 @@ export const SOURCE = command({
   skill: 'administrator',
   async run(source, session) {
     if (source === undefined) return { value: { source: sourceOf(session) } };
-    await choose(session, source);
+    await selectSource(session, source);
     return undefined;
   },
   output: object({ source: text('live, or the report') }),
@@ -48,7 +48,7 @@ export const LIMIT = command({
       throw new CibError('EINVAL', `${given.from} - ${given.to}: To and from dates cannot be the same`);
     }
     if (from !== undefined && to !== undefined && to < from) [from, to] = [to, from];
-    const explorer = from === undefined ? await explorerOf(session) : await renew(session, { from: from * 1000 });
+    const explorer = from === undefined ? await explorerOf(session) : await refreshLive(session, { from: from * 1000 });
     [explorer.from, explorer.to] = [from, to];
     return undefined;
   },
@@ -188,7 +188,7 @@ export const REFRESH = command({
   grammar: flags('force', '--force'),
   skill: 'administrator',
   async run(given, session) {
-    const { transitions, events, missing } = await (await renew(session, { force: given.size > 0 })).scan(true);
+    const { transitions, events, missing } = await (await refreshLive(session, { force: given.size > 0 })).scan(true);
     const count = [...events.values()].reduce((sum, list) => sum + list.length, 0);
     return { value: { transitions: transitions.length, events: count, missing } };
   },
@@ -212,7 +212,7 @@ export const SETNODES = command({
   grammar: many(word(NODE), 1),
   skill: 'administrator',
   async run(names, session): Promise<CommandResult<never> | undefined> {
-    if (!isChosen(session) || (await explorerOf(session)).live) {
+    if (!hasSource(session) || (await explorerOf(session)).live) {
       await setNodes(session, names);
       return undefined;
     }
@@ -231,8 +231,8 @@ export const LATEST = command({
     if ((await session.currentDc()) === undefined) {
       return { messages: [{ level: 'warning', text: "can't find DC" }], failed: true };
     }
-    await choose(session, LIVE);
-    const explorer = await renew(session, { force: true });
+    await selectSource(session, LIVE);
+    const explorer = await refreshLive(session, { force: true });
     return logOf(explorer, await explorer.find('0'));
   },
   ...asLines,

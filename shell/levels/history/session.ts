@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { deleteSession, existing, saveSession, sessionNames } from '../../../lib/history/timeline/sessions.js';
+import { deleteSession, requireSession, saveSession, sessionNames } from '../../../lib/history/timeline/sessions.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
@@ -9,7 +9,7 @@ import { found } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { historyCache } from './context.js';
-import { closeSavedSession, explorerOf, keep, restoreSession } from './state.js';
+import { closeSavedSession, explorerOf, restoreSession, setExplorer } from './state.js';
 
 const NAMED = ['save', 'load', 'delete'];
 
@@ -28,7 +28,7 @@ export const SESSION = command({
     if (action === 'list') return { value: { sessions: sessionNames(cache) } };
     if (action === 'load' || action === 'delete') {
       if (name === undefined) throw new CibError('EINVAL', `Bad usage: 'session ${action}'`);
-      if (action === 'load') keep(session, await restoreSession(session, name));
+      if (action === 'load') setExplorer(session, await restoreSession(session, name));
       else await remove(session, name);
       return undefined;
     }
@@ -39,7 +39,7 @@ export const SESSION = command({
       const need = 'need to load a history session before update/pack';
       throw new CibError('EINVAL', NAMED.includes(action) ? `Bad usage: 'session ${action}'` : need);
     }
-    if (action === 'pack') return { value: { archive: pack(session, existing(cache, which)) } };
+    if (action === 'pack') return { value: { archive: pack(session, requireSession(cache, which)) } };
     saveSession(cache, explorer, which, action === 'update');
     return undefined;
   },

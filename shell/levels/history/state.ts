@@ -4,7 +4,7 @@ import type { ReportOptions } from '../../../lib/history/report/request.js';
 import { Explorer } from '../../../lib/history/timeline/explorer.js';
 import type { LiveReportOptions } from '../../../lib/history/timeline/live.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
-import { existing, loadSession } from '../../../lib/history/timeline/sessions.js';
+import { loadSession, requireSession } from '../../../lib/history/timeline/sessions.js';
 import { Reader } from '../../grammar/reader.js';
 import { plainWords } from '../../grammar/words.js';
 import type { Session } from '../../session.js';
@@ -20,18 +20,18 @@ const explorers = new WeakMap<Session, Explorer>();
 export async function explorerOf(session: Session): Promise<Explorer> {
   const chosen = explorers.get(session);
   if (chosen) return chosen;
-  return choose(session, session.options.history ?? LIVE);
+  return selectSource(session, session.options.history ?? LIVE);
 }
 
 /** Selects the live cluster, a report or a saved session. @throws CibError if it does not exist */
-export async function choose(session: Session, source: string): Promise<Explorer> {
-  const explorer = source === LIVE ? await openLive(session) : await opened(session, source);
-  keep(session, explorer);
+export async function selectSource(session: Session, source: string): Promise<Explorer> {
+  const explorer = source === LIVE ? await openLive(session) : await openSource(session, source);
+  setExplorer(session, explorer);
   return explorer;
 }
 
-const opened = (session: Session, source: string): Promise<Explorer> | Explorer =>
-  existsSync(source) ? Explorer.open(source) : saved(session, source);
+const openSource = (session: Session, source: string): Promise<Explorer> | Explorer =>
+  existsSync(source) ? Explorer.open(source) : openSavedSession(session, source);
 
 async function openLive(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
   const [live, context, cache] = await Promise.all([
@@ -57,14 +57,14 @@ const nodes = new WeakMap<Session, readonly string[]>();
 /** Selects the nodes whose logs are collected. */
 export async function setNodes(session: Session, names: readonly string[]): Promise<void> {
   nodes.set(session, names);
-  if (explorers.get(session)?.live) await renew(session, { force: true });
+  if (explorers.get(session)?.live) await refreshLive(session, { force: true });
 }
 
 /** Collects a live report again if it is a minute old or begins too late. The filters are preserved. */
-export async function renew(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
-  if (!isChosen(session)) {
+export async function refreshLive(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
+  if (!hasSource(session)) {
     const first = await openLive(session, request);
-    keep(session, first);
+    setExplorer(session, first);
     return first;
   }
   const old = await explorerOf(session);
@@ -78,7 +78,7 @@ export async function renew(session: Session, request: Partial<LiveReportOptions
   explorer.detail = old.detail;
   explorer.excluded = old.excluded;
   [explorer.from, explorer.to] = [old.from, old.to];
-  keep(session, explorer);
+  setExplorer(session, explorer);
   return explorer;
 }
 
@@ -87,12 +87,12 @@ export async function currentExplorer(session: Session): Promise<Explorer> {
   const explorer = await explorerOf(session);
   if (!explorer.live) return explorer;
   const { isCurrent } = await import('../../../lib/history/timeline/live.js');
-  return (await isCurrent(explorer, await reportContext(session))) ? explorer : renew(session, { force: true });
+  return (await isCurrent(explorer, await reportContext(session))) ? explorer : refreshLive(session, { force: true });
 }
 
-async function saved(session: Session, name: string): Promise<Explorer> {
+async function openSavedSession(session: Session, name: string): Promise<Explorer> {
   try {
-    existing(await historyCache(session), name);
+    requireSession(await historyCache(session), name);
   } catch (error) {
     if (error instanceof CibError) throw new CibError('ENOENT', `source ${name} doesn't exist`);
     throw error;
@@ -104,8 +104,8 @@ export const restoreSession = async (session: Session, name: string): Promise<Ex
   loadSession(await historyCache(session), name, (from) => openLive(session, { from }));
 
 /** Whether a source has been selected. */
-export const isChosen = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;
-export const keep = (session: Session, explorer: Explorer): void => void explorers.set(session, explorer);
+export const hasSource = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;
+export const setExplorer = (session: Session, explorer: Explorer): void => void explorers.set(session, explorer);
 
 /** Returns to the default source if this saved session is the current one. */
 export function closeSavedSession(session: Session, name: string): void {

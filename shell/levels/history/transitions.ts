@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { ShadowStore } from '../../../lib/editing/shadow/store.js';
+import { eventLine } from '../../../lib/history/timeline/describe.js';
 import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
 import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
-import { storyLine } from '../../../lib/history/timeline/story.js';
 import { clockText, dateText } from '../../../lib/history/timeline/time.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
@@ -16,9 +16,9 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
 import { secretNames } from '../secrets.js';
-import { explorerOf, isChosen } from './state.js';
+import { explorerOf, hasSource } from './state.js';
 
-/** Commands on the transitions that a report has, and their saved inputs. */
+/** Commands that show transitions and their scheduler inputs. */
 
 const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const tagsOf = ({ tags }: Transition): string => [...tags].sort().join(' ');
@@ -58,7 +58,7 @@ const clockOf = (stamp: string | undefined): string => stamp?.split(' ')[1] ?? '
 
 /** Numbers of the saved inputs that the report has. */
 export const PE = found('<pe>', async ({ session }) => {
-  if (!isChosen(session)) return [];
+  if (!hasSource(session)) return [];
   return (await (await explorerOf(session)).transitions()).map(({ file }) => String(numberOf(file)));
 });
 
@@ -121,8 +121,8 @@ async function detailed(transition: Transition): Promise<Authored> {
 }
 
 function detailsText({ name, start, end, tags, by = {} }: Authored): string {
-  const who = AUTHOR_FIELDS.map((what) => (by[what] ?? `no-${what}`).padEnd(10));
-  return `${start} ${clockOf(end)}  ${name.padEnd(13)} ${who.join(' ')}   ${tags.join(' ')}`;
+  const author = AUTHOR_FIELDS.map((what) => (by[what] ?? `no-${what}`).padEnd(10));
+  return `${start} ${clockOf(end)}  ${name.padEnd(13)} ${author.join(' ')}   ${tags.join(' ')}`;
 }
 
 export const TRANSITIONS = command({
@@ -237,7 +237,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
     ...summaryOf(transition),
     actions: Object.fromEntries(actions ?? []),
     events:
-      (await explorer.storyOf(transition, await secretNames(session)))?.map(storyLine) ??
+      (await explorer.transitionTimeline(transition, await secretNames(session)))?.map(eventLine) ??
       (await explorer.during(transition, () => explorer.events())),
     ...(simulation ? { simulation: new Elements(simulation) } : {}),
   };
@@ -247,7 +247,7 @@ async function show(session: Session, explorer: Explorer, transition: Transition
 /** Opens the transition graph in a viewer. */
 async function showDot(session: Session, { path }: Transition): Promise<undefined> {
   const [{ transitionGraph }, { deliverGraph }] = await Promise.all([
-    import('../../../lib/history/timeline/drawing.js'),
+    import('../../../lib/history/timeline/graph.js'),
     import('../../graph/deliver.js'),
   ]);
   const graph = await transitionGraph(session, path);

@@ -37,7 +37,7 @@ ${optionsHelp(REPORT_OPTIONS)}`,
   }),
   async run(given, session): Promise<CommandResult<Collected> | undefined> {
     const { options, words } = given;
-    const [{ collectReport, decodeOptions, gatherForOther }, { reportContext }] = await Promise.all([
+    const [{ collectReport, decodeOptions, gatherForPeer }, { reportContext }] = await Promise.all([
       import('../../../lib/history/report/report.js'),
       import('../history/context.js'),
     ]);
@@ -45,7 +45,7 @@ ${optionsHelp(REPORT_OPTIONS)}`,
     if (options.version) return remarks('crm report (metronome), compatible with crmsh 4.4');
     if (words[0] === '__collector') {
       session.narrate(
-        await gatherForOther(context, decodeRequest(words[1], decodeOptions), (text) =>
+        await gatherForPeer(context, decodeRequest(words[1], decodeOptions), (text) =>
           session.console.err(`${text}\n`),
         ),
       );

@@ -1,7 +1,7 @@
 import { flag, list, maybe, named, object, type Shape, text } from '../../answer/shape.js';
+import { wrapParagraphs } from '../../cluster-scripts/format.js';
 import { isTemplate, type Parameter, type Script, type Step } from '../../cluster-scripts/model.js';
 import { COMMON } from '../../cluster-scripts/parameters.js';
-import { prose } from '../../cluster-scripts/prose.js';
 
 /** Script descriptions have the fields of crmsh's JSON. */
 export interface DescribedParameter {
@@ -37,14 +37,14 @@ export const describe = (script: Script): Description => ({
   name: script.name,
   category: script.category.toLowerCase(),
   shortdesc: script.shortdesc,
-  longdesc: prose(script.longdesc),
+  longdesc: wrapParagraphs(script.longdesc),
   steps: script.steps.map(describedStep),
 });
 
 const describedStep = (step: Step): DescribedStep => ({
   ...(step.name === undefined ? {} : { name: step.name }),
   shortdesc: step.shortdesc,
-  longdesc: prose(step.longdesc),
+  longdesc: wrapParagraphs(step.longdesc),
   required: step.required,
   ...(step.has.has('parameters') ? { parameters: step.parameters.map(describedParameter) } : {}),
   ...(step.has.has('steps') ? { steps: step.steps.map(describedStep) } : {}),
@@ -52,7 +52,7 @@ const describedStep = (step: Step): DescribedStep => ({
 
 const describedParameter = ({ type, value, example, values: _, ...rest }: Parameter): DescribedParameter => ({
   ...rest,
-  longdesc: prose(rest.longdesc),
+  longdesc: wrapParagraphs(rest.longdesc),
   ...(type === '' ? {} : { type }),
   ...(example === undefined ? {} : { example }),
   ...(value === undefined ? {} : { value: isTemplate(value) ? value.template : value }),
@@ -71,7 +71,7 @@ export function descriptionText(script: Description, all: boolean): string {
 }
 
 function stepText(step: DescribedStep, numbers: readonly number[], path: readonly string[], all: boolean): string {
-  const title = `${numbers.join('.')}. ${prose(step.shortdesc) || 'Parameters'}${step.required ? '' : ' (optional)'}\n\n`;
+  const title = `${numbers.join('.')}. ${wrapParagraphs(step.shortdesc) || 'Parameters'}${step.required ? '' : ' (optional)'}\n\n`;
   const inner = step.name === undefined ? path : [...path, step.name];
   return [
     title,
@@ -86,12 +86,12 @@ function parameterText(parameter: DescribedParameter, path: readonly string[], a
   const notes = [
     parameter.required ? ' (required) ' : '',
     parameter.unique ? ' (unique) ' : '',
-    value === undefined || value === false || value === 0 ? '' : ` (default: ${written(value)})`,
+    value === undefined || value === false || value === 0 ? '' : ` (default: ${pythonLiteral(value)})`,
   ];
   return `  ${[...path, parameter.name].join(':')}${notes.join('')}\n      ${parameter.shortdesc}\n`;
 }
 
-const written = (value: unknown): string => {
+const pythonLiteral = (value: unknown): string => {
   if (value === true) return 'True';
   if (typeof value !== 'string') return String(value);
   return value.includes("'") && !value.includes('"') ? `"${value}"` : `'${value.replaceAll("'", "\\'")}'`;

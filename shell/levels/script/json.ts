@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { anything, list } from '../../answer/shape.js';
 import { json } from '../../cluster-scripts/json.js';
-import { type Given, isRecord } from '../../cluster-scripts/model.js';
+import { isRecord, type UserValues } from '../../cluster-scripts/model.js';
 import { jsonProgress } from '../../cluster-scripts/progress.js';
 import { runScript } from '../../cluster-scripts/run.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -11,7 +11,7 @@ import type { Session } from '../../session.js';
 import { catalogOf } from './catalog.js';
 import { describe } from './describe.js';
 import { scriptHostOf } from './run.js';
-import { verified } from './verify.js';
+import { verifyScript } from './verify.js';
 
 /** Handles a request and writes JSON lines. @returns whether it succeeded */
 type Request = (parts: readonly unknown[], session: Session, write: (line: string) => void) => Promise<boolean>;
@@ -44,7 +44,7 @@ const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answ
     length: 3,
     async answer([, name, given], session, write) {
       const script = await (await catalogOf(session)).load(String(name));
-      for (const { kind, shortdesc, longdesc, text, nodes, sudo } of await verified(session, script, tree(given))) {
+      for (const { kind, shortdesc, longdesc, text, nodes, sudo } of await verifyScript(session, script, tree(given))) {
         write(json({ name: kind, shortdesc, longdesc, text, nodes, sudo }));
       }
       return true;
@@ -62,7 +62,7 @@ const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answ
   },
 };
 
-const tree = (given: unknown): Given => {
+const tree = (given: unknown): UserValues => {
   if (!isRecord(given)) throw new CibError('EINVAL', 'parameters have to be an object');
   return given;
 };

@@ -42,10 +42,10 @@ export const LIST = command({
     list('name', text()),
     list('script', object({ name: text(), category: text(), shortdesc: text('Short description') })),
   ),
-  render: { text: (found: readonly string[] | readonly Entry[]) => written(found) },
+  render: { text: (found: readonly string[] | readonly Entry[]) => listText(found) },
 });
 
-function written(found: readonly string[] | readonly Entry[]): string {
+function listText(found: readonly string[] | readonly Entry[]): string {
   const categories = new Map<string, string[]>();
   let names = '';
   for (const entry of found) {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
-import { givenBy } from '../../cluster-scripts/parameters.js';
+import { parseAssignments } from '../../cluster-scripts/parameters.js';
 import { recordedProgress, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
 import { runScript, type ScriptHost } from '../../cluster-scripts/run.js';
 import { type CommandResult, command } from '../../level.js';
@@ -20,9 +20,10 @@ export const RUN = command({
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
     const script = await (await catalogOf(session)).load(name);
     const sources = await scriptHostOf(session);
-    if (!session.answer) return succeeded(await runScript(script, givenBy(parameters), textProgress(session), sources));
+    if (!session.answer)
+      return succeeded(await runScript(script, parseAssignments(parameters), textProgress(session), sources));
     const record = recordedProgress(session);
-    const ok = await runScript(script, givenBy(parameters), record, sources);
+    const ok = await runScript(script, parseAssignments(parameters), record, sources);
     return { value: record.run, failed: !ok };
   },
   output: object({
@@ -39,24 +40,24 @@ export async function scriptHostOf(session: Session): Promise<ScriptHost> {
     runner: await session.runner(),
     self: session.host,
     nodes: async () => (await session.workspace()).nodes,
-    crm: (how, file, force) => inOtherSession(session, how, file, force),
+    crm: (how, file, force) => runInNewSession(session, how, file, force),
     helpers: join(preferences.get('path.sharedir'), 'utils'),
     isRoot: process.getuid?.() === 0,
   };
 }
 
 /** A script commits in a separate session, independently of any staged edits. */
-async function inOtherSession(session: Session, how: 'run' | 'load', file: string, force: boolean) {
+async function runInNewSession(session: Session, how: 'run' | 'load', file: string, force: boolean) {
   const [{ runLine }, { runScript: runCommands }, { ROOT }] = await Promise.all([
     import('../../run.js'),
     import('../../batch.js'),
     import('../root/root.js'),
   ]);
-  let said = '';
-  const note = (text: string) => {
-    said += text;
+  let captured = '';
+  const capture = (text: string) => {
+    captured += text;
   };
-  const { ask: _, ...console } = { ...session.console, out: note, err: note };
+  const { ask: _, ...console } = { ...session.console, out: capture, err: capture };
   const options = { ...session.options, no: !force, force, wait: true, format: 'text' as const };
   const other = new Session({ ...session.env }, console, options, session.host, session.now, session.outside);
   other.stack.push(ROOT);
@@ -66,7 +67,7 @@ async function inOtherSession(session: Session, how: 'run' | 'load', file: strin
         ? (await runLine(other, `configure load update '${file}'`)).ok
         : (await runCommands(other, file)) === 0;
     if (session.openWorkspace?.isChanged !== true) session.dropWorkspace();
-    return { ok, output: said.trim() };
+    return { ok, output: captured.trim() };
   } finally {
     await other.disconnect();
   }

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { list, object, text } from '../../answer/shape.js';
 import { type Action, actionsOf, commandsOf } from '../../cluster-scripts/actions.js';
-import type { Given, Script } from '../../cluster-scripts/model.js';
-import { givenBy, resolve } from '../../cluster-scripts/parameters.js';
+import type { Script, UserValues } from '../../cluster-scripts/model.js';
+import { parseAssignments, resolve } from '../../cluster-scripts/parameters.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
@@ -24,7 +24,11 @@ export const VERIFY = command({
   examples: ['verify virtual-ip id=vip ip=10.0.0.1'],
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session) {
-    const actions = await verified(session, await (await catalogOf(session)).load(name), givenBy(parameters));
+    const actions = await verifyScript(
+      session,
+      await (await catalogOf(session)).load(name),
+      parseAssignments(parameters),
+    );
     return {
       value: actions.map(({ kind, shortdesc, longdesc, text: shown, nodes }) => ({
         name: kind,
@@ -47,17 +51,17 @@ export const VERIFY = command({
   ),
   render: {
     text: (planned: readonly Planned[]) =>
-      planned.length === 0 ? 'OK (no actions)\n' : planned.map((action, at) => written(action, at + 1)).join(''),
+      planned.length === 0 ? 'OK (no actions)\n' : planned.map((action, at) => actionText(action, at + 1)).join(''),
   },
 });
 
-function written({ shortdesc, longdesc, text: shown }: Planned, number: number): string {
+function actionText({ shortdesc, longdesc, text: shown }: Planned, number: number): string {
   const indented = (lines: string) => (lines === '' ? '' : `${lines.replace(/^/gm, '\t')}\n\n`);
   return `${number}. ${shortdesc}\n\n${indented(longdesc)}${indented(shown)}`;
 }
 
 /** The planned actions. @throws CibError if the parameters or the resulting configuration are invalid */
-export async function verified(session: Session, script: Script, given: Given): Promise<Action[]> {
+export async function verifyScript(session: Session, script: Script, given: UserValues): Promise<Action[]> {
   const actions = actionsOf(script, resolve(script, given));
   if (actions.length > 0 && actions.every(({ kind }) => kind === 'cib')) await verifyConfiguration(session, actions);
   return actions;

@@ -11,7 +11,7 @@ import type { Session } from '../../session.js';
 import { generate } from '../../templates/generate.js';
 import { level } from '../define.js';
 
-/** The configuration that was made or loaded last, in each session. */
+/** Each session's current configuration. */
 const loaded = new WeakMap<Session, string>();
 
 const directoryOf = ({ env }: Session): string =>
@@ -203,7 +203,7 @@ const APPLY = command({
       return { failed: true };
     }
     const part = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
-    const remark = (said: string) => session.say('info', said);
+    const remark = (message: string) => session.say('info', message);
     update(workspace, readText(text, await session.parseContextOf(workspace)), part, remark, method === 'update');
     return undefined;
   },

@@ -6,7 +6,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { Notification } from '../../../lib/clients/cib/client.js';
 import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
-import { tellStory } from '../../../lib/history/timeline/story.js';
+import { describeTimeline } from '../../../lib/history/timeline/describe.js';
 import { cibWith } from '../../harness/cib.js';
 import { DEAF } from '../../simulator/agents.js';
 import { type ClusterOptions, SimulatedCluster } from '../../simulator/cluster.js';
@@ -83,7 +83,7 @@ t.test('the event log records a recovery', async (t) => {
   await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
   await cluster.until('all resources run again', () => allRun(cluster));
   const logs = new Map(cluster.members.map(({ name }) => [name, cluster.events.filter(({ node }) => node === name)]));
-  const { events } = tellStory(logs, [], {
+  const { events } = describeTimeline(logs, [], {
     ...{ names: [], isDetailed: false, collected: new Date(1970, 11, 31), from: undefined, to: undefined },
   });
   t.same(

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { changedHosts, parseKnownHosts } from '../../../lib/clients/pcsd/known-hosts.js';
-import { tellStory } from '../../../lib/history/timeline/story.js';
+import { describeTimeline } from '../../../lib/history/timeline/describe.js';
 import { LabLayout } from '../../../lib/lab/layout.js';
 import { systemFiles } from '../../../lib/os/fs/files.js';
 import { STORE_FORMAT } from '../../../lib/os/versions.js';
@@ -65,7 +65,7 @@ t.test("format 2: terms, events, lab and pcsd's files", async (t) => {
     .map((line) => JSON.parse(line));
   t.match(
     JSON.stringify(
-      tellStory(new Map([['node1', events]]), [], {
+      describeTimeline(new Map([['node1', events]]), [], {
         names: [],
         isDetailed: true,
         collected: new Date(2026, 11, 31),

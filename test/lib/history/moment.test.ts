@@ -4,7 +4,7 @@ import { momentText, parseMoment } from '../../../lib/history/moment.js';
 const NOW = new Date(2026, 10, 22, 16, 30, 15);
 const local = (...parts: [number, number, number, number?, number?, number?]) => new Date(...parts).getTime();
 
-t.test('times as people write them', (t) => {
+t.test('absolute and relative times are parsed', (t) => {
   const hours = (count: number) => NOW.getTime() - count * 3_600_000;
   for (const [text, time] of [
     ['-12H', hours(12)],

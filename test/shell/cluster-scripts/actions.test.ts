@@ -1,7 +1,7 @@
 import t from 'tap';
 import { actionsOf, plainSettings } from '../../../shell/cluster-scripts/actions.js';
 import { Catalog } from '../../../shell/cluster-scripts/catalog.js';
-import { givenBy, resolve } from '../../../shell/cluster-scripts/parameters.js';
+import { parseAssignments, resolve } from '../../../shell/cluster-scripts/parameters.js';
 import type { Source } from '../../../shell/cluster-scripts/source.js';
 
 const PARAMETERS = ['user', 'port', 'timeout', 'text'].map((name) => `<parameter name="${name}"/>`).join('');
@@ -12,7 +12,7 @@ async function expand(source: Source, ...pairs: string[]) {
   const script = await new Catalog([], new Map([['own', { version: 2.2, ...source }]]), async () => METADATA).load(
     'own',
   );
-  const resolved = resolve(script, givenBy(pairs));
+  const resolved = resolve(script, parseAssignments(pairs));
   const text = actionsOf(script, resolved)
     .map(({ value }) => value.replaceAll('\n\t', ' '))
     .join('\n');

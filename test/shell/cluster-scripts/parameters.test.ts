@@ -1,7 +1,7 @@
 import t from 'tap';
 import { actionsOf } from '../../../shell/cluster-scripts/actions.js';
-import { assemble, type Parts } from '../../../shell/cluster-scripts/assemble.js';
-import { givenBy, resolve } from '../../../shell/cluster-scripts/parameters.js';
+import { assemble, type Loaders } from '../../../shell/cluster-scripts/assemble.js';
+import { parseAssignments, resolve } from '../../../shell/cluster-scripts/parameters.js';
 import type { Source } from '../../../shell/cluster-scripts/source.js';
 
 const AGENT = `<?xml version="1.0"?><!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
@@ -64,13 +64,13 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
 };
 
-const parts: Parts = {
+const parts: Loaders = {
   agent: async () => AGENT,
   script: (name) => assemble(name, SOURCES[name] as Source, undefined, parts),
 };
 const script = (name: string) => parts.script(name);
 
-t.test('what an agent says becomes a step', async (t) => {
+t.test('agent metadata becomes a step', async (t) => {
   const { shortdesc, longdesc, steps, actions } = await script('thing');
   t.same([shortdesc, longdesc], ['Does things', 'At length.']);
   t.match(steps, [
@@ -86,10 +86,10 @@ t.test('what an agent says becomes a step', async (t) => {
   t.match(actions, [{ cib: { isCib: true } }]);
 });
 
-t.test('actions with their values', async (t) => {
+t.test('parameter values are substituted in actions', async (t) => {
   const made = async (name: string, ...given: string[]) => {
     const found = await script(name);
-    return actionsOf(found, resolve(found, givenBy(given)));
+    return actionsOf(found, resolve(found, parseAssignments(given)));
   };
   t.match(await made('thing', 'id=a', 'size=3'), [
     {
@@ -128,7 +128,7 @@ t.test('actions with their values', async (t) => {
   });
 });
 
-t.test('parameters that cannot be', async (t) => {
+t.test('invalid parameters are rejected', async (t) => {
   const cases: [script: string, given: string[], ...problems: string[]][] = [
     ['thing', ['id=a'], 'Missing required parameter(s): size'],
     ['thing', ['id=a', 'size=big'], 'size=big is not an integer'],
@@ -159,11 +159,15 @@ t.test('parameters that cannot be', async (t) => {
   ];
   for (const [name, given, first, ...more] of cases) {
     const found = await script(name);
-    t.throws(() => resolve(found, givenBy(given)), { code: 'EINVAL', message: first, details: more }, given.join(' '));
+    t.throws(
+      () => resolve(found, parseAssignments(given)),
+      { code: 'EINVAL', message: first, details: more },
+      given.join(' '),
+    );
   }
 });
 
-t.test('parameters are put into their form', async (t) => {
+t.test('parameter values are normalized', async (t) => {
   const found = await script('typed');
   const given = [
     'integer=-0x1F',
@@ -175,12 +179,12 @@ t.test('parameters are put into their form', async (t) => {
     'enum=ONE',
     'nodes=a,b',
   ];
-  const { settings, common } = resolve(found, givenBy(given));
+  const { settings, common } = resolve(found, parseAssignments(given));
   t.match(Object.fromEntries(settings), { integer: '-0x1F', boolean: 'true', enum: 'One', port: '22' });
   t.match(common, { nodes: 'a,b', dry_run: 'no', timeout: '600', action: undefined });
 });
 
-t.test('scripts that cannot be', async (t) => {
+t.test('invalid scripts are rejected', async (t) => {
   const cases: [source: Source, problem: string][] = [
     [{ version: 3 }, 'Unsupported script version (expected 2.2, got 3)'],
     [{ version: 2.2, parameters: [{ shortdesc: 'x' }] }, 'Parameter has no name: shortdesc'],

@@ -54,7 +54,7 @@ actions:
       configure property batch-limit=7
 `;
 
-t.test('actions are done on their nodes', async (t) => {
+t.test('actions run on their target nodes', async (t) => {
   const directory = t.testdir();
   const { on, cluster } = scripted(directory, {
     'setup/main.yml': SETUP,
@@ -89,29 +89,29 @@ t.test('actions are done on their nodes', async (t) => {
   ]);
 });
 
-t.test('the first failure ends it', async (t) => {
+t.test('a run stops at the first failure', async (t) => {
   const { on } = scripted(t.testdir(), { 'setup/main.yml': SETUP, 'setup/thing.conf': '' });
   t.equal(await on.run('script run setup id=d fail=yes nodes=alpha'), false);
-  const told = on.output();
-  t.match(told, 'ERROR: [alpha]: Error (3): alpha is broken\n');
-  t.match(told, /ERROR: Run command on nodes failed\n$/);
+  const printed = on.output();
+  t.match(printed, 'ERROR: [alpha]: Error (3): alpha is broken\n');
+  t.match(printed, /ERROR: Run command on nodes failed\n$/);
   t.notMatch(on.saved(), '<primitive id="d"');
 });
 
-t.test('a rehearsal changes nothing', async (t) => {
+t.test('a dry run changes nothing', async (t) => {
   const { on, cluster } = scripted(t.testdir(), { 'setup.yml': SETUP });
   const before = on.saved();
   t.ok(await on.run('script run setup id=d dry_run=yes'));
-  const told = on.output();
+  const printed = on.output();
   for (const line of [
     '** all - install thing\n',
     '** alpha - systemctl enable thing; systemctl start other\n',
     '** beta - copy thing.conf to /etc/thing.conf\n',
     '** localhost - temporary file <<END\nprimitive d Dummy\top monitor interval=10s\n\nEND\n',
   ]) {
-    t.match(told, line);
+    t.match(printed, line);
   }
-  t.match(told, /\*\* localhost - crm --wait --no configure load update \S+\n/);
+  t.match(printed, /\*\* localhost - crm --wait --no configure load update \S+\n/);
   t.equal(on.saved(), before);
   t.same(cluster.log, []);
 });
@@ -126,7 +126,7 @@ actions:
   - report: report.py
 `;
 
-t.test('a command is run where it is meant to be, whether files of the script are there or not', async (t) => {
+t.test('a command runs in the working directory, with or without script files', async (t) => {
   const source =
     'version: 2.2\nshortdesc: Calls\nactions:\n  - call: one\n  - call: two\n    nodes: local\n  - call: three\n    nodes: beta\n';
   const { on, cluster } = scripted(t.testdir(), { 'calls.yml': source });
@@ -144,7 +144,7 @@ t.test('a command is run where it is meant to be, whether files of the script ar
   );
 });
 
-t.test('a program may be in the script itself', async (t) => {
+t.test('a call can be an inline program', async (t) => {
   const source =
     'version: 2.2\nshortdesc: Calls\nactions:\n  - call: |\n      #!/usr/bin/python3\n      print({{nodes}})\n    nodes: all\n';
   const { on, cluster } = scripted(t.testdir(), { 'program.yml': source });
@@ -157,7 +157,7 @@ t.test('a program may be in the script itself', async (t) => {
   t.match(cluster.log.at(-1), /^alpha: rm -rf /);
 });
 
-t.test('programs of a script hand on what they find', async (t) => {
+t.test('helper programs pass their results to later actions', async (t) => {
   const directory = t.testdir();
   const files = { 'survey/main.yml': SURVEY, 'survey/look.py': '#', 'survey/report.py': '#' };
   const { on, cluster } = scripted(directory, files);
@@ -230,7 +230,7 @@ t.test('scripts are listed, shown and checked', async (t) => {
   );
 });
 
-t.test('what would be configured is checked', async (t) => {
+t.test('verify checks the resulting configuration', async (t) => {
   const { on } = scripted(t.testdir(), {
     'twice.yml': 'version: 2.2\nshortdesc: Twice\nactions:\n  - cib: primitive vip Dummy\n',
     'good.yml': 'version: 2.2\nshortdesc: Good\nactions:\n  - cib: |\n      primitive d Dummy\n\n      clone c d\n',
@@ -241,7 +241,7 @@ t.test('what would be configured is checked', async (t) => {
   t.equal(on.output(), '1. Configure cluster resources\n\n\tprimitive d Dummy\n\t\n\tclone c d\n\n');
 });
 
-t.test('programs ask in JSON', async (t) => {
+t.test('the JSON API', async (t) => {
   const { on } = scripted(t.testdir(), {
     'setup/main.yml': SETUP.replace('Set things up', 'Größe'),
     'setup/thing.conf': '',

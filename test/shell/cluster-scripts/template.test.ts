@@ -1,7 +1,7 @@
 import t from 'tap';
 import { evaluate, isTruthy } from '../../../shell/cluster-scripts/condition.js';
+import { joinedLines, spacedCib, tidyCib, wrapParagraphs } from '../../../shell/cluster-scripts/format.js';
 import type { Item, Values } from '../../../shell/cluster-scripts/model.js';
-import { joinedLines, prose, spacedCib, tidyCib } from '../../../shell/cluster-scripts/prose.js';
 import { fill } from '../../../shell/cluster-scripts/template.js';
 
 const scope = { name: 'a' };
@@ -70,7 +70,7 @@ t.test('conditions', async (t) => {
   }
 });
 
-t.test('prose fits into 70 columns', async (t) => {
+t.test('descriptions wrap at 70 columns', async (t) => {
   const cases: [text: string, lines: string][] = [
     ['', ''],
     ['short', 'short'],
@@ -82,10 +82,10 @@ t.test('prose fits into 70 columns', async (t) => {
     [`${'x'.repeat(62)} high-availability`, `${'x'.repeat(62)} high-\navailability`],
     [`see ${'y'.repeat(80)}`, `see ${'y'.repeat(66)}\n${'y'.repeat(14)}`],
   ];
-  for (const [text, lines] of cases) t.equal(prose(text), lines, text);
+  for (const [text, lines] of cases) t.equal(wrapParagraphs(text), lines, text);
 });
 
-t.test('crm syntax is laid out', async (t) => {
+t.test('crm syntax is formatted', async (t) => {
   t.equal(tidyCib('primitive  a   Dummy\n     \n    op  start'), 'primitive a Dummy\n\top start');
   t.equal(spacedCib('a\n\tb\n\n\nc\nd'), 'a\n\tb\n\nc\n\nd');
   t.equal(joinedLines('a\n\tb\n\nc\n'), 'a\tb\nc\n');

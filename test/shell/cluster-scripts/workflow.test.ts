@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { actionsOf } from '../../../shell/cluster-scripts/actions.js';
 import { Catalog } from '../../../shell/cluster-scripts/catalog.js';
-import { givenBy, resolve } from '../../../shell/cluster-scripts/parameters.js';
+import { parseAssignments, resolve } from '../../../shell/cluster-scripts/parameters.js';
 import { WIZARDS } from '../../../shell/cluster-scripts/wizards.js';
 
 const WORKFLOW = `<workflow name="web">
@@ -26,7 +26,7 @@ const text = (parameters: readonly string[]) =>
     .map((name) => `<parameter name="${name}"><shortdesc>${name}</shortdesc><content type="string"/></parameter>`)
     .join('')}</parameters></resource-agent>`;
 
-t.test('workflows of hawk', async (t) => {
+t.test('Hawk workflows', async (t) => {
   const directory = t.testdir({
     workflows: { 'web.xml': WORKFLOW, 'odd.xml': '<other/>' },
     templates: { 'ip.xml': TEMPLATE },
@@ -40,12 +40,12 @@ t.test('workflows of hawk', async (t) => {
     shortdesc: 'Web',
     steps: [{ shortdesc: 'Base' }, { name: 'addr', shortdesc: 'An address' }],
   });
-  t.match(actionsOf(script, resolve(script, givenBy(['id=g', 'addr:id=a']))), [
+  t.match(actionsOf(script, resolve(script, parseAssignments(['id=g', 'addr:id=a']))), [
     { text: 'primitive a IPaddr2\n\tmask=24\n\ngroup g\n\ta' },
   ]);
 });
 
-t.test('the scripts that come along can be put together, and used', async (t) => {
+t.test('the built-in scripts load and expand', async (t) => {
   const given: Readonly<Record<string, string[]>> = {
     'virtual-ip': ['id=a', 'ip=10.0.0.1'],
     filesystem: ['id=a', 'device=d', 'directory=/d', 'fstype=xfs'],
@@ -76,7 +76,7 @@ t.test('the scripts that come along can be put together, and used', async (t) =>
   t.same(catalog.names, [...Object.keys(given), 'health'].sort());
   for (const name of Object.keys(given)) {
     const script = await catalog.load(name);
-    const actions = actionsOf(script, resolve(script, givenBy(given[name] as string[])));
+    const actions = actionsOf(script, resolve(script, parseAssignments(given[name] as string[])));
     t.match(actions.at(-1)?.text, /^primitive /, name);
     t.notMatch(actions.at(-1)?.text, '{{', name);
     t.equal(actions.length, name === 'apache' ? 3 : 1, name);

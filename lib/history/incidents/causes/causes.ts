@@ -1,6 +1,6 @@
 /**
  * Traces an outage back to its first cause. Replays of the scheduler find the differences between its inputs that led
- * to an action; the logs then say who or what made each. If that was the cluster itself, its action is traced in turn.
+ * to an action, and the logs give the origin of each. If that is another cluster action, it is traced in turn.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
@@ -17,9 +17,9 @@ import {
   pendingFencing,
   type Transition,
 } from '../evidence.js';
-import { foundStopped, isOrdered, type Outage, roleFound } from '../outages.js';
+import { foundStopped, isScheduledStop, type Outage, roleFound } from '../outages.js';
 import { type Decision, keyOf, type Planned } from '../replay/decision.js';
-import type { Replays, Turn } from '../replay/replays.js';
+import type { DecisionChange, Replays } from '../replay/replays.js';
 import type { Restart } from '../restarts.js';
 import type { Transitions } from '../transitions.js';
 import { commitOf } from './commits.js';
@@ -50,18 +50,24 @@ export interface Context {
 
 /** The longest chain of the cluster's own actions that is traced. */
 const MAX_DEPTH = 20;
-/** The error that may remain between the clocks of two nodes. */
+/** The tolerated clock offset between nodes, after correction. */
 const CLOCK_ERROR_MS = 1000;
-/** Nodes that are shut down within this time before the last one are part of the shutdown of all. */
+/** Shutdowns within this time of the last one count as one cluster-wide shutdown. */
 const SAME_SHUTDOWN_MS = 300_000;
-/** Nodes that are lost within this time before the last log entry are part of the failure of all. */
+/** Node losses within this time of the last log entry count as one cluster-wide failure. */
 const SAME_FAILURE_MS = 2000;
 
-const EXCLUDING: ReadonlySet<Difference['kind']> = new Set(['configuration', 'attribute', 'ticket', 'time', 'failure']);
+const EXCLUDING_KINDS: ReadonlySet<Difference['kind']> = new Set([
+  'configuration',
+  'attribute',
+  'ticket',
+  'time',
+  'failure',
+]);
 
 export class Causes {
   private readonly traces = new Map<Outage, Trace>();
-  /** The facts other than operations, which are the great majority. */
+  /** All facts except operations, which are too numerous to search each time. */
   private readonly events: readonly Fact[];
   private readonly operations: readonly Operation[];
   private readonly nodes: NodeEvents;
@@ -91,12 +97,12 @@ export class Causes {
       return extend(request ? await this.fencing(request) : this.nodes.restart(onset), place);
     }
     if (onset.kind !== 'action') return extend(await this.nodeDown(onset), place);
-    if (onset.resource !== resource) return extend(await this.ofOperation(onset), place);
-    if (isOrdered(onset)) return this.ordered(onset);
-    return onset.interval > 0 ? failure(onset) : this.probed(onset);
+    if (onset.resource !== resource) return extend(await this.traceOperation(onset), place);
+    if (isScheduledStop(onset)) return this.traceScheduled(onset);
+    return onset.interval > 0 ? failure(onset) : this.traceProbe(onset);
   }
 
-  /** The nodes of a cluster never go down at quite the same time. */
+  /** Attributes an outage to a cluster-wide restart, whose nodes go down at slightly different times. */
   private withinRestart({ start, end }: Outage, trace: Trace): Trace {
     const restart = this.context.restarts.find(
       ({ started: { at } }) => start < at && at < (end?.at ?? Number.POSITIVE_INFINITY),
@@ -108,7 +114,7 @@ export class Causes {
   }
 
   /** A probe found that a resource had lost its role. */
-  private async probed(probe: Operation): Promise<Trace> {
+  private async traceProbe(probe: Operation): Promise<Trace> {
     const { resource, target: node, at } = probe;
     const decision = await this.context.replays.decisionOf(this.context.transitions.of(probe));
     const change = foundStopped(probe) ? 'stopped' : 'demoted';
@@ -140,29 +146,31 @@ export class Causes {
     const { client, target: node } = request;
     const transition = client.startsWith('pacemaker-controld') && this.context.transitions.on(request.node, request.at);
     if (!transition) return fencingOf(request);
-    const trace = await this.decided({ action: 'fence', node }, transition);
+    const trace = await this.traceDecision({ action: 'fence', node }, transition);
     if (trace.cause.kind === 'unknown') return { ...fencingOf(request), gaps: trace.gaps };
     return extendByFault(trace, `${node} was fenced`);
   }
 
-  private ordered(operation: Operation): Promise<Trace> | Trace {
+  private traceScheduled(operation: Operation): Promise<Trace> | Trace {
     const transition = this.context.transitions.of(operation);
-    if (transition) return this.decided({ ...operation, node: operation.target }, transition);
+    if (transition) return this.traceDecision({ ...operation, node: operation.target }, transition);
     return unknown(beginOf(operation), `No log has the transition that ordered the ${operationText(operation)}`);
   }
 
-  private async decided(planned: Planned, transition: Transition): Promise<Trace> {
+  private async traceDecision(planned: Planned, transition: Transition): Promise<Trace> {
     if (this.depth >= MAX_DEPTH)
       return unknown(transition.at, `More than ${MAX_DEPTH} actions of the cluster led up to this one`);
-    const verdict = await this.context.replays.explain(planned, transition);
-    if ('gap' in verdict) return unknown(transition.at, verdict.gap);
+    const replay = await this.context.replays.explain(planned, transition);
+    if ('gap' in replay) return unknown(transition.at, replay.gap);
     this.depth++;
     const conditions: Trace[][] = [];
-    for (const differences of verdict.causes) {
+    for (const differences of replay.causes) {
       const traces: Trace[] = [];
       for (const difference of differences) {
-        const links = verdict.decision.links(planned, resourcesIn(difference), EXCLUDING.has(difference.kind));
-        traces.push(extend(withSecondCopy(await this.authorOf(difference, verdict), difference, verdict), ...links));
+        const links = replay.decision.links(planned, resourcesIn(difference), EXCLUDING_KINDS.has(difference.kind));
+        traces.push(
+          extend(withSecondCopy(await this.traceDifference(difference, replay), difference, replay), ...links),
+        );
       }
       conditions.push(traces);
     }
@@ -170,12 +178,12 @@ export class Causes {
     return combine(conditions);
   }
 
-  private authorOf(difference: Difference, turn: Turn): Promise<Trace> | Trace {
-    const { at } = turn.transition;
+  private traceDifference(difference: Difference, inputPair: DecisionChange): Promise<Trace> | Trace {
+    const { at } = inputPair.transition;
     switch (difference.kind) {
       case 'configuration': {
         const hasAllLogs = this.context.evidence.nodesWithoutLog.length === 0;
-        return extend(commitOf(difference.ids, turn, this.events, hasAllLogs), configurationText(difference));
+        return extend(commitOf(difference.ids, inputPair, this.events, hasAllLogs), configurationText(difference));
       }
       case 'ticket':
         return origin(
@@ -184,32 +192,35 @@ export class Causes {
           `ticket ${difference.ticket} was ${difference.state === 'standby' ? 'put in standby' : difference.state}`,
         );
       case 'time':
-        return timeOf(turn);
+        return timeOf(inputPair);
       case 'quorum':
-        return this.quorum(difference, turn);
+        return this.quorum(difference, inputPair);
       case 'membership':
         return ['online', 'pending'].includes(difference.presence)
           ? this.nodes.join(difference.node, at)
-          : this.absent(difference.node, at);
+          : this.traceAbsence(difference.node, at);
       case 'attribute':
-        return this.attribute(difference, turn);
+        return this.attribute(difference, inputPair);
       case 'failure':
-        return this.failed(difference, turn);
+        return this.failed(difference, inputPair);
       case 'cleanup':
-        return this.cleanup(difference, turn);
+        return this.cleanup(difference, inputPair);
       case 'progress':
-        return this.progress(difference, turn);
+        return this.progress(difference, inputPair);
     }
   }
 
-  private absent(node: string, time: number): Promise<Trace> | Trace {
+  private traceAbsence(node: string, time: number): Promise<Trace> | Trace {
     if (this.nodes.stopping(node, time)) return this.nodes.shutdown(node, time);
     const absence = this.nodes.absence(node, time);
     if (absence?.kind === 'left') return this.nodes.shutdown(node, absence.at);
     return absence ? this.nodeDown(absence as Loss) : lossOf(node, time);
   }
 
-  private async quorum({ quorate }: DifferenceOf<'quorum'>, { transition, previous, decision }: Turn): Promise<Trace> {
+  private async quorum(
+    { quorate }: DifferenceOf<'quorum'>,
+    { transition, previous, decision }: DecisionChange,
+  ): Promise<Trace> {
     const { at, change } = this.nodes.quorumChange(transition);
     const absentIn = ({ cluster }: Decision): string[] =>
       cluster.nodes.flatMap(({ kind, online, name }) =>
@@ -225,16 +236,16 @@ export class Causes {
       );
     }
     if (quorate) return extend(this.nodes.join(change.target, transition.at), text);
-    return extendByFault(await this.absent(change.target, Math.max(at, change.at)), text);
+    return extendByFault(await this.traceAbsence(change.target, Math.max(at, change.at)), text);
   }
 
-  private async attribute({ node, name, value }: DifferenceOf<'attribute'>, turn: Turn): Promise<Trace> {
-    const { at } = turn.transition;
+  private async attribute({ node, name, value }: DifferenceOf<'attribute'>, inputPair: DecisionChange): Promise<Trace> {
+    const { at } = inputPair.transition;
     if (name === 'shutdown' && value !== undefined && value !== '0')
       return this.nodes.shutdown(node, at + CLOCK_ERROR_MS);
     const shown = value && this.context.masked(name, value);
     const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${shown}`}`;
-    if (value === undefined && this.nodes.hasStarted(node, turn.before.now, at))
+    if (value === undefined && this.nodes.hasStarted(node, inputPair.before.now, at))
       return extend(this.nodes.join(node, at), text);
     const fact = ofKind(this.events, 'attribute').findLast((each) => {
       const isSame = each.value === value || (value !== undefined && each.value?.includes(HIDDEN));
@@ -243,30 +254,33 @@ export class Causes {
     // An agent sets its promotion score, also as a part of a start or stop.
     const operation =
       fact &&
-      this.earlierOperation(turn, (each) => {
+      this.earlierOperation(inputPair, (each) => {
         const isDuring = beginOf(each) <= fact.at && fact.at <= each.at;
         return isDuring && each.action !== 'monitor' && each.target === node && name === `master-${each.resource}`;
       });
-    if (operation) return extend(await this.ofOperation(operation), text);
+    if (operation) return extend(await this.traceOperation(operation), text);
     return origin('attribute', fact?.at ?? at, text, { node });
   }
 
-  private failed({ resource, node }: DifferenceOf<'failure'>, turn: Turn): Promise<Trace> | Trace {
+  private failed({ resource, node }: DifferenceOf<'failure'>, inputPair: DecisionChange): Promise<Trace> | Trace {
     const operation = this.earlierOperation(
-      turn,
+      inputPair,
       (each) => each.failed && each.target === node && isNamed(each, resource),
     );
-    if (operation) return this.ofOperation(operation);
-    const trace = origin('failure', turn.transition.at, `a failure of ${resource} on ${node} was recorded`, {
+    if (operation) return this.traceOperation(operation);
+    const trace = origin('failure', inputPair.transition.at, `a failure of ${resource} on ${node} was recorded`, {
       node,
       resource,
     });
     return { ...trace, gaps: ['The logs do not have the operation that failed'] };
   }
 
-  private async cleanup({ resource, node, hadFailed }: DifferenceOf<'cleanup'>, turn: Turn): Promise<Trace> {
+  private async cleanup(
+    { resource, node, hadFailed }: DifferenceOf<'cleanup'>,
+    inputPair: DecisionChange,
+  ): Promise<Trace> {
     const { transitions } = this.context;
-    const { transition, before, previous } = turn;
+    const { transition, before, previous } = inputPair;
     if (this.nodes.hasStarted(node, before.now, transition.at)) return this.nodes.join(node, transition.at);
     const text = `the ${hadFailed ? 'failures' : 'history'} of ${resource} on ${node} ${hadFailed ? 'were cleaned up' : 'was refreshed'}`;
     // The fail count and the history are cleared separately, so one of them may be a transition late.
@@ -275,32 +289,42 @@ export class Causes {
       const decision = earlier === last ? previous : await this.context.replays.decisionOf(earlier);
       const own = ['clear_failcount', 'delete'].map((action) => ({ action, resource, node }));
       const planned = own.find((each) => decision?.planned.has(keyOf(each)));
-      if (earlier && planned) return extend(await this.decided(planned, earlier), text);
+      if (earlier && planned) return extend(await this.traceDecision(planned, earlier), text);
     }
     return origin('cleanup', transition.at, text, { node, resource });
   }
 
-  private async progress({ resource, operations }: DifferenceOf<'progress'>, turn: Turn): Promise<Trace> {
+  private async progress(
+    { resource, operations }: DifferenceOf<'progress'>,
+    inputPair: DecisionChange,
+  ): Promise<Trace> {
     const isRecorded = (operation: Operation): boolean =>
       operations.length === 0 ||
       operations.some((each) => {
         const isSame = each.action === operation.action && each.node === operation.target && operation.interval === 0;
         return isSame && this.context.transitions.named(each) === this.context.transitions.of(operation);
       });
-    const isIt = (each: Operation): boolean => isNamed(each, resource) && isRecorded(each);
+    const isMatch = (each: Operation): boolean => isNamed(each, resource) && isRecorded(each);
     // A probe that finds nothing is the weakest evidence.
     const operation =
-      this.earlierOperation(turn, (each) => isIt(each) && !foundStopped(each)) ?? this.earlierOperation(turn, isIt);
+      this.earlierOperation(inputPair, (each) => isMatch(each) && !foundStopped(each)) ??
+      this.earlierOperation(inputPair, isMatch);
     if (!operation)
-      return unknown(turn.transition.at, `The logs do not have the operation that changed the state of ${resource}`);
-    const trace = await this.ofOperation(operation);
+      return unknown(
+        inputPair.transition.at,
+        `The logs do not have the operation that changed the state of ${resource}`,
+      );
+    const trace = await this.traceOperation(operation);
     return operation.failed && operation.action !== 'monitor'
       ? trace
       : extend(trace, `${operationText(operation)} returned: ${operation.result}`);
   }
 
-  /** The latest operation of a kind whose result a transition's input can have. */
-  private earlierOperation({ transition }: Turn, isWanted: (operation: Operation) => boolean): Operation | undefined {
+  /** The latest matching operation whose result can be in the transition's input. */
+  private earlierOperation(
+    { transition }: DecisionChange,
+    isWanted: (operation: Operation) => boolean,
+  ): Operation | undefined {
     return this.operations.findLast((each) => {
       if (beginOf(each) > transition.at + CLOCK_ERROR_MS || !isWanted(each)) return false;
       return (this.context.transitions.of(each)?.at ?? 0) < transition.at;
@@ -308,17 +332,17 @@ export class Causes {
   }
 
   /** A failed monitor is a first cause. Any other operation has the cause of the decision to run it. */
-  private async ofOperation(operation: Operation): Promise<Trace> {
+  private async traceOperation(operation: Operation): Promise<Trace> {
     const { resource, action, interval, failed } = operation;
-    const isOf = ({ onset, end }: Outage): boolean =>
+    const involvesOperation = ({ onset, end }: Outage): boolean =>
       onset === operation || (end === operation && action === 'monitor');
-    const outage = this.context.outages.find((each) => each.resource === resource && isOf(each));
+    const outage = this.context.outages.find((each) => each.resource === resource && involvesOperation(each));
     if (action === 'monitor') {
       if (outage) return this.of(outage);
       const isProbeResult = interval === 0 && (foundStopped(operation) || roleFound(operation) !== undefined);
-      return failed && !isProbeResult ? failure(operation) : this.ordered(operation);
+      return failed && !isProbeResult ? failure(operation) : this.traceScheduled(operation);
     }
-    const trace = await (outage ? this.of(outage) : this.ordered(operation));
+    const trace = await (outage ? this.of(outage) : this.traceScheduled(operation));
     if (!failed) return trace;
     return trace.cause.kind === 'unknown' ? failure(operation) : extendByFault(trace, failureText(operation));
   }

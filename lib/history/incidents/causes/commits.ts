@@ -1,9 +1,9 @@
-/** Which commit between two inputs made a difference of the configuration. */
+/** Identifies the commit that caused a configuration difference between two scheduler inputs. */
 
 import { clientOf } from '../../../../cib/document/release.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { type Fact, type FactOf, ofKind } from '../evidence.js';
-import type { Turn } from '../replay/replays.js';
+import type { DecisionChange } from '../replay/replays.js';
 import { origin, type Trace } from './trace.js';
 
 type Commit = FactOf<'configuration'>;
@@ -18,31 +18,36 @@ const compare = (a: Revision, b: Revision): number => a[0] - b[0] || a[1] - b[1]
 const MAX_LOG_DELAY_MS = 5000;
 
 /**
- * @param ids of the element that differs
- * @param hasAllLogs without it, a revision that no log has may be a user's
+ * @param ids the ids of the changed element
+ * @param hasAllLogs if false, an unlogged revision may be a user's commit
  */
-export function commitOf(ids: readonly string[], turn: Turn, events: readonly Fact[], hasAllLogs: boolean): Trace {
-  const { transition, before, after } = turn;
+export function commitOf(
+  ids: readonly string[],
+  inputPair: DecisionChange,
+  events: readonly Fact[],
+  hasAllLogs: boolean,
+): Trace {
+  const { transition, before, after } = inputPair;
   const [from, to] = [revisionOf(before.cib), revisionOf(after.cib)];
   const logged = ofKind(events, 'configuration').filter((commit) => {
     const revision = revisionIn(commit);
     return compare(revision, from) > 0 && compare(revision, to) <= 0 && commit.at <= transition.at + MAX_LOG_DELAY_MS;
   });
-  // A revision is used again after its commit was dropped.
+  // The revision number of a discarded commit is reused.
   const commits = [...new Map(logged.map((commit) => [revisionIn(commit).join('.'), commit])).values()];
-  const suspects = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
-  const last = suspects.at(-1);
+  const candidates = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
+  const last = candidates.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);
   const [user, client, node] = [after.cib.get('update-user'), clientOf(after.cib), after.cib.get('update-origin')];
-  if (last && (last.changed || (suspects.length === 1 && isComplete))) {
+  if (last && (last.changed || (candidates.length === 1 && isComplete))) {
     // Pacemaker logs no user, but a CIB names the author of its own revision.
     const isOwnRevision = last.user === '' && compare(revisionIn(last), to) === 0;
-    return described(isOwnRevision ? { user, client: last.client || client, node } : last, revisionIn(last), last.at);
+    return commitTrace(isOwnRevision ? { user, client: last.client || client, node } : last, revisionIn(last), last.at);
   }
-  if (from[0] === to[0] && to[1] === from[1] + 1) return described({ user, client, node }, to, transition.at);
+  if (from[0] === to[0] && to[1] === from[1] + 1) return commitTrace({ user, client, node }, to, transition.at);
   const range =
     isComplete && last
-      ? suspects.map((each) => revisionIn(each).join('.')).join(', ')
+      ? candidates.map((each) => revisionIn(each).join('.')).join(', ')
       : `after ${from.join('.')}, up to ${to.join('.')}`;
   const trace = origin('commit', transition.at, `one of the commits ${range}`);
   return { ...trace, gaps: ['The logs do not show which of these commits made the change'] };
@@ -50,9 +55,9 @@ export function commitOf(ids: readonly string[], turn: Turn, events: readonly Fa
 
 type Author = { readonly [Name in 'user' | 'client' | 'node' | 'command' | 'comment']?: string | undefined };
 
-function described({ user, client, node, command, comment }: Author, number: Revision, at: number): Trace {
+function commitTrace({ user, client, node, command, comment }: Author, number: Revision, at: number): Trace {
   const revision = number.join('.');
-  // Any client can take that name, but only as its own user.
+  // Any client can call itself `rollback`, so the user must match too.
   if (client === 'rollback' && user === 'root') {
     return origin('rollback', at, `revision ${revision} rolled back an unconfirmed commit`, { revision });
   }

@@ -1,10 +1,10 @@
 import { within } from '../../../../cib/cluster/model/relations.js';
 import type { Difference } from '../../../simulation/causes/difference.js';
-import type { Turn } from '../replay/replays.js';
+import type { DecisionChange } from '../replay/replays.js';
 import { extend, extendByFault, origin, type Trace } from './trace.js';
 
-/** If a probe's result mattered because it showed a resource active on several nodes, say so. */
-export function withSecondCopy(trace: Trace, difference: Difference, { decision, transition }: Turn): Trace {
+/** Extends a trace if a probe found the resource active on several nodes. */
+export function withSecondCopy(trace: Trace, difference: Difference, { decision, transition }: DecisionChange): Trace {
   if (difference.kind !== 'progress' || !difference.operations.some(({ action }) => action === 'monitor')) return trace;
   const { resource } = difference;
   const found = decision.cluster.resources.flatMap((top) => [...within(top)]).find(({ id }) => id === resource);

@@ -1,4 +1,4 @@
-/** What the logs say about a node that came or went. */
+/** Traces node joins, shutdowns, restarts and losses. */
 import { type Fact, type FactOf, ofKind, type Transition } from '../evidence.js';
 import { SAME_MEMBERSHIP_MS } from '../membership.js';
 import type { Restart } from '../restarts.js';
@@ -52,16 +52,16 @@ export class NodeEvents {
     return origin('join', fact?.at ?? time, `${node} joined the cluster`, { node });
   }
 
-  /** The first sign of a node's latest absence. */
+  /** The first event of a node's latest absence. */
   absence(node: string, time: number): Loss | FactOf<'left'> | undefined {
-    const about = this.events.filter((fact) => fact.at <= time && 'target' in fact && fact.target === node);
+    const nodeEvents = this.events.filter((fact) => fact.at <= time && 'target' in fact && fact.target === node);
     const isAbsence = (fact: Fact): fact is Loss | FactOf<'left'> =>
       fact.kind === 'lost' ||
       fact.kind === 'left' ||
       (fact.kind === 'fenced' && fact.succeeded && fact.action !== 'on');
-    const last = about.findLastIndex(isAbsence);
-    const arrival = about.slice(0, Math.max(0, last)).findLastIndex(({ kind }) => kind === 'member');
-    return about.slice(arrival + 1).find(isAbsence);
+    const last = nodeEvents.findLastIndex(isAbsence);
+    const arrival = nodeEvents.slice(0, Math.max(0, last)).findLastIndex(({ kind }) => kind === 'member');
+    return nodeEvents.slice(arrival + 1).find(isAbsence);
   }
 
   /** The change of membership with which a DC last gained or lost quorum. */

@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { schedule } from '../../../scheduler/schedule.js';
-import type { Turn } from '../replay/replays.js';
+import type { DecisionChange } from '../replay/replays.js';
 import { origin, type Trace } from './trace.js';
 
 function expiriesIn({ expiredOperations, resourcesById }: Cluster): Set<string> {
@@ -14,8 +14,8 @@ function expiriesIn({ expiredOperations, resourcesById }: Cluster): Set<string> 
   );
 }
 
-/** The passing of time changed the decision: this names the timers and rules that can have done so. */
-export function timeOf({ transition, before, after, decision }: Turn): Trace {
+/** Names the timers and date rules that can explain a decision that changed with time. */
+export function timeOf({ transition, before, after, decision }: DecisionChange): Trace {
   const { cib, ...run } = after;
   const earlier = expiriesIn(schedule(cib, { ...run, now: before.now, validateOnly: true }));
   const texts = [...expiriesIn(decision.cluster)].filter((text) => !earlier.has(text));

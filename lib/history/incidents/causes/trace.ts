@@ -1,7 +1,7 @@
 import type { Operation } from '../evidence.js';
 import { type Cause, type OtherCause, timeText } from '../incident.js';
 
-/** A first cause, and the way from it to an effect. */
+/** A first cause, and the chain of events from it to an effect. */
 export interface Trace {
   readonly cause: Cause;
   readonly otherCauses: readonly OtherCause[];
@@ -44,7 +44,7 @@ export const failure = (operation: Operation): Trace =>
 export const causeKey = ({ time, text }: Cause): string => `${time} ${text}`;
 
 /**
- * The earliest known cause is the first one.
+ * Merges traces. The earliest known cause becomes the first cause.
  * @param conditions all are necessary; within one, each trace is sufficient
  */
 export function combine(conditions: readonly (readonly Trace[])[]): Trace {

@@ -13,13 +13,13 @@ import { operationOf } from './cib-history.js';
 type Commit = EventRecord & { readonly kind: 'configuration' };
 
 export interface CibChanges {
-  /** Each has the node that it came from. */
+  /** `node` is the commit's origin. */
   readonly commits: Commit[];
-  /** Each has the id of its `node_state` as its node, and the time at which a log has its result. */
+  /** `node` is the id of the `node_state`, and the time is when the result was logged. */
   readonly operations: Operation[];
 }
 
-/** A joining node writes its older results again, which is not when they happened. */
+/** Results that are logged later than this are ignored: a joining node rewrites its old history. */
 const MAX_RESULT_DELAY_MS = 10_000;
 
 const MESSAGE = /\spacemaker-based\s*\[.*?\sinfo: (?<message>(?:Diff: \+\+\+|Completed|[-+]).*)/;
@@ -113,7 +113,7 @@ class History {
     const [, status = '', exit = '', key] = /^(-?\d+):(\d+);(.*)/.exec(changes['transition-magic'] ?? '') ?? [];
     const name = (entry.get('operation_key') ?? id).slice(resource.length + 1);
     const [, action = 'last', interval = '0'] = /^(.+)_(\d+)$/.exec(name) ?? [];
-    // The id of an entry for any operation is all that is known of one that was written before the log begins.
+    // The action of a `_last_0` entry is unknown if the entry was created before the log begins.
     if (key === undefined || action.startsWith('last')) return;
     entry.set('operation', action).set('interval', interval).set('transition-key', key);
     const operation = operationOf(entry.set('op-status', status).set('rc-code', exit), resource, node);

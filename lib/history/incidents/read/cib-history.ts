@@ -1,4 +1,4 @@
-/** The operations that a CIB remembers: they stand in for logs that are missing or begin later. */
+/** Reads a CIB's operation history, as a fallback for logs that are missing or begin later. */
 import { executionText, exitText } from '../../../../cib/cluster/history/text.js';
 import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';

@@ -9,10 +9,10 @@ import { schedule } from '../../../scheduler/schedule.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import type { Report } from '../../timeline/report.js';
 import type { Fact, SavedInputs, Transition } from '../evidence.js';
-import { Recent } from '../recent.js';
+import { LruCache } from '../lru-cache.js';
 
-const KEPT_INPUTS = 16;
-/** Of each node's inputs that no logged transition names, this many are considered as the last before the logs. */
+const MAX_CACHED_INPUTS = 16;
+/** How many unlogged inputs of each node are searched for the last one before the logs. */
 const MAX_UNLOGGED = 30;
 
 /** Undefined if it is missing or unreadable: the analysis then reports the gap. */
@@ -39,7 +39,7 @@ function compareVersions(...inputs: readonly [Input, Input]): number {
 }
 
 export class ReportInputs implements SavedInputs {
-  private readonly read = new Recent<Transition, Promise<Input | undefined>>(KEPT_INPUTS);
+  private readonly read = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
   private earlier: Promise<Input | undefined> | undefined;
 
   /** @param begin the time at which the logs begin */

@@ -5,7 +5,7 @@ import { stampOf } from '../../timeline/time.js';
 import { timeText } from '../incident.js';
 import { timeoutMsIn } from './timeout.js';
 
-/** What earlier lines of one node's log have announced. */
+/** Parser state from earlier lines of one node's log. */
 interface Pending {
   readonly operations: Map<string, Request>;
   reasons: string[];
@@ -33,8 +33,8 @@ const OPERATION = String.raw`(?<action>\S+) operation for (?<resource>\S+) on (?
 const KEY = String.raw`transition(?:_key=| )\d+:(?<transition>\d+):\d+:(?<coordinator>[\w-]+)`;
 
 const RULES: readonly Rule[] = [
-  ['controld', new RegExp(`Requesting local execution of ${OPERATION}(?:.*${KEY})?`), requested],
-  ['controld', new RegExp(String.raw`Result of ${OPERATION}: (?<outcome>.*?)(?: \| (?<details>.*))?$`), finished],
+  ['controld', new RegExp(`Requesting local execution of ${OPERATION}(?:.*${KEY})?`), parseRequest],
+  ['controld', new RegExp(String.raw`Result of ${OPERATION}: (?<outcome>.*?)(?: \| (?<details>.*))?$`), parseResult],
   [
     'controld',
     /Node (?<target>\S+) state is now (?<state>lost|member)/,
@@ -53,7 +53,7 @@ const RULES: readonly Rule[] = [
       pending.term = term;
     },
   ],
-  ['schedulerd', /Calculated transition (?<number>\d+).*saving inputs in \S*\/(?<input>\S+)/, calculated],
+  ['schedulerd', /Calculated transition (?<number>\d+).*saving inputs in \S*\/(?<input>\S+)/, parseTransition],
   [
     'controld',
     /Transition (?<number>\d+) \(Complete=.*\): (?<outcome>\w+)/,
@@ -87,7 +87,7 @@ const RULES: readonly Rule[] = [
   ['pacemakerd', /Shutting down Pacemaker/, () => ({ kind: 'stopping' })],
 ];
 
-function requested(groups: Groups, { at, pending }: Line): undefined {
+function parseRequest(groups: Groups, { at, pending }: Line): undefined {
   const { action, resource, target, transition, coordinator } = groups;
   const key = coordinator && { transition: Number(transition), coordinator };
   pending.operations.set(`${resource} ${action} ${target}`, { at, ...key });
@@ -96,7 +96,7 @@ function requested(groups: Groups, { at, pending }: Line): undefined {
 /** Pacemaker 2.0 prints `0 (ok)`; later versions `ok`, then the exit reason in parentheses. */
 const OUTCOME = /^(?:\d+ \((?<old>.*)\)|(?<result>.*?(?: \((?:failed|degraded)\))?)(?: \((?<reason>.*)\))?)$/i;
 
-/** A degraded service runs, and is not recovered. Each release has other words for these exit statuses. */
+/** A degraded service runs, and is not recovered. The text of these exit statuses differs between releases. */
 const DEGRADED: readonly (readonly [status: number, text: RegExp, result: string])[] = [
   [
     191,
@@ -106,7 +106,7 @@ const DEGRADED: readonly (readonly [status: number, text: RegExp, result: string
   [190, /^(?:OCF_DEGRADED|ok \(degraded\)|.* active but might fail soon)$/i, 'OK (degraded)'],
 ];
 
-function finished(groups: Groups, { at, pending }: Line): ClusterEvent | undefined {
+function parseResult(groups: Groups, { at, pending }: Line): ClusterEvent | undefined {
   const { action = '', resource = '', target = '', outcome = '', details = '' } = groups;
   const { old, result = old ?? outcome, reason } = OUTCOME.exec(outcome)?.groups ?? {};
   // The first result of a systemd job is followed by the real one.
@@ -139,7 +139,7 @@ function finished(groups: Groups, { at, pending }: Line): ClusterEvent | undefin
   };
 }
 
-function calculated({ number, input = '' }: Groups, { node, pending }: Line): ClusterEvent {
+function parseTransition({ number, input = '' }: Groups, { node, pending }: Line): ClusterEvent {
   const { reasons, term = node } = pending;
   pending.reasons = [];
   return { kind: 'transition', transition: Number(number), coordinator: term, actions: 0, input, reasons };
@@ -176,7 +176,7 @@ export function pacemakerEvents(
 /** The first operation of a transition begins within this time of it, on any node's clock. */
 const SAME_TRANSITION_MS = 60_000;
 
-/** A transition whose term began before the log gets that of the nearest operation with its number. */
+/** If the DC's UUID is not in the log, takes it from the nearest operation with the same transition number. */
 function withTerms(events: readonly EventRecord[]): EventRecord[] {
   const known = new Set(events.flatMap((event) => (event.kind === 'transition' ? event.coordinator : [])));
   const requests = new Map<number | undefined, { at: number; coordinator: string }[]>();

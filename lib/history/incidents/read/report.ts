@@ -16,22 +16,22 @@ import { survivorsView } from '../membership.js';
 import { inventoryOf } from '../replay/inventory.js';
 import { cibChangesIn } from './cib-changes.js';
 import { recordedOperations } from './cib-history.js';
-import { forgottenIn } from './forgotten.js';
+import { erasedInstancesIn } from './erased.js';
 import { ReportInputs, readCib } from './inputs.js';
 import { pacemakerEvents } from './pacemaker-log.js';
 
-/** The latest inputs whose operation history is read where a node's log is missing. */
+/** How many recent inputs supply operation history if a node's log is missing. */
 const MAX_HISTORIES = 100;
 /** The nodes log the same fencing result within this time. */
 const SAME_RESULT_MS = 5000;
 
-export interface Reading {
+export interface ReportEvidence {
   readonly evidence: Evidence;
   /** How far each node's clock is ahead, in milliseconds. */
   readonly clocks: ReadonlyMap<string, number>;
 }
 
-export async function readEvidence(report: Report): Promise<Reading> {
+export async function readEvidence(report: Report): Promise<ReportEvidence> {
   const { logged, clocks, commits, observed } = loggedFacts(report);
   const seen = survivorsView(logged);
   const transitions = ofKind(seen, 'transition');
@@ -41,7 +41,7 @@ export async function readEvidence(report: Report): Promise<Reading> {
   const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
   const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));
   const withLog = new Set(logged.map(({ node }) => node));
-  // Nodes that had nothing to log are in the report all the same.
+  // A node whose log has no events does not count as missing.
   const quiet = report.logs.map(({ node }) => node);
   const nodesWithoutLog = nodes.filter((node) => !withLog.has(node) && !quiet.includes(node));
   const recent = nodesWithoutLog.length > 0 ? transitions.slice(-MAX_HISTORIES) : [];
@@ -67,12 +67,12 @@ export async function readEvidence(report: Report): Promise<Reading> {
     detectionMs: detectionIn(report),
     hosts,
     present,
-    forgotten: await forgottenIn({ facts, inputs, present }),
+    erased: await erasedInstancesIn({ facts, inputs, present }),
   };
   return { evidence, clocks };
 }
 
-/** Rounding must not put a result after a transition that knew it. */
+/** Rounding must not put a result after a transition whose input contains it. */
 const endedBefore = ({ at }: Transition, operations: readonly Operation[]): Operation[] =>
   operations.map((operation) => (operation.at < at ? operation : { ...operation, at: at - 1 }));
 
@@ -104,7 +104,7 @@ function loggedFacts({ events, logs, collected: now }: Report) {
 }
 
 /** Every member logs each change; the earliest line counts. */
-function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: Reading['clocks'], now: Date) {
+function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: ReportEvidence['clocks'], now: Date) {
   const [commits, observed] = [new Map<string, Fact>(), [] as Operation[]];
   for (const log of logs) {
     const error = Math.round(clocks.get(log.node) ?? 0);

@@ -1,4 +1,4 @@
-/** What the scheduler decides on a saved input. */
+/** The result of replaying the scheduler on a saved input. */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Action } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
@@ -85,7 +85,7 @@ export class Decision {
   }
 
   /**
-   * The dependencies that lead to an action from the nearest changed resource among some ids, or else from the
+   * The dependency chain to an action. It starts at the nearest changed resource in `ids`, or else at the
    * nearest one that is excluded from its node.
    * @param mayBeExcluded the cause is one that can exclude a resource from a node
    */
@@ -96,7 +96,7 @@ export class Decision {
     const paths = new Map<Change, string[]>(own ? [[own, []]] : []);
     for (const [next, links] of paths) {
       if (lineage(next.primitive).some(({ id }) => ids.includes(id) || ids.includes(withoutInstance(id)))) return links;
-      for (const [other, text] of this.followedBy(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
+      for (const [other, text] of this.possibleCauses(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
     }
     for (const [{ primitive, change }, links] of mayBeExcluded ? paths : []) {
       const exclusion = change.origin !== undefined && exclusionOf(primitive, change.origin);
@@ -105,8 +105,8 @@ export class Decision {
     return [];
   }
 
-  /** The changes that can have forced one: of a promoted instance first, then of one on the same node. */
-  private followedBy({ primitive, change }: Change): [Change, string][] {
+  /** The changes that can have forced this one: promoted instances first, then those on the same node. */
+  private possibleCauses({ primitive, change }: Change): [Change, string][] {
     const orders = this.ordersOf(primitive).filter(({ isMandatory }) => isMandatory);
     const colocations = change.change === 'Restart' ? [] : [...primariesOf(primitive), ...dependantsOf(primitive)];
     const rank = ({ change: { role, origin } }: Change): number =>

@@ -34,7 +34,7 @@ export interface Order extends Link {
   readonly isMandatory: boolean;
 }
 
-/** @returns what a primitive is ordered directly after */
+/** @returns a function that gives a primitive's direct predecessors */
 export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order[] {
   const byThen = new Map<Resource, Cluster['orderings']>();
   for (const ordering of orderings) {
@@ -70,7 +70,7 @@ function colocationText({ id, dependent, primary, score }: Colocation): string {
   return `${loggedName(dependent)} runs ${score > 0 ? 'with' : 'apart from'} ${loggedName(primary)} (${source})`;
 }
 
-/** What a primitive is colocated with. */
+/** The primaries of a primitive's colocations. */
 export const primariesOf = (primitive: Resource): (Link & { readonly colocation: Colocation })[] =>
   lineage(primitive)
     .flatMap(({ thisWithColocations }) => thisWithColocations)

@@ -1,11 +1,11 @@
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { topResource } from '../../../../cib/cluster/model/relations.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
-import type { Inventory, Standing } from '../evidence.js';
+import type { Inventory, ResourceState } from '../evidence.js';
 import { loggedName, primitivesIn } from './dependencies.js';
 
 export function inventoryOf({ resources }: Cluster): Inventory {
-  const inventory = new Map<string, Standing>();
+  const inventory = new Map<string, ResourceState>();
   for (const primitive of resources.flatMap(primitivesIn)) {
     const { removed, fenceDevice, managed, failed, role, activeNodes } = primitive;
     const sibling = inventory.get(loggedName(primitive));

@@ -9,8 +9,8 @@ import type { NodeAccount, Part } from '../../../scheduler/explain/explanation.j
 import { subjectNamed } from '../../../scheduler/explain/subject.js';
 import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
 
-/** Nodes that are compared with the chosen one. */
-const MAX_RIVALS = 3;
+/** How many nodes are compared with the chosen one. */
+const MAX_ALTERNATIVES = 3;
 
 const SHORT_TEXTS: Readonly<Partial<Record<Part['source'], string>>> = {
   failure: 'it failed there',
@@ -26,7 +26,7 @@ export function placementOf(primitive: Resource, node: string): string[] {
   let [leader, isPromoted] = [primitive, primitive.nextRole === Role.promoted];
   for (;;) {
     const links = primariesOf(leader).filter(({ colocation }) => colocation.score >= INFINITY_SCORE);
-    // A group's own colocation says more than that of one member with the next.
+    // Prefer a configured colocation to the implicit one between group members.
     const link = links.find(({ colocation }) => colocation.explicit) ?? links[0];
     const next = link && primitivesIn(link.other).find(({ assigned }) => assigned?.name === node);
     if (!link || !next || seen.has(next)) break;
@@ -39,10 +39,10 @@ export function placementOf(primitive: Resource, node: string): string[] {
   return [...lines, ...comparison(leader, node, isPromoted)];
 }
 
-/** The other sources pass on the scores of other resources. */
+/** Score sources that belong to the resource itself; the others propagate from other resources. */
 const OWN_SOURCES: ReadonlySet<Part['source']> = new Set(['location', 'health', 'failure', 'ticket', 'utilization']);
 
-/** What excludes a primitive from a node: a failure of another resource there, or a score of its own. */
+/** Why a primitive is excluded from a node: `on-fail=standby`, or its own -INFINITY score. */
 export function exclusionOf(primitive: Resource, node: string): string | undefined {
   const { cluster } = primitive;
   const name = loggedName(primitive);
@@ -63,7 +63,7 @@ function comparison(primitive: Resource, node: string, isPromoted: boolean): str
     account.unavailable.length > 0 ? -2 * INFINITY_SCORE : (scoreOf(account) ?? -INFINITY_SCORE);
   const chosen = accounts.find((account) => account.node === node);
   if (!chosen) return [];
-  const rivals = accounts.filter((account) => account !== chosen).sort((a, b) => rank(b) - rank(a));
+  const alternatives = accounts.filter((account) => account !== chosen).sort((a, b) => rank(b) - rank(a));
   const describe = (account: NodeAccount): string => {
     const score = scoreOf(account);
     if (account.unavailable.length > 0) return `${account.node}: ${account.unavailable.join(', ')}`;
@@ -72,11 +72,11 @@ function comparison(primitive: Resource, node: string, isPromoted: boolean): str
     const tie = account !== chosen && rank(account) === rank(chosen) ? ', lost the tie-break' : '';
     return `${account.node}: ${scoreText(score)}${tie || partsText(parts)}`;
   };
-  const lines = [chosen, ...rivals.slice(0, MAX_RIVALS)].map((account) => `  ${describe(account)}`);
+  const lines = [chosen, ...alternatives.slice(0, MAX_ALTERNATIVES)].map((account) => `  ${describe(account)}`);
   return [`${isPromoted ? 'promotion scores' : 'scores'} of ${name}:`, ...lines];
 }
 
-/** The parts of a score, largest first; beside an infinite one the others do not matter. */
+/** The largest contributions to a score. An infinite one is shown alone. */
 function partsText(parts: readonly Part[]): string {
   const sorted = parts.toSorted((a, b) => Math.abs(b.score) - Math.abs(a.score));
   const shown = sorted.slice(0, Math.abs(sorted[0]?.score ?? 0) >= INFINITY_SCORE ? 1 : 2);

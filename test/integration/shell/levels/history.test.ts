@@ -148,7 +148,7 @@ t.test('the log of a transition that took less than a second', async (t) => {
   t.equal(await logOf([ALPHA[0] as string, ...lines, ALPHA[5] as string]), `${lines.join('\n')}\n`);
 });
 
-t.test('a span of time, lines left out, and sessions', NEEDS_BZIP2, async (t) => {
+t.test('time limits, exclusions and sessions', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const source = await report(directory);
   const options = { settings: [['path.cache', directory] as const] };
@@ -173,7 +173,7 @@ t.test('a span of time, lines left out, and sessions', NEEDS_BZIP2, async (t) =>
   t.equal(await other.run('history session load monday'), false);
 });
 
-t.test('reports come as archives', async (t) => {
+t.test('a report archive is extracted', async (t) => {
   const directory = t.testdir();
   await report(directory);
   const archive = join(directory, 'other.tar.gz');

@@ -3,10 +3,10 @@ import t from 'tap';
 import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
 import { parseDocument } from '../../../../cib/xml/parse.js';
 import { Analysis } from '../../../../lib/history/incidents/analysis.js';
-import type { Evidence, Fact, Inventory, Standing } from '../../../../lib/history/incidents/evidence.js';
+import type { Evidence, Fact, Inventory, ResourceState } from '../../../../lib/history/incidents/evidence.js';
 import { survivorsView } from '../../../../lib/history/incidents/membership.js';
 import { cibChangesIn } from '../../../../lib/history/incidents/read/cib-changes.js';
-import { forgottenIn } from '../../../../lib/history/incidents/read/forgotten.js';
+import { erasedInstancesIn } from '../../../../lib/history/incidents/read/erased.js';
 import { pacemakerEvents } from '../../../../lib/history/incidents/read/pacemaker-log.js';
 import { incidentsText, interruptionText } from '../../../../lib/history/incidents/text.js';
 import type { ClusterEvent } from '../../../../lib/os/logging/events.js';
@@ -38,14 +38,14 @@ function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}, secrets?:
   const inputs = { of: async () => undefined, beforeLogs: async () => undefined };
   const rest = { inputs, nodesWithoutLog: [], unobservedNodes: [], present: undefined, hosts: new Map() };
   const sorted = [operation(1, 'a', 'start'), ...facts].sort((a, b) => a.at - b.at);
-  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, forgotten: [], ...rest, ...more }, secrets);
+  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, erased: [], ...rest, ...more }, secrets);
 }
 
-const presentWith = (standing: Partial<Standing>): Inventory =>
+const presentWith = (state: Partial<ResourceState>): Inventory =>
   new Map([
     [
       'web',
-      { isConfigured: true, isFenceDevice: false, isPromotable: false, isManaged: true, roles: new Map(), ...standing },
+      { isConfigured: true, isFenceDevice: false, isPromotable: false, isManaged: true, roles: new Map(), ...state },
     ],
   ]);
 
@@ -90,7 +90,7 @@ t.test('secrets in exit reasons are masked, unless masking is off', async (t) =>
   t.match(JSON.stringify(await why(analyse(facts))), reason);
 });
 
-t.test('these interrupt no service', async (t) => {
+t.test('migrations, clone instances, fence devices and maintenance cause no incident', async (t) => {
   const migration = analyse([
     operation(10, 'a', 'migrate_to'),
     operation(11, 'b', 'migrate_from'),
@@ -277,8 +277,8 @@ async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<
   const input = inputWith(`<primitive id="web" ${AGENT}/>`, ban);
   const inputs = { of: async () => input, beforeLogs: async () => undefined };
   const facts = [transition(49), ...later];
-  const forgotten = await forgottenIn({ facts: [operation(1, 'a', 'start'), ...facts], inputs, present: undefined });
-  const incidents = await analyse(facts, { forgotten }).incidents();
+  const erased = await erasedInstancesIn({ facts: [operation(1, 'a', 'start'), ...facts], inputs, present: undefined });
+  const incidents = await analyse(facts, { erased }).incidents();
   return incidents.flatMap(({ interruptions }) => interruptions.map(({ change, from }) => `${change} from ${from}`));
 }
 
@@ -390,7 +390,7 @@ t.test("a monitor's timeout counts as its duration", async (t) => {
   t.match(pacemakerEvents([log], NOW), [{ took: 80_000 }, { took: 80_000 }]);
 });
 
-t.test('a move to the node of an earlier second copy is no restart', async (t) => {
+t.test('a move to the node of an earlier second copy is not a restart', async (t) => {
   const recovery = [
     operation(5, 'c', 'monitor'),
     operation(7, 'c', 'stop'),

@@ -8,7 +8,7 @@ import { fakeCluster } from '../../hosts/fake.js';
 const NOW = new Date(2026, 0, 2, 12);
 const at = (hour: number, minute = 0) => new Date(2026, 0, 2, hour, minute).getTime();
 
-t.test('when a line was written', (t) => {
+t.test('log timestamps are parsed', (t) => {
   for (const [line, time] of [
     ['2026-01-02T10:00:00.5+00:00 alpha x', Date.UTC(2026, 0, 2, 10) + 500],
     ['2026-01-02T10:00:00+0200 alpha x', Date.UTC(2026, 0, 2, 8)],
@@ -28,7 +28,7 @@ Jan 02 10:00:00 alpha within
 Jan 02 11:00:00 alpha late
 `;
 
-t.test('lines of a span', (t) => {
+t.test('log lines are selected by time range', (t) => {
   const span = { from: at(9, 30), to: at(10, 30) };
   t.equal(linesWithin(LOG, span, NOW), 'Jan 02 10:00:00 alpha within\n goes on, too\n');
   t.equal(linesWithin(LOG, { from: at(11, 30), to: at(12) }, NOW), '');

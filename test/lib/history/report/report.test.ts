@@ -80,7 +80,7 @@ t.test("Corosync's log is left out while it is empty", NEEDS_BZIP2, async (t) =>
   }
 });
 
-t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
+t.test('history can read a collected report', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step, run, output } = await site(directory);
   const made = await step(`report -S ${join(directory, 'case')}`);
@@ -200,7 +200,7 @@ t.test('options', NEEDS_BZIP2, async (t) => {
   t.match(await step('report -V'), { ok: true, said: /crm report \(metronome\)/ });
 });
 
-t.test('options of the user', NEEDS_BZIP2, async (t) => {
+t.test('report options from crm.conf', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory, undefined, [
     ['report.from_time', '2d'],
@@ -232,7 +232,7 @@ t.test('options of the user', NEEDS_BZIP2, async (t) => {
   });
 });
 
-t.test('other nodes collect for themselves', NEEDS_BZIP2, async (t) => {
+t.test('each remote node runs its own collector', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const asked: string[] = [];
   // Each is asked in its own words, and answers with what it found.
@@ -274,7 +274,7 @@ t.test('other nodes collect for themselves', NEEDS_BZIP2, async (t) => {
   t.match(alone.said, /this node only[\s\S]*Including nodes: host\n/);
 });
 
-t.test('history looks at the cluster itself', NEEDS_BZIP2, async (t) => {
+t.test('history defaults to the live cluster', NEEDS_BZIP2, async (t) => {
   const directory = join(t.testdir({ one: {}, two: {}, three: {} }), 'one');
   const first = await site(directory);
   t.match(await first.step('history source'), { ok: true, said: 'Current source: live\n' });

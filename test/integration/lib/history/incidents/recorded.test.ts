@@ -77,7 +77,7 @@ t.test('every staged incident has its cause', async (t) => {
   }
 });
 
-t.test('the explanations read as recorded', async (t) => {
+t.test('the explanations match the golden files', async (t) => {
   for (const [name, incidents] of Object.entries({ lab, pacemaker })) {
     const explained = incidents
       .flatMap(({ interruptions }) => interruptions)

@@ -15,7 +15,7 @@ const FILES = new Map([
   [LONG, Buffer.from('far down')],
 ]);
 
-t.test('tar can read what is written, and so can we', async (t) => {
+t.test('archives are readable by tar and by untar', async (t) => {
   const directory = t.testdir();
   const archive = await tar(FILES, 1_000_000_000_000);
   writeFileSync(join(directory, 'r.tar'), archive);

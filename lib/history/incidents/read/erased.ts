@@ -1,51 +1,51 @@
 /**
- * Finds the instances that the cluster has forgotten. After a refresh, a node with `resource-discovery=never` is not
- * probed, so no log tells that the cluster no longer counts on an instance there. Only a scheduler input shows it.
+ * Finds running instances whose history was erased. After a refresh, a node with `resource-discovery=never` is not
+ * probed, so only a scheduler input shows that the cluster no longer tracks an instance there.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import { historiesOf, nodeStatesOf } from '../../../simulation/causes/node-state.js';
-import type { Evidence, Forgotten, Operation, Transition } from '../evidence.js';
-import { isOrdered, roleFound } from '../outages.js';
+import type { ErasedInstance, Evidence, Operation, Transition } from '../evidence.js';
+import { isScheduledStop, roleFound } from '../outages.js';
 import { Decision, keyOf, requiredKeyOf } from '../replay/decision.js';
 import { Transitions } from '../transitions.js';
 
 type Sources = Pick<Evidence, 'facts' | 'inputs' | 'present'>;
 
 /** An instance that was last seen running. */
-interface Sighting {
+interface Observation {
   readonly seen: Operation;
   /** The later operations that started or found its resource on another node. */
   readonly elsewhere: Operation[];
 }
 
-export async function forgottenIn(sources: Sources): Promise<Forgotten[]> {
+export async function erasedInstancesIn(sources: Sources): Promise<ErasedInstance[]> {
   const transitions = new Transitions(sources.facts);
-  const suspects = new Map<Transition | undefined, Set<Operation>>();
+  const candidates = new Map<Transition | undefined, Set<Operation>>();
   for (const { seen, elsewhere } of unconfirmed(sources)) {
     for (const transition of elsewhere.map((operation) => transitions.of(operation))) {
-      suspects.set(transition, (suspects.get(transition) ?? new Set()).add(seen));
+      candidates.set(transition, (candidates.get(transition) ?? new Set()).add(seen));
     }
   }
-  const forgotten: Forgotten[] = [];
+  const erased: ErasedInstance[] = [];
   for (const transition of transitions.all) {
-    const earlier = [...(suspects.get(transition) ?? [])].filter(({ at }) => at < transition.at);
+    const earlier = [...(candidates.get(transition) ?? [])].filter(({ at }) => at < transition.at);
     const input = earlier.length > 0 ? await sources.inputs.of(transition) : undefined;
     for (const { resource, target } of input ? unknownTo(input, earlier) : []) {
-      forgotten.push({ kind: 'forgotten', resource, target, at: transition.at });
+      erased.push({ kind: 'erased', resource, target, at: transition.at });
     }
   }
-  return forgotten;
+  return erased;
 }
 
-/** Inputs are expensive to read, so this leaves out the instances that the cluster is later seen to know. */
-function unconfirmed({ facts, present }: Sources): Sighting[] {
-  const ended: Sighting[] = [];
+/** Inputs are expensive to read, so this skips instances that later events show to be still tracked. */
+function unconfirmed({ facts, present }: Sources): Observation[] {
+  const ended: Observation[] = [];
   /** By resource, then node. */
-  const open = new Map<string, Map<string, Sighting>>();
-  const end = (byNode: Map<string, Sighting>, node: string, isConfirmed: boolean): void => {
-    const sighting = byNode.get(node);
-    if (sighting && !isConfirmed) ended.push(sighting);
+  const open = new Map<string, Map<string, Observation>>();
+  const end = (byNode: Map<string, Observation>, node: string, isConfirmed: boolean): void => {
+    const observation = byNode.get(node);
+    if (observation && !isConfirmed) ended.push(observation);
     byNode.delete(node);
   };
   for (const fact of facts) {
@@ -53,10 +53,10 @@ function unconfirmed({ facts, present }: Sources): Sighting[] {
       for (const byNode of open.values()) end(byNode, 'target' in fact ? fact.target : fact.node, false);
     }
     if (fact.kind !== 'action' || fact.isIsolated || fact.action === 'notify') continue;
-    const byNode = open.get(fact.resource) ?? new Map<string, Sighting>();
+    const byNode = open.get(fact.resource) ?? new Map<string, Observation>();
     open.set(fact.resource, byNode);
     const isFound = roleFound(fact) !== undefined;
-    end(byNode, fact.target, isFound || isOrdered(fact) || fact.interval > 0);
+    end(byNode, fact.target, isFound || isScheduledStop(fact) || fact.interval > 0);
     if (fact.action === 'start' || (isFound && fact.interval === 0)) {
       for (const { elsewhere } of byNode.values()) elsewhere.push(fact);
     }

@@ -3,7 +3,7 @@ import { type ClusterEvent, describeIgnored } from '../../os/logging/events.js';
 
 /** Descriptions and classification of events. */
 
-const because = (reason: string | undefined): string => (reason ? `: ${reason}` : '');
+const reasonSuffix = (reason: string | undefined): string => (reason ? `: ${reason}` : '');
 
 const duration = (time: number): string => (time < 1000 ? `${time} ms` : `${(time / 1000).toFixed(1)} s`);
 
@@ -22,13 +22,13 @@ export function eventText(event: ClusterEvent): string {
     case 'transition': {
       const { transition, input, actions, reasons } = event;
       const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;
-      return `transition ${transition} begins with ${count} (${input})${because(reasons.join(', '))}`;
+      return `transition ${transition} begins with ${count} (${input})${reasonSuffix(reasons.join(', '))}`;
     }
     case 'transition-end': {
       const { transition, outcome, reason } = event;
       const complete = reason === undefined ? 'is complete' : 'has ended';
       const how = { complete, stopped: 'was aborted', terminated: 'was terminated' }[outcome];
-      return `transition ${transition} ${how}${because(reason)}`;
+      return `transition ${transition} ${how}${reasonSuffix(reason)}`;
     }
     case 'action':
       return actionText(event);
@@ -40,7 +40,7 @@ export function eventText(event: ClusterEvent): string {
       const { target, action, succeeded, delegate, client, origin, reason } = event;
       const how = succeeded ? 'was fenced' : 'COULD NOT BE FENCED';
       const by = delegate === undefined ? '' : ` by ${delegate}`;
-      return `${target} ${how} (${action})${by} for ${client} on ${origin}${because(reason)}`;
+      return `${target} ${how} (${action})${by} for ${client} on ${origin}${reasonSuffix(reason)}`;
     }
     case 'refusal':
       return `the interlock refused the ${describeRefusal(event)}`;
@@ -49,7 +49,7 @@ export function eventText(event: ClusterEvent): string {
         ? `${event.name} of ${event.target} was deleted`
         : `${event.name} of ${event.target} is ${event.value}`;
     case 'configuration':
-      return `configuration ${event.version} by ${event.user}${because(event.command ?? event.client)}`;
+      return `configuration ${event.version} by ${event.user}${reasonSuffix(event.command ?? event.client)}`;
     case 'started':
       return 'cluster services are starting';
     case 'stopping':
@@ -95,7 +95,7 @@ export function isNoteworthy(event: ClusterEvent): boolean {
 }
 
 /** Events whose subject is the node that logged them. */
-const OF_ITS_NODE: ReadonlySet<ClusterEvent['kind']> = new Set([
+const LOCAL_KINDS: ReadonlySet<ClusterEvent['kind']> = new Set([
   ...(['started', 'stopping', 'stopped', 'daemon', 'problem'] as const),
 ]);
 
@@ -108,5 +108,5 @@ export function subjectsOf(event: ClusterEvent, node: string): { readonly node?:
     return resource === undefined ? { node: event.target } : { resource };
   }
   if ('target' in event) return { node: event.target };
-  return OF_ITS_NODE.has(event.kind) ? { node } : {};
+  return LOCAL_KINDS.has(event.kind) ? { node } : {};
 }

@@ -1,7 +1,7 @@
 const WIDTH = 70;
 
 /** Paragraphs, each in lines of at most 70 characters. */
-export const prose = (text: string): string =>
+export const wrapParagraphs = (text: string): string =>
   text
     .split('\n\n')
     .filter((paragraph) => paragraph.trim() !== '')

@@ -1,4 +1,4 @@
-/** Wording that the shell and the web UI share. */
+/** Formats incidents for both the shell and the web UI. */
 import type { Cause, Downtime, Incident, Interruption } from './incident.js';
 
 export function secondsText(seconds: number): string {
@@ -52,7 +52,7 @@ export function downText({ downtime, deleted, renamedTo }: Interruption): string
 const lengthOf = ({ downtime, deleted }: Interruption): number =>
   downtime?.seconds ?? (deleted ? -1 : Number.MAX_VALUE);
 
-/** Each kind keeps its order. */
+/** The sort is stable. */
 export const unplannedFirst = (incidents: readonly Incident[]): Incident[] =>
   incidents.toSorted((a, b) => Number(a.planned) - Number(b.planned));
 

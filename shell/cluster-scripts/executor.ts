@@ -3,29 +3,29 @@ import { tmpdir } from 'node:os';
 import { join, resolve as pathOf, relative } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
-import { type Action, type ActionKind, commandsOf, filledIn, plainSettings } from './actions.js';
+import { type Action, type ActionKind, commandsOf, expandTemplate, plainSettings } from './actions.js';
 import type { Script } from './model.js';
-import { installing, settingService } from './packages.js';
+import { installCommand, serviceCommand } from './packages.js';
 import type { Resolved } from './parameters.js';
 import type { Progress } from './progress.js';
 import type { ScriptHost } from './run.js';
 import { isYesValue } from './source.js';
 
-export interface Done {
+export interface ActionResult {
   readonly ok: boolean;
   readonly output: string;
 }
 
-/** Actions that are done on this node only, whatever nodes they name. */
+/** Actions that always run on the local node. */
 const LOCAL: readonly ActionKind[] = ['validate', 'apply_local', 'report', 'cib', 'crm'];
 /** Actions that need the script's files on all nodes. */
-const SPREAD: readonly ActionKind[] = ['collect', 'apply', 'copy'];
+const NEEDS_FILES: readonly ActionKind[] = ['collect', 'apply', 'copy'];
 const INPUT = 'script.input';
 
 /** Executes a run's actions. Each node gets a working directory with the script's files and the results so far. */
-export class Stage {
+export class Executor {
   private directory = join(tmpdir(), 'crm-tmp-script');
-  private spread: readonly string[] = [];
+  private preparedNodes: readonly string[] = [];
   /** The parameter values, followed by each action's JSON results by node. */
   private data: unknown[];
 
@@ -50,8 +50,8 @@ export class Stage {
     for (const name of existsSync(this.host.helpers) ? readdirSync(this.host.helpers) : []) {
       if (name.endsWith('.py')) cpSync(join(this.host.helpers, name), join(this.directory, name));
     }
-    this.keep(join(this.directory, INPUT));
-    if (!actions.some(({ kind, nodes }) => SPREAD.includes(kind) || nodes === 'all')) return;
+    this.saveState(join(this.directory, INPUT));
+    if (!actions.some(({ kind, nodes }) => NEEDS_FILES.includes(kind) || nodes === 'all')) return;
     for (const node of this.nodes.filter((name) => name !== this.host.self)) {
       await this.open(node);
       for (const file of filesIn(this.directory)) await this.send(node, file);
@@ -64,14 +64,14 @@ export class Stage {
    * @throws CibError `EEXIST`
    */
   private async open(node: string): Promise<void> {
-    if (node === this.host.self || this.spread.includes(node)) return;
+    if (node === this.host.self || this.preparedNodes.includes(node)) return;
     const command = ['mkdir', '-m', '700', this.directory];
     const { status, stderr } = await this.host.runner.run(this.addressOf(node), command);
     if (status !== 0) throw new CibError('EEXIST', `${node}: cannot create ${this.directory}: ${stderr.trim()}`);
-    this.spread = [...this.spread, node];
+    this.preparedNodes = [...this.preparedNodes, node];
   }
 
-  async perform(action: Action): Promise<Done> {
+  async perform(action: Action): Promise<ActionResult> {
     try {
       return await this.dispatch(action);
     } catch (error) {
@@ -82,7 +82,7 @@ export class Stage {
   }
 
   /** Saves the results for the next single action or for helper programs. */
-  keep(file: string): void {
+  saveState(file: string): void {
     try {
       writeDurably(file, JSON.stringify(this.data));
     } catch (error) {
@@ -99,26 +99,26 @@ export class Stage {
     }
   }
 
-  async clear(): Promise<void> {
+  async cleanUp(): Promise<void> {
     if (this.isDryRun) return;
     rmSync(this.directory, { recursive: true, force: true });
-    for (const node of this.spread) {
+    for (const node of this.preparedNodes) {
       await this.host.runner.run(this.addressOf(node), ['rm', '-rf', this.directory]).catch(() => undefined);
     }
   }
 
-  private dispatch(action: Action): Promise<Done> {
+  private dispatch(action: Action): Promise<ActionResult> {
     switch (action.kind) {
       case 'cib':
         return this.crm(action, 'load');
       case 'crm':
         return this.crm(action, 'run');
       case 'install':
-        return this.everywhere(action, [installing(action.packages)], `install ${action.packages.join(' ')}`);
+        return this.runCommands(action, [installCommand(action.packages)], `install ${action.packages.join(' ')}`);
       case 'service':
-        return this.everywhere(
+        return this.runCommands(
           action,
-          action.services.map(([name, state]) => settingService(name, state)),
+          action.services.map(([name, state]) => serviceCommand(name, state)),
           action.services.map(([name, state]) => `systemctl ${state} ${name}`).join('; '),
         );
       case 'copy':
@@ -126,29 +126,29 @@ export class Stage {
       case 'call':
         return action.value.startsWith('#!') ? this.callProgram(action) : this.call(action);
       default:
-        return this.ownProgram(action);
+        return this.runHelper(action);
     }
   }
 
   /** A command that needs the script's files on other nodes must specify `nodes: all`. */
-  private async call(action: Action): Promise<Done> {
+  private async call(action: Action): Promise<ActionResult> {
     if (!this.isDryRun) for (const node of this.targets(action)) await this.open(node);
     const command = `cd '${this.directory}' || exit; ${action.value}`;
-    return this.everywhere(action, [['/bin/sh', '-c', command]], action.value);
+    return this.runCommands(action, [['/bin/sh', '-c', command]], action.value);
   }
 
   /** Runs an inline program. */
-  private async callProgram(action: Action): Promise<Done> {
+  private async callProgram(action: Action): Promise<ActionResult> {
     const file = join(this.directory, 'call');
     const targets = this.isDryRun ? [] : this.targets(action);
     for (const node of targets) {
       await this.open(node);
       await this.host.runner.write(this.hostOf(node), file, `${action.value}\n`, 0o755);
     }
-    return this.everywhere(action, [[file]], action.value);
+    return this.runCommands(action, [[file]], action.value);
   }
 
-  private async crm(action: Action, how: 'run' | 'load'): Promise<Done> {
+  private async crm(action: Action, how: 'run' | 'load'): Promise<ActionResult> {
     const file = join(this.directory, 'commands');
     const commands = commandsOf(action);
     if (this.isDryRun) {
@@ -164,7 +164,7 @@ export class Stage {
     return { ok, output: ok && how === 'run' ? output : '' };
   }
 
-  private async copy(action: Action): Promise<Done> {
+  private async copy(action: Action): Promise<ActionResult> {
     if (this.isDryRun) {
       this.progress.command(this.namesOf(action), `copy ${action.value} to ${action.to}`);
       return { ok: true, output: '' };
@@ -176,7 +176,7 @@ export class Stage {
       for (const file of statSync(from).isDirectory() ? filesIn(from) : [from]) {
         const to = file === from ? action.to : join(action.to, relative(from, file));
         const content = action.isTemplate
-          ? filledIn(this.script, this.resolved, readFileSync(file, 'utf8'))
+          ? expandTemplate(this.script, this.resolved, readFileSync(file, 'utf8'))
           : readFileSync(file);
         await runner.write(this.hostOf(node), to, content, statSync(file).mode & 0o7777);
       }
@@ -185,7 +185,7 @@ export class Stage {
   }
 
   /** Runs one of the script's helper programs. Its output is JSON, except for a `report`. */
-  private async ownProgram(action: Action): Promise<Done> {
+  private async runHelper(action: Action): Promise<ActionResult> {
     const isReport = action.kind === 'report';
     const targets = this.targets(action);
     if (!this.isDryRun) await this.sendResults(targets);
@@ -203,7 +203,7 @@ export class Stage {
   /** Sends the results so far to the nodes. */
   private async sendResults(targets: readonly string[]): Promise<void> {
     const file = join(this.directory, INPUT);
-    this.keep(file);
+    this.saveState(file);
     for (const node of targets) {
       if (node !== this.host.self) await this.send(node, file);
     }
@@ -214,7 +214,11 @@ export class Stage {
     return this.host.runner.write(this.addressOf(node), file, readFileSync(file), statSync(file).mode & 0o7777);
   }
 
-  private async everywhere(action: Action, commands: readonly (readonly string[])[], shown: string): Promise<Done> {
+  private async runCommands(
+    action: Action,
+    commands: readonly (readonly string[])[],
+    shown: string,
+  ): Promise<ActionResult> {
     for (const command of commands) {
       const last = command === commands.at(-1);
       if (this.isDryRun && !last) continue;

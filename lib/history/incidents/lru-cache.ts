@@ -1,5 +1,5 @@
-/** Keeps the values that were used last. Inputs and decisions are too large to keep a day of them. */
-export class Recent<Key, Value> {
+/** A least-recently-used cache. A day's inputs and decisions are too large to keep in memory. */
+export class LruCache<Key, Value> {
   private readonly values = new Map<Key, Value>();
 
   constructor(private readonly limit: number) {}

@@ -1,27 +1,27 @@
 /**
- * The story of three nodes, as their daemons wrote it down: the coordinator, which ran the resources, was killed.
- * The clock of node2 is four seconds behind. UPDATE_GOLDEN=1 writes it anew; read the difference before you keep it.
+ * The event logs of three nodes. The DC, which ran the resources, was killed.
+ * The clock of node2 is four seconds behind. UPDATE_GOLDEN=1 rewrites the expected timeline.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
-import { tellStory } from '../../../../lib/history/timeline/story.js';
+import { describeTimeline } from '../../../../lib/history/timeline/describe.js';
 import { readEvents } from '../../../../lib/history/timeline/timeline.js';
 import type { EventRecord } from '../../../../lib/os/logging/events.js';
 import { repository } from '../../../harness/repository.js';
 
-const folder = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'history');
+const directory = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'history');
 const logs = new Map<string, readonly EventRecord[]>(
-  ['node1', 'node2', 'node3'].map((node) => [node, readEvents(readFileSync(join(folder, `${node}.jsonl`), 'utf8'))]),
+  ['node1', 'node2', 'node3'].map((node) => [node, readEvents(readFileSync(join(directory, `${node}.jsonl`), 'utf8'))]),
 );
 const all = { names: [], isDetailed: false, collected: new Date(2026, 11, 31), from: undefined, to: undefined };
 
-t.test('causes come before what follows from them, whatever the clocks say', async (t) => {
-  const { events, clocks } = tellStory(logs, [], all);
+t.test('causes precede their effects despite clock offsets', async (t) => {
+  const { events, clocks } = describeTimeline(logs, [], all);
   const found = events.map(({ time, nodes, text }) => `${time} ${nodes.join(',')}: ${text}\n`).join('');
-  const file = join(folder, 'story.txt');
+  const file = join(directory, 'timeline.txt');
   if (process.env['UPDATE_GOLDEN']) writeFileSync(file, found);
   t.equal(found, readFileSync(file, 'utf8'));
   t.same(
@@ -30,10 +30,10 @@ t.test('causes come before what follows from them, whatever the clocks say', asy
   );
 });
 
-t.test('what is asked for, and lines of the time before there were events', async (t) => {
+t.test('events are filtered by name, and merged with older log lines', async (t) => {
   const of = (kind: 'node' | 'resource', name: string) =>
     new Set(
-      tellStory(logs, [], { ...all, kind, names: [name] }).events.map(
+      describeTimeline(logs, [], { ...all, kind, names: [name] }).events.map(
         ({ event }) => event?.['resource'] ?? event?.['target'],
       ),
     );
@@ -44,8 +44,8 @@ t.test('what is asked for, and lines of the time before there were events', asyn
     'Dec 23 09:00:00.000 node1 pacemaker-controld  [1] (main) error: known as an event',
     'Dec 23 09:00:00.000 old1 pacemaker-controld  [1] (main) error: of a node without events',
   ];
-  const told = tellStory(logs, lines, all).events.map(({ text }) => text);
-  t.same([told[0], told.at(-1), told.includes(lines[1] as string)], [lines[0], lines[2], false]);
+  const texts = describeTimeline(logs, lines, all).events.map(({ text }) => text);
+  t.same([texts[0], texts.at(-1), texts.includes(lines[1] as string)], [lines[0], lines[2], false]);
 });
 
 t.test("secrets in an agent's exit reason and output are masked", async (t) => {
@@ -57,7 +57,7 @@ t.test("secrets in an agent's exit reason and output are masked", async (t) => {
         : [],
     );
   const shown = (secrets?: RegExp): string =>
-    JSON.stringify(tellStory(new Map([['node1', failures]]), [], { ...all, secrets }));
+    JSON.stringify(describeTimeline(new Map([['node1', failures]]), [], { ...all, secrets }));
   t.match(shown(), 'hunter1');
   t.match(shown(SECRET_NAMES), '(bad password=******)');
   t.notMatch(shown(SECRET_NAMES), 'hunter');

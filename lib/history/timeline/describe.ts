@@ -1,10 +1,10 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
 import type { ClusterEvent, EventRecord } from '../../os/logging/events.js';
 import { lineTime } from '../report/logs.js';
+import { eventText, isNoteworthy, subjectsOf } from './event-text.js';
 import { namePattern } from './patterns.js';
 import { clockText, dateText, stampOf } from './time.js';
 import { timelineOf } from './timeline.js';
-import { eventText, isNoteworthy, subjectsOf } from './words.js';
 
 /** An event with its description. */
 export interface DescribedEvent {
@@ -18,14 +18,14 @@ export interface DescribedEvent {
   readonly event?: Readonly<Record<string, unknown>>;
 }
 
-export interface Story {
+export interface DescribedTimeline {
   readonly events: readonly DescribedEvent[];
   /** The detected clock offsets by node, in milliseconds. */
   readonly clocks: ReadonlyMap<string, number>;
 }
 
 /** Formats an event as a log line. */
-export function storyLine({ time, nodes, text, kind }: DescribedEvent): string {
+export function eventLine({ time, nodes, text, kind }: DescribedEvent): string {
   if (kind === 'log') return text;
   const seconds = Date.parse(time) / 1000;
   return `${dateText(seconds)} ${clockText(seconds)}${time.slice(19, 23)} ${nodes.join(',')}: ${text}`;
@@ -55,11 +55,11 @@ function maskedEvent<Event extends ClusterEvent>(event: Event, secrets: RegExp |
 }
 
 /** @param lines from text logs, used for the time before a node's event log begins */
-export function tellStory(
+export function describeTimeline(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
   lines: readonly string[],
   { kind, names, isDetailed, collected, secrets, from = 0, to = Number.POSITIVE_INFINITY }: Filter,
-): Story {
+): DescribedTimeline {
   const { entries, clocks } = timelineOf(logs);
   const patterns = names.map(namePattern);
   const isSelected = (event: ClusterEvent, node: string): boolean => {
