@@ -120,6 +120,7 @@ const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, 
         const { stdout, error } = spawnSync(program, [...args(one, other), ...files], {
           encoding: 'utf8',
           env: session.env,
+          maxBuffer: Infinity,
         });
         if (error) throw new CibError('ENOENT', `${program} is not installed`);
         return { value: stdout.split('\n').slice(0, -1) };

@@ -76,13 +76,21 @@ t.test('a saved session loads from another directory', async (t) => {
   t.equal(await crm('history session load relative'), '');
 });
 
-t.test('transition actions reruns the scheduler', async (t) => {
+t.test('transition actions and showdot rerun the scheduler', async (t) => {
   const log =
     'Jan 02 10:00:00 alpha pacemaker-schedulerd[3]: Calculated transition 1, saving inputs in /pe/pe-input-7.bz2\n';
   const pengine = { 'pe-input-7.bz2': Buffer.from(await savedInput(SMALL, 'pe-input-7.bz2')) };
   const { directory, crm } = shell(t, { report: { ...REPORT, alpha: { 'ha-log.txt': log, pengine } } });
   await crm(`history source ${directory}/report`);
   t.match(await crm('history transition 7 actions'), 'Transition Summary');
+  writeFileSync(`${directory}/dotty`, '#!/bin/sh\n', { mode: 0o755 });
+  const PATH = `${directory}:${process.env['PATH']}`;
+  const env = { ...process.env, HOME: directory, TMPDIR: directory, DISPLAY: 'unused', PATH };
+  execFileSync(process.execPath, [MAIN, 'crm', '-H', `${directory}/report`, 'history', 'transition', 'showdot'], {
+    env,
+  });
+  const graphs = readdirSync(directory).find((name) => name.startsWith('crm-graph-'));
+  t.match(readFileSync(`${directory}/${graphs}/graph.dot`, 'utf8'), 'digraph');
 });
 
 t.test('template parameters are matched by their whole names', async (t) => {
@@ -212,4 +220,16 @@ t.test('templates may have CRLF, but no circular dependency', async (t) => {
   await crm('configure template new one dos');
   t.equal(await crm('configure template show one'), 'primitive one Dummy\n');
   t.match(await crm('configure template new two loop'), 'loop depends on itself');
+});
+
+t.test('a difference of more than a megabyte is shown', async (t) => {
+  const log = 'Jan 02 10:00:00 alpha pacemaker-schedulerd[3]: Calculated transition 1, saving in /pe/pe-input-7.bz2\n';
+  const large = SMALL.replace(
+    '<resources>',
+    `<resources><primitive id="large" class="lsb" type="x" description="${'x'.repeat(1_200_000)}"/>`,
+  );
+  const pengine = { 'pe-input-7.bz2': Buffer.from(await savedInput(large, 'pe-input-7.bz2')) };
+  const { directory, crm } = shell(t, { report: { ...REPORT, alpha: { 'ha-log.txt': log, pengine } } });
+  await crm(`history source ${directory}/report`);
+  t.match((await crm('history diff 7 live')).slice(0, 200), '-primitive large');
 });
