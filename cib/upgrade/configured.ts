@@ -1,6 +1,6 @@
 import { dcVersionOf } from '../document/release.js';
 import { CibError } from '../result/error.js';
-import { compareSchemas, firstOfLatestSeries, isKnown, LATEST_SCHEMA, type SchemaName } from '../schema/versions.js';
+import { compareSchemas, firstOfLatestSeries, isKnown, type SchemaName } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
 import type { UpgradeStep } from './step.js';
 import { type Upgrade, upgrade, type Validate } from './upgrade.js';
@@ -9,8 +9,6 @@ export interface ConfiguredOptions {
   readonly validate?: Validate;
   /** Called for each step, even if the upgrade fails. */
   readonly onStep?: (step: UpgradeStep) => void;
-  /** Changes go to the log, as in daemons, and so does the outcome. */
-  readonly toLog?: boolean;
   /** Upgrade as our daemons would, even if Pacemaker 2 runs the cluster now. */
   readonly forOurDaemons?: boolean;
 }
@@ -23,7 +21,7 @@ export interface ConfiguredOptions {
  */
 export async function upgradeConfigured(
   root: Element,
-  { onStep, toLog = false, forOurDaemons = false, ...options }: ConfiguredOptions = {},
+  { onStep, forOurDaemons = false, ...options }: ConfiguredOptions = {},
 ): Promise<Upgrade> {
   const given = root.get('validate-with');
   if (!isKnown(given)) throw new CibError('cib_corrupt');
@@ -36,8 +34,7 @@ export async function upgradeConfigured(
       ? await (await import('./pacemaker-2.js')).upgradeAsRunning(root)
       : await upgrade(root, { ...options, corrected: true });
   const log = [...result.log];
-  if (current && !toLog) log.push(UNCHECKED);
-  if (!current && !result.failure && compareSchemas(result.to, least) >= 0 && toLog) log.push(outcome(result));
+  if (current) log.push(UNCHECKED);
   for (const step of log) onStep?.(step);
   if (!current) assertReached(result, least);
   return { ...result, log };
@@ -50,14 +47,6 @@ const UNCHECKED: UpgradeStep = {
     'Schema validation of configuration is disabled (support for validate-with set to "none" is deprecated and ' +
     'will be removed in a future release)',
 };
-
-function outcome({ from, to }: Upgrade): UpgradeStep {
-  const origin = 'pcmk__update_configured_schema';
-  const claim = `Configuration with ${from} schema was internally upgraded to`;
-  return to === LATEST_SCHEMA
-    ? { kind: 'progress', level: 'info', origin, text: `${claim} latest version ${to}` }
-    : { kind: 'progress', level: 'warning', origin, text: `${claim} acceptable (but not most recent) ${to}` };
-}
 
 function assertReached({ from, to, failure }: Upgrade, least: SchemaName): void {
   const claim = `Cannot upgrade configuration (claiming ${from} schema) to at least ${least} because it`;

@@ -158,11 +158,8 @@ t.test('a configuration in use', async (t) => {
   t.equal(steps.map((step) => directText(step, 3)).join(''), `${(steps[1] as { text: string }).text}\n`);
   t.match(steps, [{ kind: 'finding' }, { kind: 'notice', text: /^Schema validation of configuration is disabled/ }]);
 
-  const done = await upgradeConfigured(cib('pacemaker-3.10'), { validate: () => true, toLog: true });
-  t.equal(
-    progress(done.log).at(-1),
-    'info: Configuration with pacemaker-3.10 schema was internally upgraded to latest version pacemaker-4.0',
-  );
+  const done = await upgradeConfigured(cib('pacemaker-3.10'), { validate: () => true });
+  t.equal(done.to, 'pacemaker-4.0');
 
   const claim = 'Cannot upgrade configuration (claiming pacemaker-3.9 schema) to at least pacemaker-4.0 because it';
   await t.rejects(upgradeConfigured(cib('pacemaker-3.9'), { validate: validFor('3.9') }), {
