@@ -20,7 +20,7 @@ import { hasDerivedId, labelOf, NVSETS, nameOf, type Reader, ruleOf } from './ta
 
 /** How the objects of two versions correspond. */
 export interface MatchedObjects {
-  /** Those of the later version. */
+  /** The objects of the later version. */
   readonly objects: readonly Element[];
   /** The earlier version of each object that has one. */
   readonly matches: Map<Element, Match<Element>>;

@@ -72,7 +72,7 @@ function after(expression: Element, id: string, context: RuleContext): Evaluatio
 function before(expression: Element, id: string, context: RuleContext): Evaluation {
   const end = dateOf(expression, 'end', context);
   if (end === 'invalid') return invalid(context, 'evaluate_lt', id, 'end is invalid');
-  // Pacemaker says gt here.
+  // Pacemaker prints gt here.
   if (end === undefined) return invalid(context, 'evaluate_lt', id, 'gt requires end');
   return compare(context.now, end) < 0 ? { verdict: 'in effect', nextChange: end } : { verdict: 'expired' };
 }

@@ -80,7 +80,7 @@ export interface Peers {
   readonly self: string;
   /** Members of the cluster layer. */
   readonly present: readonly string[];
-  /** Those whose daemon is excluded because it does not respond. */
+  /** The members whose daemon is excluded because it does not respond. */
   readonly silent: readonly string[];
 }
 

@@ -16,7 +16,7 @@ export async function currentState(client: CibClient, now: Date): Promise<{ cib:
 
 export interface Presence {
   readonly nodes: Set<string>;
-  /** Those of the nodes on which a part of it has failed. */
+  /** The subset of `nodes` on which a part of the resource has failed. */
   readonly failedOn: Set<string>;
   /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
   isBlocked: boolean;

@@ -295,7 +295,7 @@ export class Lab {
     return Promise.all(this.nodes.map((node) => this.statusOf(node)));
   }
 
-  /** Of the remote and guest nodes of a copy. */
+  /** The status of the remote and guest nodes of a copy. */
   remoteStatus(): readonly LabNodeStatus[] {
     return this.allNodes
       .slice(this.nodes.length)

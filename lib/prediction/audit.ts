@@ -24,7 +24,7 @@ export interface Consequence extends Effects {
     | { readonly kind: 'node'; readonly node: string }
     | { readonly kind: 'isolation'; readonly node: string }
     | { readonly kind: 'resource'; readonly resource: string; readonly node: string };
-  /** Those of `down` that location constraints allow on one node only. */
+  /** The resources in `down` that location constraints allow on one node only. */
   readonly pinned: readonly string[];
   /** Nodes that would be fenced. */
   readonly fenced: readonly string[];
@@ -38,7 +38,7 @@ export interface Consequence extends Effects {
   readonly condition?: string;
   /** Why the recovery would not complete, if so. */
   readonly stalled?: string;
-  /** Of the resources that are recovered after a node fails. */
+  /** The downtime of each resource that is recovered after a node fails. */
   readonly downtime: readonly Downtime[];
   /** Seconds until the failure of a resource counts, if its monitor has `max-fail-ignore`. */
   readonly detection?: number;

@@ -36,7 +36,7 @@ export interface Downtime {
 interface CriticalPath {
   readonly ms: number;
   readonly fencingMs: number;
-  /** Of all actions that it waits for: any of them could be the slowest. */
+  /** The prerequisite actions without a recorded duration: any of them could be the slowest. */
   readonly unrecorded: readonly string[];
 }
 

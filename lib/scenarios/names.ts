@@ -53,7 +53,7 @@ function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
     yield* unknown('node attribute', event.name, attributeNames(cluster));
 }
 
-/** Those that a node has, or that the scheduler reads. */
+/** The attributes that a node has, or that the scheduler reads. */
 function attributeNames({ cib, nodes }: Cluster): string[] {
   const read = [...(cib.child('configuration')?.walk() ?? [])].flatMap((element) =>
     element.name === 'primitive'

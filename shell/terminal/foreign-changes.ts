@@ -9,7 +9,7 @@ import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 interface Change {
   readonly author: string;
   readonly kind: 'created' | 'changed' | 'deleted';
-  /** Of a deletion: the patchset also creates an element of the same type. */
+  /** True for a deletion if the patchset also creates an element of the same type. */
   readonly mayBeRename: boolean;
   readonly version: VersionTriple;
 }

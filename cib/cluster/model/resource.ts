@@ -62,7 +62,7 @@ export interface ResourceBase {
   /** Removed, and had a container. */
   removedContained: boolean;
   startPending: boolean;
-  /** Multiply active, of which only the unexpected ones are to be stopped. */
+  /** Active on several nodes, and only the unexpected instances must stop. */
   stopUnexpected: boolean;
   stopIfFailed: boolean;
   /** Its stop has failed, and it was not known to be demoted. */

@@ -2,7 +2,7 @@ import { invariant } from '../../../lib/os/invariant.js';
 import type { ReplicaState } from './message.js';
 
 /**
- * Whose CIB the cluster continues with. In order:
+ * Chooses the node whose CIB the cluster adopts. The criteria, in order:
  * 1. `admin_epoch`, as in Pacemaker.
  * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
  *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.

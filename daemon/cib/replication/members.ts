@@ -5,9 +5,9 @@ import { Silence } from './silence.js';
 export class Members {
   readonly silence = new Silence();
   all: readonly GroupMember[] = [];
-  /** Those that are not excluded. The first is the leader. */
+  /** The members that are not excluded. The first is the leader. */
   active: readonly MemberKey[] = [];
-  /** Those whose release knows exclusions and unstored terms. */
+  /** The members whose release supports exclusions and unstored terms. */
   capable: ReadonlySet<MemberKey> = new Set();
 
   get areAllCapable(): boolean {

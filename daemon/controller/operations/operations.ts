@@ -37,7 +37,7 @@ export class NodeOperations {
   );
   /** Calls that have had no result yet, by transition key. */
   private readonly pending = new Map<string, ResourceAction>();
-  /** Those of them that were running at the last join. */
+  /** The subset that was running at the last join. */
   private listed = new Set<string>();
   /** The DC's cancellations, by operation key. */
   private readonly cancelling = new Map<string, Cancellation>();

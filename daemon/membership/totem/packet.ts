@@ -62,7 +62,7 @@ export interface Join {
   readonly ringSequence: number;
   /** Processors considered: `proc_set`. */
   readonly processors: readonly NodeId[];
-  /** Those of them considered failed: `fail_set`. */
+  /** The nodes that are considered failed: `fail_set`. */
   readonly failed: readonly NodeId[];
 }
 

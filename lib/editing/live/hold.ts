@@ -113,7 +113,7 @@ export class Hold {
   }
 
   private async revert(): Promise<void> {
-    // A write that failed may have taken effect all the same.
+    // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
     if (this.tokens.size === 0) return;
     const client = forced(this.client);

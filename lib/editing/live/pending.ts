@@ -56,7 +56,7 @@ export function historyOf(cluster: Cluster, id: string): Element[] {
 }
 
 /**
- * Those of the resources that have a scheduled or running action other than a monitor. A pending stop replaces the
+ * The given resources that have a scheduled or running action other than a monitor. A pending stop replaces the
  * record of the start, so such a resource can look stopped before it is.
  */
 export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {

@@ -13,7 +13,7 @@ import { instancesNamed } from '../state.js';
 import { busyAmong } from './pending.js';
 
 /**
- * Those of the ids that the cluster would stop as orphans, in no order with their dependants or their new names.
+ * The given resources that would be stopped as orphans, unordered relative to their dependants or new names.
  * A fence device needs no order, and must stay usable in case a stop fails.
  * @param before the CIB with its status
  * @param after the changed CIB, whose options may ask to leave orphans running
@@ -38,7 +38,7 @@ export async function needingStop(
   return maintenanceMode || !stopRemovedResources ? [] : running;
 }
 
-/** Those of the ids that the cluster is starting, stopping or moving, or is about to. */
+/** The given resources that the cluster is starting, stopping or moving, or is about to. */
 export async function busyResources(ids: readonly string[], cib: Element, now: number): Promise<string[]> {
   const cluster = await unpacked(cib.clone(), now, schedule);
   return cluster?.dc ? busyAmong(cluster, ids) : [];

@@ -17,7 +17,7 @@ export interface Partition {
   readonly dc: string;
   readonly members: readonly string[];
   readonly isQuorate: boolean;
-  /** Of its CIB. */
+  /** The version of its CIB. */
   readonly version: string;
 }
 

@@ -23,7 +23,7 @@ import { copyStateOrder } from './state-order.js';
 
 export interface StartedCopy {
   readonly store: CopyStore;
-  /** That of the plan, and what the running copy has revealed. */
+  /** The state that was not copied, as predicted by the plan or found in the running copy. */
   readonly lostState: readonly string[];
 }
 

@@ -14,7 +14,7 @@ import { statusDifferences } from './status.js';
  */
 export type Causes = readonly (readonly Difference[])[];
 
-/** Of the conditions that a decision needs together. */
+/** The limit on jointly necessary conditions for one decision. */
 const MAX_CONDITIONS = 4;
 const MAX_SINGLE_REPLAYS = 20;
 
