@@ -55,6 +55,8 @@ export interface PcsdHost {
   version(service: 'corosync' | 'pacemaker' | 'pcsd'): Promise<string | undefined>;
   now(): number;
   readonly log: Log;
+  /** The node's name in a lab, whose nodes share a host name and addresses. */
+  readonly labNode?: string | undefined;
 }
 
 /** The same paths as upstream's pcsd, so that either can replace the other. */

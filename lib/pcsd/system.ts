@@ -44,6 +44,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
   const resolve = (path: string): string => nodeFile(env, path);
   const exists = (path: string): boolean => existsSync(resolve(path));
   return {
+    labNode: env['METRONOME_NODE'],
     read: (path) => (exists(path) ? withFileErrors(() => readFileSync(resolve(path))) : undefined),
     write: (path, content, mode, owner) =>
       withFileErrors(() => {

@@ -1,9 +1,11 @@
-import { hostname } from 'node:os';
+import { isHostName, ownNameIn } from '../../clients/node/own-name.js';
 import { mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
 import {
+  configurationOf,
   destroyCluster,
   disableCluster,
   enableCluster,
+  nodeNamesOf,
   refuseQuorumLoss,
   startCluster,
   stopCluster,
@@ -86,13 +88,23 @@ async function clusterLock(form: Form, host: PcsdHost): Promise<HttpResponse> {
   return status === 0 && stdout !== undefined ? json(stdout.trim()) : refused(output);
 }
 
+function targetsOnlyThisNode(form: Form, host: PcsdHost): boolean {
+  if (form.get('all') === '1' && nodeNamesOf(host).length !== 1) return false;
+  const name = form.get('name');
+  return name === undefined || isHostName(name) || name === (host.labNode ?? ownNameIn(configurationOf(host)));
+}
+
+/** After a 5xx status, unlike 400, upstream's pcsd tries the cluster's next node, and so reaches the named one. */
+const NO_FORWARDING: HttpResponse = {
+  status: 501,
+  body: "Forwarding is not supported: send the request to each node, without 'name' and 'all'",
+};
+
 /** Upstream's pcsd forwards a request with `name` or `all`. Ignoring them would act on the wrong node. */
 const localOnly =
   (action: (host: PcsdHost, form: Form) => Promise<ProgramResult>): Route['run'] =>
   async (form, host) => {
-    const name = form.get('name') ?? hostname();
-    if (form.get('all') === '1' || ![hostname(), hostname().split('.')[0]].includes(name))
-      return refused("Forwarding is not supported: send the request to each node, without 'name' and 'all'");
+    if (!targetsOnlyThisNode(form, host)) return NO_FORWARDING;
     const { status, output } = await action(host, form);
     return status === 0 ? ok(output) : refused(output);
   };

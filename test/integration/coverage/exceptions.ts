@@ -19,12 +19,4 @@ export const EXCEPTIONS: readonly Exception[] = [
   { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },
   { reason: HOSTS, test: 'system/upgrade', commands: ['crm cluster upgrade'] },
   { reason: HOSTS, test: 'system/director/site', commands: ['ldirectord'] },
-  {
-    reason: `${HOSTS}; internal, for upstream's pcsd and web UI`,
-    commands: [
-      'pcs cluster node add-outside',
-      'pcs cluster remove_nodes_from_cib',
-      'pcs stonith sbd local_config_in_json',
-    ],
-  },
 ];

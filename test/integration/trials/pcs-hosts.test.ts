@@ -3,8 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { PATHS } from '../../../lib/pcsd/host.js';
+import { PATHS, type PcsdHost } from '../../../lib/pcsd/host.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+import { pcs } from '../../harness/pcs.js';
+import { FakeHost } from '../../harness/pcsd-host.js';
 import { CERTIFICATE, install } from '../../lib/hosts/fake.js';
 import { type Layout, NAMES } from '../../lib/hosts/site.js';
 import { World } from '../../lib/patching/world.js';
@@ -167,6 +169,77 @@ t.test('a running node whose pcsd is unreachable keeps quorum, unless forced', a
     t.match(await site.pcs(`${line} --force`, { env }), { code: 1, stderr: /connect to gamma/ });
     t.notMatch(describe(site, 'beta'), /active/);
   }
+});
+
+t.test('a node that is still stopping its resources keeps quorum, even with --force', async (t) => {
+  for (const line of ['stop --all', 'stop --all --force', 'destroy --all', 'destroy --all --force']) {
+    const site = siteOf(RUNNING);
+    site.intercept = (action, node) =>
+      node === 'gamma' && action === 'cluster_stop' ? { kind: 'timeout', reason: 'slow' } : undefined;
+    t.match(await site.pcs(`cluster ${line}`, { env }), { code: 1, stderr: butNot(/gamma without quorum/, /--force/) });
+    for (const name of NAMES) t.match(describe(site, name), /corosync active/, line);
+  }
+});
+
+t.test('a timeout of a node that has left the cluster does not block the stop', async (t) => {
+  const site = siteOf({ ...RUNNING, stopped: ['gamma'] });
+  site.intercept = (_, node) => (node === 'gamma' ? { kind: 'timeout', reason: 'powered off' } : undefined);
+  t.match(await site.pcs('cluster stop --all', { env }), { code: 1, stderr: /gamma/ });
+  t.notMatch(describe(site, 'beta'), /active/);
+});
+
+t.test('add-outside adds a node through a member', async (t) => {
+  const site = siteOf(PAIR);
+  const add = (words: string) => site.pcs(`cluster node add-outside host ${words}`, { env });
+  t.match(await add('gamma addr=10.0.0.2'), { code: 1, stderr: /host: .*'10.0.0.2' is already used/ });
+  site.intercept = (action) =>
+    action === 'pacemaker_node_status'
+      ? { kind: 'answered', status: 200, body: '{"online":true,"pending":false}' }
+      : undefined;
+  t.match(await add(`gamma addr=10.0.0.3 --start --wait=60 --enable ${TIMEOUT}`), { code: 0 });
+  t.match(describe(site, 'gamma'), /pacemaker active\npacemaker enabled/);
+  t.match(describe(site, 'beta'), /name: gamma/);
+  t.ok(site.timeouts.has(7));
+});
+
+t.test("add-outside passes on the new node's watchdog", async (t) => {
+  const site = siteOf({
+    members: [...NAMES, 'delta'],
+    hosts: [...NAMES, 'delta', 'epsilon'],
+    stopped: ['delta'],
+    hasSbd: true,
+  });
+  site.shell.node('delta').down = true;
+  const line = 'cluster node add-outside host epsilon addr=10.0.0.5 watchdog=/dev/watchdog1 --no-watchdog-validation';
+  t.match(await site.pcs(line), { code: 1, stderr: /delta/ });
+  t.match(await site.pcs(`${line} ${SKIP} --force`), { code: 0, stderr: /^$/ });
+  t.match(describe(site, 'epsilon'), /SBD_WATCHDOG_DEV=.?\/dev\/watchdog1/);
+});
+
+t.test('remove_nodes_from_cib purges each node, and stops at a failure', async (t) => {
+  const commands: string[] = [];
+  const run: PcsdHost['run'] = async (program, args) => {
+    commands.push([program, ...args].join(' '));
+    return args.includes('beta') ? { status: 1, output: 'beta is active' } : { status: 0, output: '' };
+  };
+  const remove = (names: string) =>
+    pcs(`cluster remove_nodes_from_cib ${names}`, { pcsdHost: { ...new FakeHost(), run } });
+  t.match(await remove('gamma delta'), { code: 0 });
+  t.match(await remove('beta epsilon'), { code: 1, stderr: /beta is active/ });
+  t.match(await remove(''), { code: 1, stderr: /No nodes specified/ });
+  t.same(
+    commands,
+    ['gamma', 'delta', 'beta'].map((name) => `crm_node --force --remove ${name}`),
+  );
+});
+
+t.test("local_config_in_json prints this host's SBD settings", async (t) => {
+  const site = siteOf(PAIR);
+  site.shell
+    .node('host')
+    .files.set('/etc/sysconfig/sbd', Buffer.from('# SBD_DEVICE=/dev/a\nSBD_PACEMAKER=yes\nSBD_OPTS="-n host"\n'));
+  const { stdout } = await site.pcs('stonith sbd local_config_in_json');
+  t.same(JSON.parse(stdout), { SBD_PACEMAKER: 'yes', SBD_OPTS: '-n host' });
 });
 
 t.test("a new node's watchdog may name that node", async (t) => {

@@ -141,14 +141,22 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
 
 /** `pcs cluster node add-outside` */
 export async function addOutside([member, ...words]: readonly string[], context: PcsContext): Promise<void> {
-  const [node, ...others] = nodesIn(words);
+  const [node, ...others] = nodesIn(words.filter((word) => !isSbdWord(word)));
   if (member === undefined || !node || others.length > 0) throw new CommandLineError();
+  const { watchdog, disks: devices } = newNodeDevices(context, node.name, words.filter(isSbdWord));
   const flags = [
     ...(context.has('force') ? ['FORCE'] : []),
     ...(context.has('skip-offline') ? ['SKIP_OFFLINE_NODES'] : []),
   ];
   await callApi(context, member, 'cluster-add-nodes/v1', {
-    nodes: [{ name: node.name, ...(node.addresses.length > 0 && { addrs: node.addresses }) }],
+    nodes: [
+      {
+        name: node.name,
+        ...(node.addresses.length > 0 && { addrs: node.addresses }),
+        watchdog,
+        ...(devices.length > 0 && { devices }),
+      },
+    ],
     wait: context.has('wait') && (context.value('wait') || true),
     ...{ start: context.has('start'), enable: context.has('enable'), force_flags: flags },
     no_watchdog_validation: context.has('no-watchdog-validation'),

@@ -47,7 +47,8 @@ export const NODE: Noun = {
       run: addNode,
     },
     'add-outside': {
-      syntax: '<cluster node> <node name> [addr=<node address>]... [--start [--wait[=<n>]]] [--enable]',
+      syntax:
+        '<cluster node> <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start [--wait[=<n>]]] [--enable]',
       help: 'Add a host to a cluster from outside it, through one of its nodes.',
       hidden: true,
       options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'no-watchdog-validation', 'request-timeout'],

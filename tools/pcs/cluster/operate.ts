@@ -1,4 +1,6 @@
-import { hostname, networkInterfaces } from 'node:os';
+import { hostname } from 'node:os';
+import type { CibError } from '../../../cib/result/error.js';
+import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import type { Reply } from '../../../lib/clients/pcsd/request.js';
 import { COMPONENTS, type Component } from '../../../lib/corosync/stack.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
@@ -19,7 +21,7 @@ import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '
 import { nodeNames } from '../corosync/save.js';
 import { byCharacters, listed } from '../output/text.js';
 import { requestHosts, requestOrReport } from '../pcsd/client.js';
-import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
+import { changeHosts, errorText, isTimeout, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
 import { checkKnown, isKnown } from '../pcsd/known.js';
 import { labOf } from '../pcsd/lab.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
@@ -45,12 +47,7 @@ function targetsIn(words: readonly string[], context: PcsContext): Targets {
 function findOwnName(context: PcsContext): string | undefined {
   const { METRONOME_NODE: node } = context.env;
   if (node !== undefined || labOf(context)) return node;
-  const members = membersOf(readCorosync(context));
-  const own = new Set(Object.values(networkInterfaces()).flatMap((each) => (each ?? []).map(({ address }) => address)));
-  const found =
-    members.find(({ name }) => name === hostname() || name === hostname().split('.')[0]) ??
-    members.find(({ addresses }) => [...addresses.values()].some((address) => own.has(address)));
-  return found?.name;
+  return ownNameIn(readCorosync(context));
 }
 
 function ownName(context: PcsContext): string {
@@ -115,7 +112,7 @@ const STOP_FAILURE = 'unable to stop all nodes';
 const DESTROY_FAILURE = 'unable to destroy cluster';
 
 /** The error of each unreachable node. `stop` and `destroy` continue on the other nodes, and fail at the end. */
-type Unreachable = Map<string, string>;
+type Unreachable = Map<string, CibError>;
 
 function reportedStop(
   engine: PcsdEngine,
@@ -130,17 +127,21 @@ function reportedStop(
 /** A node whose pcsd is unreachable may still run resources, and SBD would reset it if it lost quorum. */
 const quorumGuard = (engine: PcsdEngine, nodes: readonly string[], unreachable: Unreachable): Step => ({
   async run() {
-    if (unreachable.size === 0 || engine.isForced) return;
+    // After a timeout, the node may still be stopping its resources. --force does not apply to that.
+    const hasTimedOut = [...unreachable.values()].some(isTimeout);
+    if (unreachable.size === 0 || (engine.isForced && !hasTimedOut)) return;
     const loss = await lossByStopping(
       engine,
       nodes.filter((node) => !unreachable.has(node)),
     );
-    if (loss !== undefined) failIfUnreachable(STOP_FAILURE, unreachable, `${loss}, use --force to override`);
+    const advice = hasTimedOut ? 'run the command again when the resources have stopped' : 'use --force to override';
+    if (loss !== undefined) failIfUnreachable(STOP_FAILURE, unreachable, `${loss}, ${advice}`);
   },
 });
 
 function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice: string[]): void {
-  if (unreachable.size > 0) throw new Refused([failure, ...unreachable.values(), ...advice].join('\n'));
+  const errors = [...unreachable].map(([node, error]) => errorText({ node, error }));
+  if (errors.length > 0) throw new Refused([failure, ...errors, ...advice].join('\n'));
 }
 
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {

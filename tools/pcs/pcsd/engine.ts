@@ -101,12 +101,14 @@ class RequestError extends HostError {
   /** @param text as pcs prints it, which does not always begin with the node */
   constructor(
     node: string,
-    reply: Reply,
+    readonly reply: Reply,
     readonly text = errorMessageOf(node, reply) ?? '',
   ) {
     super(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, text.replace(`${node}: `, ''));
   }
 }
+
+export const isTimeout = (error: CibError): boolean => error instanceof RequestError && error.reply.kind === 'timeout';
 
 export const errorText = ({ node, error }: { readonly node: string; readonly error: CibError }): string =>
   error instanceof RequestError ? error.text : nodeError(node, error);

@@ -1,6 +1,6 @@
 import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
-import { DEFAULTS, readSbd, TIMEOUT_NAMES } from '../../../lib/clients/sbd/node.js';
-import { effectiveLines, readSettings } from '../../../lib/clients/sbd/sysconfig.js';
+import { DEFAULTS, readSbd, settingsOn, TIMEOUT_NAMES } from '../../../lib/clients/sbd/node.js';
+import { effectiveLines } from '../../../lib/clients/sbd/sysconfig.js';
 import { sbdSteps } from '../../../lib/hosts/sbd/change.js';
 import { identityOf, usesDisk } from '../../../lib/hosts/sbd/disks.js';
 import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
@@ -163,7 +163,7 @@ const localConfig: PcsCommand = {
   hidden: true,
   async run(words, context): Promise<Answer> {
     if (words.length > 0) throw new CommandLineError();
-    const settings = effectiveLines(await readSettings(localRunner(context), undefined)).flatMap((line) => {
+    const settings = effectiveLines(await settingsOn(accessTo(await localHost(context)))).flatMap((line) => {
       const at = line.indexOf('=');
       return at < 0 ? [] : [[line.slice(0, at), line.slice(at + 1).replace(/^(["'])(.*)\1$/, '$2')] as const];
     });

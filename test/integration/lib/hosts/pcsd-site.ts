@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CibError } from '../../../../cib/result/error.js';
 import type { Form, Reply } from '../../../../lib/clients/pcsd/request.js';
+import { handleCommand } from '../../../../lib/pcsd/api/api.js';
 import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
 import { type Route, runRoute } from '../../../../lib/pcsd/routes/route.js';
 import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
@@ -19,6 +20,8 @@ const KNOWN_HOSTS = JSON.stringify({
   ),
 });
 
+const ADD_NODES = 'api/v1/cluster-add-nodes/v1';
+const USER = { name: 'hacluster', groups: [] };
 const AUTHORITY = `${PATHS.qnetd}/qnetd-cacert.crt`;
 
 export class PcsdSite extends Site {
@@ -58,11 +61,29 @@ export class PcsdSite extends Site {
       pcsdHost: this.hostOf(node('host')),
       requestPcsd: ({ addr }, action, form, options) => {
         this.timeouts.add(options?.seconds);
+        if (action === ADD_NODES) return this.addNodes(addr, form, world);
         const reply = this.queue.then(() => this.answer(node(addr), action, form));
         this.queue = reply.catch(() => {});
         return reply;
       },
     });
+  }
+
+  /** Not queued, because pcsd runs a `pcs` that sends requests of its own. */
+  private async addNodes(name: string, form: Form, world: World): Promise<Reply> {
+    if (name !== 'host') throw new Error(`pcs cannot run on ${name}`);
+    const run: PcsdHost['run'] = async (_, args) => {
+      const { code, stdout, stderr } = await this.pcs(args.join(' '), world);
+      return { status: code, output: stdout + stderr, stdout };
+    };
+    const host = { ...this.hostOf(this.shell.node(name)), run };
+    const { status, body } = await handleCommand(
+      host,
+      USER,
+      ADD_NODES.split('/').slice(2),
+      JSON.parse(String(form['json'])),
+    );
+    return { kind: 'answered', status, body: String(body) };
   }
 
   private async answer(node: FakeNode, action: string, form: Form): Promise<Reply> {
@@ -72,8 +93,7 @@ export class PcsdSite extends Site {
     if (intercepted) return intercepted;
     const before = this.fingerprint();
     const fields = new Map(Object.entries(form).map(([name, value]) => [name, String(value)]));
-    const user = { name: 'hacluster', groups: [] };
-    const { status, body } = await runRoute(ROUTES[action] as Route, fields, this.hostOf(node), user);
+    const { status, body } = await runRoute(ROUTES[action] as Route, fields, this.hostOf(node), USER);
     if (this.fingerprint() !== before) this.afterRequest();
     return { kind: 'answered', status, body: String(body) };
   }
