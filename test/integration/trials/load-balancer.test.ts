@@ -1,7 +1,9 @@
 /** The options of `ipvsadm` and `ldirectord`, on fakes of the kernel's tools. */
-import { spawn } from 'node:child_process';
+
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import t, { type Test } from 'tap';
 import { ipvsadm } from '../../../tools/ipvsadm/main.js';
@@ -120,10 +122,9 @@ t.test('ldirectord --debug logs to standard output, and cleans up at a signal', 
   t.match((await invoke(ldirectord, ['-v'])).stdout, /\d\.\d/);
 });
 
-t.test('ldirectord runs fallback commands in order, through the shell', async (t) => {
+t.test('ldirectord runs fallback commands through the shell', async (t) => {
   const directory = t.testdir({
-    // The slow start would finish last if the commands overlapped.
-    hook: '[ "$2" = stop ] || sleep 0.3; echo "$1" >&2; exit 1',
+    hook: 'echo "$1" >&2; exit 1',
     'trial.cf': `virtual=7
  real=127.0.0.2 gate
  checktype=external
@@ -141,18 +142,22 @@ t.test('ldirectord runs fallback commands in order, through the shell', async (t
   t.same(failures, ['start 7 fwm failed: two words', 'stop 7 fwm failed: two words']);
 });
 
-t.test('ldirectord runs its queued fallback commands before it exits', async (t) => {
+t.test('ldirectord runs its queued fallback commands in order before it exits', async (t) => {
   const directory = t.testdir({
-    // The stop is still queued behind the slow start when the signal arrives.
-    hook: '[ "$1" = stop ] || sleep 1; echo "$1" >> calls',
+    // The start blocks until the daemon shuts down, so the stop is still queued then.
+    hook: '[ "$1" = stop ] || cat gate; echo "$1" >> calls',
     calls: '',
     'trial.cf': 'virtual=7\n real=127.0.0.2 gate\n checktype=external\n fallbackcommand=sh hook\n',
   });
+  execFileSync('mkfifo', [`${directory}/gate`]);
   await new Recorder().install(directory);
   const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
   const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'trial.cf', 'start'], { env, cwd: directory });
   const exited = once(child, 'exit');
-  for await (const line of createInterface(child.stdout)) if (/(Added|Restored) real server/.test(line)) child.kill();
+  for await (const line of createInterface(child.stdout)) {
+    if (/(Added|Restored) real server/.test(line)) child.kill();
+    if (line.includes('Purged virtual server (stop)')) await writeFile(`${directory}/gate`, '');
+  }
   await exited;
   t.equal(readFileSync(`${directory}/calls`, 'utf8'), 'start\nstop\n');
 });
