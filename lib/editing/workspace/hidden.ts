@@ -35,15 +35,13 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
     const originals = stored && fieldsByKey(stored.element);
     const drafted = fieldsByKey(owner);
     const contexts = contextsFor(owner);
-    const hasSecrets = stored !== undefined && secretFields(stored.element, SECRET_NAMES).length > 0;
     for (const [key, fields] of drafted) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
       // A snapshot stores masks, so there is nothing to restore.
       if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
-      // Asterisks in a new value are text, unless the pair could be a renamed secret.
-      if (candidates.length === 0 && !fields.some((field) => looksMasked(field) || (hasSecrets && field.name !== '')))
+      if (candidates.length === 0 && !fields.some((field) => mayBeMask(field, stored?.element, configuration)))
         continue;
       const matches = originalsOf(fields, candidates, contexts);
       for (const [at, field] of fields.entries())
@@ -54,8 +52,15 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
   for (const [field, value] of changes) field.set(value);
 }
 
-const looksMasked = ({ name, value }: Field): boolean =>
-  value.trim() === HIDDEN || SECRET_NAMES.test(name) || hasMaskedPart(name, value);
+/** Whether the asterisks in a value with no stored counterpart could stand for a secret. Otherwise they are text. */
+function mayBeMask({ name, value, attribute }: Field, stored: Element | undefined, { cib }: Configuration): boolean {
+  if (value.trim() === HIDDEN || SECRET_NAMES.test(name) || hasMaskedPart(name, value)) return true;
+  if (name === '') return attribute !== 'description';
+  // The pair may have been renamed.
+  if (stored) return secretFields(stored, SECRET_NAMES).length > 0;
+  // A new object may be an edited copy of any other.
+  return fieldsOf(cib, (name, value) => secretParts(name, value).length > 0).length > 0;
+}
 
 const isStoredMask = ({ name, value }: Field): boolean =>
   MASK.test(value) && secretsOf(name, value, SECRET_NAMES).length === 0;

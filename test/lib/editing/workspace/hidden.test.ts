@@ -162,3 +162,12 @@ t.test('six asterisks are text where no secret can be meant', async (t) => {
     t.match(output(), `of ${pair.split('=')[0]} is hidden`);
   }
 });
+
+t.test('a mask without its label is refused in a copy and in an alert recipient', async (t) => {
+  const { run, output } = bench(t.testdir());
+  t.ok(await run('configure', primitive('params args="--password S1"')));
+  for (const line of ['primitive e Dummy params args="-p ******"', 'alert a /bin/true to "https://host/******"']) {
+    await run(line);
+    t.match(output(), 'is hidden', line);
+  }
+});
