@@ -70,7 +70,9 @@ export function resolve(script: Script, given: UserValues): Resolved {
   );
   for (const [name, value] of Object.entries(given)) {
     const isCommon = Object.hasOwn(COMMON, name) && !isShadowed(script, name);
-    if (isCommon) common[name] = value == null ? undefined : String(value);
+    // A command may wait for as long as the script's own timeout.
+    const extendsTimeout = name === 'timeout' && Number(value) > Number(COMMON.timeout.initial);
+    if (isCommon || extendsTimeout) common[name] = value == null ? undefined : String(value);
     if (!isCommon || declares(script, name)) own[name] = value;
   }
   const errors: string[] = [];

@@ -52,3 +52,8 @@ t.test('a circular default value is an error', async (t) => {
   const source = { parameters: [{ name: 'a', value: '{{a}}' }], actions: [{ cib: '{{a}}' }] };
   await t.rejects(expand(source), { code: 'EINVAL', message: 'refers to itself' });
 });
+
+t.test("a script's own timeout extends the limit for commands, but never shortens it", async (t) => {
+  t.equal((await expand(AGENT, 'id=p', 'timeout=3600')).common.timeout, '3600');
+  t.equal((await expand(AGENT, 'id=p', 'timeout=5')).common.timeout, '600');
+});
