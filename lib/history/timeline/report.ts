@@ -80,9 +80,10 @@ export function openReport(source: string, name = source): Report {
   };
 }
 
-/** Parses the output of date(1) or `Date`. JavaScript knows few zone abbreviations, so they are ignored. */
+/** Parses the English output of date(1) or `Date`. JavaScript knows few zone abbreviations, so they are ignored. */
 function parseDate(text: string): Date | undefined {
-  const time = /\b\d{4}\b/.test(text) ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
+  const isEnglish = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b.*\b\d{4}\b/.test(text);
+  const time = isEnglish ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
   return Number.isNaN(time) ? undefined : new Date(time);
 }
 

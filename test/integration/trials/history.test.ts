@@ -161,6 +161,16 @@ t.test('timestamps without a year precede the date of the report', async (t) => 
   t.match(await crm('history log'), /first\n.*second\n/);
 });
 
+t.test("a report's date in another language is not misread", async (t) => {
+  const { directory, crm } = shell(t, {
+    'description.txt': 'Date: mar dic 15 12:00:00 CET 2020\n',
+    alpha: { 'ha-log.txt': 'Dec 15 10:00:00 alpha line\n' },
+  });
+  utimesSync(`${directory}/description.txt`, 0, new Date(2020, 11, 16));
+  await crm(`history source ${directory}`);
+  t.match(await crm('history info'), 'Period: 2020-12-15');
+});
+
 t.test('timestamps with the local offset are not shifted', async (t) => {
   const cwd = t.testdir({ ...REPORT, alpha: { 'ha-log.txt': '2020-01-02T10:00:00+01:00 alpha line\n' } });
   const env = { ...process.env, HOME: cwd, TZ: 'Europe/Berlin' };
