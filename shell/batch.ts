@@ -55,8 +55,9 @@ async function isHarmless({ level }: Session, line: string): Promise<boolean> {
   const target = await targetOf(level, line.trim().replace(new RegExp(`^${level.name}\\s`), ''));
   const { command, levels, words } = target;
   if (!command) return words.length === 0;
-  if (['cd', 'up', 'quit'].includes(command.name) || isReadOnly(target)) return true;
-  return (levels.at(-1) ?? level).name === 'cib' && SHADOW_COMMANDS.includes(command.name);
+  if (['cd', 'up', 'quit', 'help', 'ls'].includes(command.name) || isReadOnly(target)) return true;
+  const { name } = levels.at(-1) ?? level;
+  return name === 'options' || (name === 'cib' && SHADOW_COMMANDS.includes(command.name));
 }
 
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {

@@ -8,6 +8,7 @@ for (const [script, prints] of [
   ['cib new old; # comment; ; configure; configure delete web; commit', /5: script stopped/],
   ['configure; cib import missing.xml; delete web', /3: script stopped/],
   ['cib new old; cib reset old; cib use old; resource stop vip; configure show vip', /target-role=Stopped/],
+  ['cib use typo; ls; help up; options sort-elements no; resource stop vip', /5: script stopped/],
 ] as const) {
   t.test(`a failed switch protects the live CIB: ${script}`, async (t) => {
     const directory = t.testdir();
