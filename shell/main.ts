@@ -55,10 +55,9 @@ export async function runShell(args: readonly string[]): Promise<number> {
     await session.applyPreferences();
     if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
     const done = () => run(session, line);
-    const status =
-      line.profile === undefined ? await done() : await (await import('./profile.js')).profiled(line.profile, done);
-    if (session.temporaryShadow) await (await import('./levels/cib/shadow.js')).endTemporaryShadow(session, status);
-    return status;
+    return line.profile === undefined
+      ? await done()
+      : await (await import('./profile.js')).profiled(line.profile, done);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     session.command = '';

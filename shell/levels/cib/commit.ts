@@ -68,8 +68,8 @@ export const COMMIT = command({
       return undefined;
     }
     for (const warning of committed.warnings) session.say('warning', warning);
-    // Keep the copy if a rollback may follow, or if staged edits would otherwise move to the live CIB.
-    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin && !hasStagedEdits(session, shadow))
+    // Keep the copy if a rollback may follow. Otherwise scripts expect to continue on the live CIB.
+    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin)
       await switchCib(session, undefined);
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);

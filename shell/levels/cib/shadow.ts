@@ -51,12 +51,6 @@ export async function switchCib(session: Session, other: string | undefined): Pr
   await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
 }
 
-/** At exit. After a failure, such as a refused commit or a hangup, the user may still need the edits in the copy. */
-export async function endTemporaryShadow(session: Session, exitStatus: number): Promise<void> {
-  session.dropWorkspace();
-  if (exitStatus === 0) await switchCib(session, undefined);
-}
-
 export function mustExist(name: string, { env }: Session): void {
   try {
     accessSync(shadowFile(name, env));

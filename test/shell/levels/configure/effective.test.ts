@@ -57,9 +57,9 @@ const CASES: Readonly<Record<string, readonly [commands: string, expected: RegEx
     'alert a /x to b; rename a z; alert a /x to c; commit; show a',
     /^(?!.*ERROR).*"c"/s,
   ],
-  'a temporary copy stays in use while edits are staged': [
+  'committing a temporary copy returns to the live CIB with the staged edits': [
     'cib new; tag s vip; commit; tag t vip; cib commit; commit; cib use; show type:tag',
-    /tag s vip\n$/,
+    /tag s vip\ntag t vip\n$/,
   ],
   'set refuses an invalid XML name': ['set vip.monitor.a<b 1', /Invalid path/],
   "default-timeouts keeps a template's settings": [
