@@ -71,10 +71,7 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
     if (!admitted) return;
     const session = new ClientSession(admitted, service, turns);
     sessions.add(session);
-    connection.onClose(() => {
-      sessions.delete(session);
-      service.gone?.(session.caller);
-    });
+    connection.onClose(() => sessions.delete(session));
   };
   const server = await listen(path, mode, accept, await loadCredentials());
   return () => {
@@ -88,8 +85,7 @@ export function serveTrusted(service: Service, connection: SocketConnection, log
   const identity = { uid: 0, user: 'root', groups: [], privileged: true };
   const admitted = new AdmittedClient(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
   const turns = new Turns({ now: systemClock.monotonic, pause: yieldToEventLoop });
-  const session = new ClientSession(admitted, service, turns);
-  connection.onClose(() => service.gone?.(session.caller));
+  new ClientSession(admitted, service, turns);
 }
 
 /** Serves one client connection. */
@@ -124,6 +120,8 @@ class ClientSession {
         connection.destroy();
       }
     });
+    // After the client's queued requests, which would otherwise register it with the service again.
+    connection.onClose(() => turns.take(identity.uid, () => service.gone?.(this.caller)));
   }
 
   private isWithinQuota(): boolean {
@@ -203,8 +201,10 @@ class ClientSession {
 
   private write(bytes: Buffer): void {
     const { connection } = this.admitted;
+    // Only earlier output counts: one reply, such as a transition graph, can exceed the limit.
+    const isStalled = connection.backlog > MAX_BACKLOG;
     connection.send(bytes);
-    if (connection.backlog > MAX_BACKLOG || !this.isWithinQuota()) connection.destroy();
+    if (isStalled || !this.isWithinQuota()) connection.destroy();
   }
 }
 

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { connectDaemon } from '../../../lib/clients/connection.js';
 import { aloneMembership } from '../../../lib/clients/membership/alone.js';
-import { type Caller, serve } from '../../../lib/ipc/service.js';
+import { type Caller, type Service, serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
 
 t.test('a client receives replies, errors, events and the disconnection', async (t) => {
@@ -52,6 +52,40 @@ t.test('a client receives replies, errors, events and the disconnection', async 
   close();
   await closed;
   await t.rejects(connection.request({ say: 'b' }), { code: 'ENOTCONN' });
+});
+
+async function connectToService(t: Test, service: Service) {
+  const directory = mkdtempSync(join(tmpdir(), 'service-'));
+  const path = `${directory}/run/executor`;
+  const close = await serve(service, { path, mode: 0o600, accounts: systemAccounts, log() {} });
+  t.teardown(() => {
+    close();
+    rmSync(directory, { recursive: true });
+  });
+  return connectDaemon('executor', { METRONOME_DIR: directory }, 'test');
+}
+
+t.test('a reply may be larger than the backlog at which a client is evicted', async (t) => {
+  const size = 66 * 1024 * 1024;
+  const connection = await connectToService(t, { request: () => 'x'.repeat(size) });
+  t.equal((await connection.request<string>({})).length, size);
+});
+
+t.test("a client's queued requests are handled before its disconnection", async (t) => {
+  let handled = 0;
+  let gone = (): void => {};
+  const handledBefore = new Promise((resolve) => {
+    gone = () => resolve(handled);
+  });
+  const request = () => {
+    // Use up the time slice.
+    for (const end = performance.now() + 11; performance.now() < end; );
+    handled++;
+  };
+  const connection = await connectToService(t, { request, gone });
+  for (let count = 0; count < 10; count++) connection.request({}).catch(() => {});
+  connection.close();
+  t.equal(await handledBefore, 10);
 });
 
 t.test('a node that is alone gets its own messages, in order', async (t) => {
