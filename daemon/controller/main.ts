@@ -34,8 +34,17 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const clock = nodeClock(env);
     const copy = CopyStore.of(env);
     const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
+    const isRespawned = env['PCMK_respawned'] === 'true';
+    // Resources may be running, and after an exit with status 0 the launcher would report a clean stop to sbd.
+    if (isRespawned) lifetime.stop = () => lifetime.end(LOST);
     log('notice', 'Connecting to the cluster layer');
     const membership = await connectWithRetry(() => openMembership(env, clock), clock);
+    // With the cluster layer it can stop those resources, once it has started.
+    let isStopDeferred = false;
+    if (isRespawned)
+      lifetime.stop = () => {
+        isStopDeferred = true;
+      };
     let lose = (what: string, _origin: string): void => lifetime.lose(what, LOST);
     membership.onClosed(() => lose('cluster layer', 'crmd_quorum_destroy'));
     const cib = await connectWithRetry(() => openLive(env, NAME, { node: membership.self.name }), clock);
@@ -59,13 +68,14 @@ export const runController = (args: readonly string[]): Promise<number> =>
       }),
       boot,
       fencedMark: fencedMarkIn(runDirectory, boot, log),
-      isRespawned: env['PCMK_respawned'] === 'true',
+      isRespawned,
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
     });
     // Peers may have seen this controller already, so it must announce its exit.
     lifetime.stop = () => void starting.then((driver) => driver.shutDown());
     const driver = await starting;
+    if (isStopDeferred) driver.shutDown();
     lose = (what, origin) => driver.lose(what, origin);
     const path = `${runDirectory}/controller`;
     const service = guarded(driver, (body) => equivalentRequests(body, membership.self.name), env, NAME);
