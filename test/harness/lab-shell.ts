@@ -13,6 +13,8 @@ export interface ShellRun {
 
 /** A lab on loopback that runs the built executables, and a POSIX shell on its nodes. `$T` is a scratch directory. */
 export async function startLab(t: Test, nodes: number) {
+  // Without a build, the lab's shell would find an installed Pacemaker's commands in PATH.
+  if (CRM[0] === process.execPath) throw new Error('This test needs a build: run npm run build');
   const directory = mkdtempSync(join(tmpdir(), 'lab-'));
   const env = {
     PATH: `${dirname(CRM[0])}:${process.env['PATH']}`,
