@@ -21,7 +21,7 @@ import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '
 import { nodeNames } from '../corosync/save.js';
 import { byCharacters, listed } from '../output/text.js';
 import { requestHosts, requestOrReport } from '../pcsd/client.js';
-import { changeHosts, errorText, isTimeout, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
+import { changeHosts, errorText, isOutcomeUnknown, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
 import { checkKnown, isKnown } from '../pcsd/known.js';
 import { labOf } from '../pcsd/lab.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
@@ -127,14 +127,14 @@ function reportedStop(
 /** A node whose pcsd is unreachable may still run resources, and SBD would reset it if it lost quorum. */
 const quorumGuard = (engine: PcsdEngine, nodes: readonly string[], unreachable: Unreachable): Step => ({
   async run() {
-    // After a timeout, the node may still be stopping its resources. --force does not apply to that.
-    const hasTimedOut = [...unreachable.values()].some(isTimeout);
-    if (unreachable.size === 0 || (engine.isForced && !hasTimedOut)) return;
+    // After a timeout or a broken connection, the node may still be stopping its resources. --force does not apply.
+    const mayBeStopping = [...unreachable.values()].some(isOutcomeUnknown);
+    if (unreachable.size === 0 || (engine.isForced && !mayBeStopping)) return;
     const loss = await lossByStopping(
       engine,
       nodes.filter((node) => !unreachable.has(node)),
     );
-    const advice = hasTimedOut ? 'run the command again when the resources have stopped' : 'use --force to override';
+    const advice = mayBeStopping ? 'run the command again when the resources have stopped' : 'use --force to override';
     if (loss !== undefined) failIfUnreachable(STOP_FAILURE, unreachable, `${loss}, ${advice}`);
   },
 });
