@@ -80,10 +80,11 @@ export function openReport(source: string, name = source): Report {
   };
 }
 
-/** Parses the English output of date(1) or `Date`. JavaScript knows few zone abbreviations, so they are ignored. */
+/** Parses an ISO date, or the English output of date(1) or `Date`. Ignores zone abbreviations: JavaScript knows few. */
 function parseDate(text: string): Date | undefined {
   const isEnglish = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b.*\b\d{4}\b/.test(text);
-  const time = isEnglish ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
+  const time =
+    isEnglish || /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
   return Number.isNaN(time) ? undefined : new Date(time);
 }
 

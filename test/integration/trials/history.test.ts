@@ -171,6 +171,15 @@ t.test("a report's date in another language is not misread", async (t) => {
   t.match(await crm('history info'), 'Period: 2020-12-15');
 });
 
+t.test("the numeric date of crmsh's reports gives the year", async (t) => {
+  const { directory, crm } = shell(t, {
+    'description.txt': 'Date: 2020-12-15 12:00:00\n',
+    alpha: { 'ha-log.txt': 'Dec 15 10:00:00 alpha line\n' },
+  });
+  await crm(`history source ${directory}`);
+  t.match(await crm('history info'), 'Period: 2020-12-15');
+});
+
 t.test('timestamps with the local offset are not shifted', async (t) => {
   const cwd = t.testdir({ ...REPORT, alpha: { 'ha-log.txt': '2020-01-02T10:00:00+01:00 alpha line\n' } });
   const env = { ...process.env, HOME: cwd, TZ: 'Europe/Berlin' };
