@@ -13,11 +13,7 @@ export interface Destination {
 
 export type Reply =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string; readonly fingerprint?: string }
-  | { readonly kind: 'timeout' | 'unreachable' | 'untrusted'; readonly reason: string; readonly wasSent?: boolean };
-
-/** Whether the host may still be executing a request that it did not answer. */
-export const mayBePending = (reply: Reply): boolean =>
-  reply.kind === 'timeout' || (reply.kind === 'unreachable' && reply.wasSent === true);
+  | { readonly kind: 'timeout' | 'unreachable' | 'untrusted'; readonly reason: string };
 
 /** The largest responses contain configuration files. */
 const MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
@@ -52,10 +48,8 @@ export async function requestPcsd(
     ...(token !== undefined && { Cookie: `token=${token}` }),
   };
   const signal = AbortSignal.timeout(Math.min(seconds * 1000, LONGEST_TIMER_MS));
-  let wasSent = false;
   try {
     const { socket, fingerprint } = await connectPinned({ addr, port }, fingerprints, signal);
-    wasSent = true;
     const target = { host: addr, port, path: isApi ? `/${action}` : `/remote/${action}`, method, headers, signal };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...target, createConnection: () => socket }, resolve)
@@ -69,7 +63,6 @@ export async function requestPcsd(
     return {
       kind: error instanceof CertificateChanged ? 'untrusted' : 'unreachable',
       reason: (error as Error).message,
-      wasSent,
     };
   }
 }

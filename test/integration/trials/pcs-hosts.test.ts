@@ -1,13 +1,8 @@
 /** The options and the checks of the pcs commands that change hosts, on a simulated cluster. */
 
-import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
 import t from 'tap';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { requestPcsd } from '../../../lib/clients/pcsd/request.js';
-import { selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS, type PcsdHost } from '../../../lib/pcsd/host.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 import { pcs } from '../../harness/pcs.js';
@@ -165,13 +160,15 @@ t.test('stopping and destroying a cluster that has lost a node', async (t) => {
   t.equal(describe(site, 'host'), '');
 });
 
-t.test('a running node whose pcsd is unreachable keeps quorum, unless forced', async (t) => {
+t.test('a running node whose pcsd is unreachable keeps quorum, even with --force', async (t) => {
   for (const line of ['cluster stop --all', 'cluster destroy --all']) {
     const site = siteOf(RUNNING);
     site.intercept = (_, node) => (node === 'gamma' ? { kind: 'unreachable', reason: 'pcsd is stopped' } : undefined);
     t.match(await site.pcs(line, { env }), { code: 1, stderr: /would leave gamma without quorum/ });
     t.match(describe(site, 'beta'), /corosync active/);
     t.match(await site.pcs(`${line} --force`, { env }), { code: 1, stderr: /connect to gamma/ });
+    t.match(describe(site, 'beta'), /corosync active/);
+    t.match(await site.pcs('cluster stop host beta --force', { env }), { code: 0 });
     t.notMatch(describe(site, 'beta'), /active/);
   }
 });
@@ -184,23 +181,6 @@ t.test('a node that is still stopping its resources keeps quorum, even with --fo
     t.match(await site.pcs(`cluster ${line}`, { env }), { code: 1, stderr: butNot(/gamma without quorum/, /--force/) });
     for (const name of NAMES) t.match(describe(site, name), /corosync active/, line);
   }
-});
-
-t.test('--force overrides a refused connection, but not one that broke during the stop', async (t) => {
-  const { certificate: cert, key } = await selfSigned('gamma', Date.now());
-  const server = createServer({ cert, key }, ({ socket }) => socket.destroy()).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  const send = () => requestPcsd({ addr: '127.0.0.1', port }, 'cluster_stop', {}, { seconds: 60 });
-  const broken = await send();
-  await once(server.close(), 'close');
-  for (const reply of [broken, await send()])
-    for (const verb of ['stop', 'destroy']) {
-      const site = siteOf(RUNNING);
-      site.intercept = (action, node) => (node === 'gamma' && action === 'cluster_stop' ? reply : undefined);
-      t.match(await site.pcs(`cluster ${verb} --all --force`, { env }), { code: 1, stderr: /connect to gamma/ });
-      t.equal(describe(site, 'beta').includes('corosync active'), reply === broken, verb);
-    }
 });
 
 t.test('a timeout of a node that has left the cluster does not block the stop', async (t) => {

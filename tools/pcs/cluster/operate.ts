@@ -1,5 +1,4 @@
 import { hostname } from 'node:os';
-import type { CibError } from '../../../cib/result/error.js';
 import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import type { Reply } from '../../../lib/clients/pcsd/request.js';
 import { COMPONENTS, type Component } from '../../../lib/corosync/stack.js';
@@ -21,7 +20,7 @@ import { hasConfiguration, localNodeNames, pathOf, readCorosync, textOf } from '
 import { nodeNames } from '../corosync/save.js';
 import { byCharacters, listed } from '../output/text.js';
 import { requestHosts, requestOrReport } from '../pcsd/client.js';
-import { changeHosts, errorText, isOutcomeUnknown, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
+import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
 import { checkKnown, isKnown } from '../pcsd/known.js';
 import { labOf } from '../pcsd/lab.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
@@ -112,7 +111,7 @@ const STOP_FAILURE = 'unable to stop all nodes';
 const DESTROY_FAILURE = 'unable to destroy cluster';
 
 /** The error of each unreachable node. `stop` and `destroy` continue on the other nodes, and fail at the end. */
-type Unreachable = Map<string, CibError>;
+type Unreachable = Map<string, string>;
 
 function reportedStop(
   engine: PcsdEngine,
@@ -124,24 +123,24 @@ function reportedStop(
   return stopStep(engine, nodes, component, reporting(engine.pcs, wording));
 }
 
-/** A node whose pcsd is unreachable may still run resources, and SBD would reset it if it lost quorum. */
+/**
+ * A node whose pcsd does not respond may still run resources, and SBD would reset it if it lost quorum. `--force` does
+ * not override this check, because the user asked to stop that node too, not to leave it without quorum.
+ */
 const quorumGuard = (engine: PcsdEngine, nodes: readonly string[], unreachable: Unreachable): Step => ({
   async run() {
-    // After a timeout or a broken connection, the node may still be stopping its resources. --force does not apply.
-    const mayBeStopping = [...unreachable.values()].some(isOutcomeUnknown);
-    if (unreachable.size === 0 || (engine.isForced && !mayBeStopping)) return;
+    if (unreachable.size === 0) return;
     const loss = await lossByStopping(
       engine,
       nodes.filter((node) => !unreachable.has(node)),
     );
-    const advice = mayBeStopping ? 'run the command again when the resources have stopped' : 'use --force to override';
+    const advice = 'run the command again when pcsd responds on all running nodes';
     if (loss !== undefined) failIfUnreachable(STOP_FAILURE, unreachable, `${loss}, ${advice}`);
   },
 });
 
 function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice: string[]): void {
-  const errors = [...unreachable].map(([node, error]) => errorText({ node, error }));
-  if (errors.length > 0) throw new Refused([failure, ...errors, ...advice].join('\n'));
+  if (unreachable.size > 0) throw new Refused([failure, ...unreachable.values(), ...advice].join('\n'));
 }
 
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {

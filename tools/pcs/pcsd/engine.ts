@@ -3,7 +3,7 @@
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
-import { errorMessageOf, mayBePending, type Reply } from '../../../lib/clients/pcsd/request.js';
+import { errorMessageOf, type Reply } from '../../../lib/clients/pcsd/request.js';
 import { QDEVICE, STOP_TIMEOUT_SECONDS } from '../../../lib/corosync/stack.js';
 import { type HostOperation, runOperation } from '../../../lib/hosts/driver.js';
 import { everywhere, ifReachable, nodeError } from '../../../lib/hosts/fanout.js';
@@ -101,15 +101,12 @@ class RequestError extends HostError {
   /** @param text as pcs prints it, which does not always begin with the node */
   constructor(
     node: string,
-    readonly reply: Reply,
+    reply: Reply,
     readonly text = errorMessageOf(node, reply) ?? '',
   ) {
     super(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, text.replace(`${node}: `, ''));
   }
 }
-
-export const isOutcomeUnknown = (error: CibError): boolean =>
-  error instanceof RequestError && mayBePending(error.reply);
 
 export const errorText = ({ node, error }: { readonly node: string; readonly error: CibError }): string =>
   error instanceof RequestError ? error.text : nodeError(node, error);

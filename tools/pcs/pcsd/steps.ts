@@ -1,6 +1,5 @@
 /** Steps of the host engine that report each node's result with pcs's messages. */
 
-import type { CibError } from '../../../cib/result/error.js';
 import type { Step } from '../../../lib/hosts/driver.js';
 import { isUnreachable, onEach } from '../../../lib/hosts/fanout.js';
 import type { Fanout } from '../../../lib/hosts/steps/stack.js';
@@ -16,7 +15,7 @@ export interface StepMessages {
   /** Heads one error that lists all failed nodes. Without it, each has its own error. */
   readonly failure?: string;
   /** Collects the errors of unreachable nodes, instead of failing. Nodes that are in it already are skipped. */
-  readonly unreachable?: Map<string, CibError>;
+  readonly unreachable?: Map<string, string>;
 }
 
 /** The fanout throws Refused if a node failed. */
@@ -31,7 +30,7 @@ export const reporting =
       if (result.ok) {
         if (success !== undefined) reports.info(`${result.node}: ${success}`);
       } else if (context.has('skip-offline') && isUnreachable(result.error)) reports.warning(errorText(result));
-      else if (unreachable && isUnreachable(result.error)) unreachable.set(result.node, result.error);
+      else if (unreachable && isUnreachable(result.error)) unreachable.set(result.node, errorText(result));
       else problems.push(errorText(result));
     }
     if (failure !== undefined && problems.length > 0) throw new Refused([failure, ...problems].join('\n'));
