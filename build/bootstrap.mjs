@@ -30,7 +30,7 @@ function lockDigest() {
 /** Install missing dependencies. Output goes to stderr, so that stdout can be piped. */
 export function bootstrap() {
   if (existsSync(marker) && readFileSync(marker, 'utf8') === lockDigest()) return;
-  // A link leads to the modules of another work tree, which `npm ci` would empty.
+  // A symlinked node_modules belongs to another work tree, and `npm ci` would empty it.
   if (lstatSync(at('node_modules'), { throwIfNoEntry: false })?.isSymbolicLink()) return;
   console.error('Installing dependencies …');
   run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], { stdio: ['ignore', 2, 2] });
@@ -48,7 +48,10 @@ export function findBun() {
   return candidates.find((candidate) => spawnSync(candidate, ['--version'], { stdio: 'ignore' }).status === 0);
 }
 
-/** Bun's compiler and the edits of its executable are tested with one version only. @throws for another */
+/**
+ * Bun's compiler and our patches to its executable are tested only with the pinned version.
+ * @throws if another version is installed
+ */
 export function requirePinnedBun() {
   const { version } = JSON.parse(readFileSync(at('package-lock.json'), 'utf8')).packages['node_modules/bun'];
   const bun = findBun();

@@ -51,7 +51,7 @@ METRONOME_ARGV0=${name} exec node "$here/../js/main.js" "$@"
   }
 }
 
-/** @param options those of build/bun/compile.js */
+/** @param options see build/bun/compile.js */
 export function compileExecutable(bun, options) {
   run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
   disableUnsafeOptions(options.outfile);
@@ -138,7 +138,7 @@ export async function buildIfStale(name, build) {
   utimesSync(marker, startedAt, startedAt);
 }
 
-/** The markers of the two kinds of executable. Cross builds, too, have bytecode for Bun's JIT. */
+/** Marker files for the two kinds of executable. Cross builds always use bytecode, which Bun's JIT compiles. */
 const MACHINE_CODE = '.compiled';
 const BYTECODE = '.bytecode';
 const DEFAULT_KIND = process.env.METRONOME_BYTECODE === '1' ? BYTECODE : MACHINE_CODE;
@@ -149,7 +149,7 @@ function invalidateExecutable() {
 
 export const buildExecutables = (kind = DEFAULT_KIND) => buildIfStale(kind, () => compileExecutables(kind));
 
-/** Keeps machine code that is current, and otherwise builds bytecode. */
+/** Reuses an up-to-date ahead-of-time build, and otherwise builds bytecode. */
 export const buildExecutablesQuickly = () => buildExecutables(isUpToDate(MACHINE_CODE) ? DEFAULT_KIND : BYTECODE);
 
 async function compileExecutables(kind) {
@@ -192,7 +192,7 @@ export async function generate() {
   await writeGenerated(at('dist', 'share'));
 }
 
-/** A complete build that is named after the current commit, also if only the commit has changed. */
+/** Makes a complete build that is identified by the current commit. Recompiles even if only the commit has changed. */
 export async function buildRelease() {
   const file = at('dist', 'build.json');
   const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;

@@ -6,10 +6,10 @@ const root = dirname(import.meta.dirname);
 const { env } = process;
 
 /**
- * To prepare a git dependency, npm runs `npm install` in a temporary clone. That inherits --global, and so replaces
- * the directory that is being installed with a link to the clone, which is deleted afterwards.
- * The dependencies that npm had unpacked there are lost. The executable needs none, but an install script of one
- * would fail: that is why koffi is a development dependency.
+ * To prepare a git dependency, npm runs `npm install` in a temporary clone. That inherits --global, and so replaces the
+ * directory that is being installed with a link to the clone, which is deleted afterwards. The dependencies that npm
+ * had unpacked there are lost. The executable needs none, but a dependency's install script would fail: that is why
+ * koffi is a development dependency.
  */
 function undoGlobalLink() {
   const installed = join(env.npm_config_global_prefix ?? '', 'lib', 'node_modules', 'metronome');

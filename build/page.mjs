@@ -4,7 +4,7 @@ import { at, findBun, run } from './bootstrap.mjs';
 
 const OUTPUT = at('dist', 'page');
 
-/** Bundle the page. Without Bun there is none, and pcsd says so. */
+/** Bundle the page. Without Bun it is not built, and pcsd reports it as missing. */
 export function buildPage() {
   rmSync(OUTPUT, { recursive: true, force: true });
   mkdirSync(OUTPUT, { recursive: true });
@@ -15,7 +15,7 @@ export function buildPage() {
   copyFileSync(at('web', 'page', 'icon.svg'), at('dist', 'page', 'icon.svg'));
 }
 
-/** The source of that module (`build/bun/compile.js`). */
+/** The source of the replacement for `web/assets.ts` (see `build/bun/compile.js`). */
 export function assetsModule() {
   const files = readdirSync(OUTPUT).map((name) => [name, readFileSync(at('dist', 'page', name), 'utf8')]);
   return `const FILES = ${JSON.stringify(files)};\nexport const readAssets = () => new Map(FILES);\n`;

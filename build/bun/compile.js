@@ -34,9 +34,9 @@ const substitutes = {
 const LAZY_IMPORT = /^((?:import .*|\}) from ')node:(child_process|crypto|net|util|zlib)';$/gm;
 
 /**
- * These built-in modules take up to 0.9 MB each, in every daemon that imports one for a rare case. In the executable
- * an import loads them when it is first used. Bun does not let plugins resolve built-in modules, so the imports are
- * rewritten. Machine code does not need this.
+ * These built-in modules take up to 0.9 MB each, in every daemon that imports one for a rare case. In the executable an
+ * import loads them when it is first used. Bun does not let plugins resolve built-in modules, so the imports are
+ * rewritten. The ahead-of-time build does not need this.
  */
 const lazyBuiltins = {
   name: 'lazy built-ins',

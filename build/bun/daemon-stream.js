@@ -2,18 +2,18 @@
 export async function connectTo(path) {
   let [data, closed] = [(_chunk) => {}, () => {}];
   /** Unsent chunks. */
-  const waiting = [];
+  const sendQueue = [];
   let ending = false;
   const send = (socket) => {
-    while (waiting.length > 0) {
-      const [first] = waiting;
+    while (sendQueue.length > 0) {
+      const [first] = sendQueue;
       const written = socket.write(first);
       if (written < first.length) {
         // Negative if the connection is closed: `close` follows.
-        if (written > 0) waiting[0] = first.subarray(written);
+        if (written > 0) sendQueue[0] = first.subarray(written);
         return;
       }
-      waiting.shift();
+      sendQueue.shift();
     }
     if (ending) socket.end();
   };
@@ -36,8 +36,8 @@ export async function connectTo(path) {
       [data, closed] = [onData, onClosed];
     },
     write(chunk) {
-      waiting.push(chunk);
-      if (waiting.length === 1) send(socket);
+      sendQueue.push(chunk);
+      if (sendQueue.length === 1) send(socket);
     },
     end() {
       ending = true;

@@ -13,7 +13,7 @@ const SETTINGS = {
   // In milliseconds
   MIMALLOC_PURGE_HOLES_MIN_INTERVAL: '2000',
   MIMALLOC_PURGE_DELAY: '500',
-  // Reserves and helper threads that only pay for a large, busy heap
+  // Disable memory reserves and helper threads, which benefit only a large, busy heap
   MIMALLOC_PURGE_HOLES_LARGE_FLOOR: '0',
   BUN_JSC_useWarmUpMarkedBlocks: '0',
   BUN_JSC_numberOfGCMarkers: '1',
@@ -25,13 +25,13 @@ const SETTINGS = {
 
 function tuneRuntime() {
   const { argv, argv0 } = process;
-  const words = argv.slice(2);
-  if (!DAEMONS.test(basename(argv0)) || INFO_COMMANDS.has(words[0] ?? '')) return;
+  const args = argv.slice(2);
+  if (!DAEMONS.test(basename(argv0)) || INFO_COMMANDS.has(args[0] ?? '')) return;
   // The embedded engine must not pause.
   if (basename(argv0) !== 'corosync') trimMemoryWhenIdle();
   if (consumeSettings(SETTINGS)) return;
   const file = linkOf(argv0);
-  if (file !== undefined) restartWith(SETTINGS, file, ...words);
+  if (file !== undefined) restartWith(SETTINGS, file, ...args);
 }
 
 try {

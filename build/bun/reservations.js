@@ -1,4 +1,4 @@
-/** In the executable only, after the modules that may restart the process for their own reasons. */
+/** Limits the executable's memory reservations. Import it after the other modules that may restart the process. */
 import { boundReservations } from './restart.js';
 
 boundReservations();

@@ -4,14 +4,14 @@ import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../../lib/os/o
 
 const RLIMIT_DATA = 2;
 /**
- * Machine code commits the first GB of its heap at once, and no setting but a cap changes that. If this limit
- * refuses it, the runtime commits the heap as it grows. The limit is lifted as soon as the process has started.
+ * The ahead-of-time build commits the first GB of its heap at start-up, and only a heap cap prevents that. If this data
+ * limit makes the allocation fail, the runtime commits the heap as it grows. The limit is lifted after start-up.
  */
 const START_DATA_LIMIT_BYTES = 512n * 1024n * 1024n;
-/** Marks a process that was restarted with bounds, and holds the soft limit that it had before. */
+/** Marks a process that was restarted with limited memory reservations, and holds the soft limit that it had before. */
 const SAVED_LIMIT = 'METRONOME_SAVED_DATA_LIMIT';
 /** The runtime closes inherited descriptors when it restarts. */
-const NAMES_DESCRIPTOR = /\/(?:dev|proc\/self)\/fd\//;
+const DESCRIPTOR_PATH = /\/(?:dev|proc\/self)\/fd\//;
 
 const isBounded = liftStartLimit();
 const isStrict = isBounded || isOvercommitStrict();
@@ -41,9 +41,9 @@ function liftStartLimit() {
  * @param file the path to execute, which determines the process name
  * @returns only if the process cannot be restarted
  */
-export function restartWith(settings, file, ...words) {
+export function restartWith(settings, file, ...args) {
   const { env, argv0 } = process;
-  if ([env.CIB_file ?? '', ...words].some((word) => NAMES_DESCRIPTOR.test(word))) return;
+  if ([env.CIB_file ?? '', ...args].some((arg) => DESCRIPTOR_PATH.test(arg))) return;
   let limit;
   try {
     if (isStrict) {
@@ -51,7 +51,7 @@ export function restartWith(settings, file, ...words) {
       limit = changeDataLimit((soft) => (soft < START_DATA_LIMIT_BYTES ? soft : START_DATA_LIMIT_BYTES));
     }
     const bounds = isStrict && { ...SMALL_RESERVATIONS, [SAVED_LIMIT]: String(limit) };
-    process.execve?.(file, [argv0, ...words], { ...env, ...settings, ...bounds });
+    process.execve?.(file, [argv0, ...args], { ...env, ...settings, ...bounds });
   } catch {
     // Continue with the default settings.
   }
@@ -72,10 +72,12 @@ export function boundReservations() {
 
 /** The link to this executable that `argv0` names, if any. Executing the link preserves the process name. */
 export function linkOf(argv0) {
-  const folders = argv0.includes('/') ? [''] : (process.env.PATH ?? '').split(':').map((folder) => `${folder || '.'}/`);
+  const directories = argv0.includes('/')
+    ? ['']
+    : (process.env.PATH ?? '').split(':').map((directory) => `${directory || '.'}/`);
   const self = statSync('/proc/self/exe');
-  return folders
-    .map((folder) => folder + argv0)
+  return directories
+    .map((directory) => directory + argv0)
     .find((file) => {
       const status = statSync(file, { throwIfNoEntry: false });
       return status?.ino === self.ino && status.dev === self.dev;

@@ -6,7 +6,7 @@ import { connectTo } from './daemon-stream.js';
 
 /** A client connection, with its listeners and unsent data. */
 class Connection {
-  waiting = [];
+  sendQueue = [];
   backlog = 0;
   ending = false;
   receive = () => {};
@@ -19,14 +19,14 @@ class Connection {
 
   send(data) {
     if (this.ending) return;
-    this.waiting.push(data);
+    this.sendQueue.push(data);
     this.backlog += data.length;
-    if (this.waiting.length === 1) this.write();
+    if (this.sendQueue.length === 1) this.write();
   }
 
   end() {
     this.ending = true;
-    if (this.waiting.length === 0) this.socket.shutdown();
+    if (this.sendQueue.length === 0) this.socket.shutdown();
   }
 
   destroy = () => this.socket.terminate();
@@ -42,16 +42,16 @@ class Connection {
   }
 
   write() {
-    while (this.waiting.length > 0) {
-      const [first] = this.waiting;
+    while (this.sendQueue.length > 0) {
+      const [first] = this.sendQueue;
       const written = this.socket.write(first);
       // Negative if the connection is closed: `close` follows.
       if (written > 0) this.backlog -= written;
       if (written < first.length) {
-        if (written > 0) this.waiting[0] = first.subarray(written);
+        if (written > 0) this.sendQueue[0] = first.subarray(written);
         return;
       }
-      this.waiting.shift();
+      this.sendQueue.shift();
     }
     if (this.ending) this.socket.shutdown();
   }

@@ -2,9 +2,12 @@
 
 const FIRST_TRIM_MS = 3000;
 const CHECK_INTERVAL_MS = 10_000;
-/** A daemon that has used less CPU time than this in an interval is not held up by a collection. */
+/** A daemon that has used less CPU time than this in an interval counts as idle, so garbage can be collected. */
 const IDLE_CPU_MICROSECONDS = 200_000;
-/** A fraction of the resident size, most of which is the shared executable: about 5 % of a small daemon's own memory. */
+/**
+ * The growth that triggers a trim, as a fraction of the resident size. Most of that size is the shared executable, so
+ * this is about 5 % of a small daemon's private memory.
+ */
 const MIN_GROWTH = 0.01;
 
 /** Return memory to the system after start-up, and whenever the daemon has grown and is idle again. */
@@ -31,7 +34,7 @@ function residentBytes() {
   try {
     return process.memoryUsage.rss();
   } catch {
-    // No descriptor is left to read it with.
+    // Reading the size fails if the process has run out of file descriptors.
     return 0;
   }
 }

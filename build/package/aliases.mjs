@@ -7,7 +7,7 @@ import { shellScript } from './contents.mjs';
 /** Higher than any distribution's, so that no upgrade replaces an alias with the real package. */
 export const EPOCH = 99;
 
-/** Each with the version whose interface metronome implements, and the units of the distribution's package. */
+/** The replaced packages, each with the version whose interface metronome implements and with its systemd units. */
 const REPLACED = [
   { name: 'pacemaker', version: '3.0.2', units: ['pacemaker'] },
   { name: 'pacemaker-cli-utils', rpmName: 'pacemaker-cli', version: '3.0.2', units: ['crm_mon'] },

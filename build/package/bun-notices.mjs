@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { at, findBun } from '../bootstrap.mjs';
 
 /** @param {string} name */
-export const keptNotice = (name) => readFileSync(at('build', 'package', 'notices', name), 'utf8');
+export const readNotice = (name) => readFileSync(at('build', 'package', 'notices', name), 'utf8');
 
 /** Bun's statement of the libraries that it links, and of how to relink those under the LGPL. */
 export const bunStatement = () =>
@@ -18,7 +18,7 @@ const COMPONENT_NAMES = { ares: 'c-ares', icu: 'libicu', lolhtml: 'lol-html', no
 
 /** @param {Record<string, string>} versions Bun's `process.versions` @returns {string[]} */
 export function noticeProblems(versions, statement = bunStatement()) {
-  const notices = keptNotice('embedded');
+  const notices = readNotice('embedded');
   const covered = [...notices.matchAll(/^={79}\n(.*)/gm)].flatMap(([, names = '']) => names.toLowerCase().split(', '));
   const listed = [...statement.matchAll(/^\|[^[|]*\[`?([^`'\]]+)/gm)].map(([, name = '']) => name);
   const reported = Object.keys(versions)

@@ -93,7 +93,10 @@ function commands(build, { hasSelinuxLabels = true }) {
   ];
 }
 
-/** Hawk runs these in Pacemaker's daemon directory for their metadata. Not for the tarball, which may be beside it. */
+/**
+ * Hawk runs the daemons from Pacemaker's daemon directory to get their metadata. The tarball omits these links, because
+ * it may be installed beside Pacemaker.
+ */
 export const daemonLinks = (directory) =>
   ['based', 'controld', 'fenced', 'schedulerd'].map((name) => ({
     path: `${directory}/pacemaker-${name}`,
@@ -154,7 +157,7 @@ commands. It installs beside Pacemaker, crmsh and pcs, and has no services.`;
 
 const TOOLS_LIBRARY = 'lib/metronome-tools';
 
-/** The package metronome-tools: nothing in it has a name of Pacemaker, crmsh or pcs. */
+/** The package metronome-tools: none of its file names conflict with Pacemaker, crmsh or pcs. */
 export function toolsContents(build, { zshDirectory = 'site-functions' }) {
   const shared = (path) => readFileSync(join(build.directory, 'share', path), 'utf8');
   const completion = (from, to) => ({ path: `share/${to}`, content: shared(from).replace(/(?<![a-z])crm\b/g, 'mcrm') });

@@ -31,7 +31,7 @@ const ARCHITECTURES = { x64: 'amd64', arm64: 'arm64' };
 const MAINTAINER = `${process.env.DEBFULLNAME ?? 'The metronome contributors'} <${process.env.DEBEMAIL ?? 'metronome@example.org'}>`;
 
 const CONVENTIONS = {
-  // Debian's policy lacks the types of the labels
+  // Debian's SELinux policy lacks the types that our labels use
   hasSelinuxLabels: false,
   zshDirectory: 'vendor-completions',
   pam: { auth: 'common-auth', account: 'common-account' },
@@ -41,7 +41,7 @@ const CONVENTIONS = {
 
 /**
  * dpkg reports an epoch as part of the version, and sos aborts its Pacemaker plugin on one. So an alias has an epoch
- * only if the distribution's package does; the others lead their version with the same number.
+ * only if the distribution's package does; other aliases use that number as the first version component.
  */
 const aliasVersion = ({ debEpoch, version }) => `${EPOCH}${debEpoch ? ':' : '.'}${version}`;
 
@@ -61,7 +61,7 @@ Pin: version *
 Pin-Priority: -1
 `;
 
-/** A link, because a configuration file would outlast `apt remove` and block the way back. */
+/** A link, because a configuration file would outlast `apt remove` and prevent reinstalling Pacemaker. */
 const PIN = [
   { path: 'share/metronome/apt.pref', content: APT_PREFERENCES },
   { path: '/etc/apt/preferences.d/metronome.pref', link: '/usr/share/metronome/apt.pref' },

@@ -3,11 +3,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { at } from '../bootstrap.mjs';
-import { bunStatement, keptNotice } from './bun-notices.mjs';
+import { bunStatement, readNotice } from './bun-notices.mjs';
 
 /** The licence of the executable as a whole: files/copyright-executable gives the reason. */
 export const EXECUTABLE_LICENCE = 'GPL-3.0-or-later';
-/** The licences of npm packages that are known to allow that. */
+/** The licences of npm packages that are known to be compatible with the executable's licence. */
 const COMPATIBLE = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];
 /** The licences that notices refer to by name. */
 const SHARED_TERMS = ['MIT', 'ISC', 'Apache-2.0', 'LGPL-2', 'LGPL-2.1', 'MPL-2.0'];
@@ -39,7 +39,7 @@ const readText = (...path) => readFileSync(at(...path), 'utf8');
 function standardText(name, licence) {
   if (!CREDITS.has(name))
     throw new Error(`${name} has no licence text: add it to CREDITS in build/package/licences.mjs`);
-  const terms = keptNotice(licence).trim();
+  const terms = readNotice(licence).trim();
   return `The package has no licence file. These are the standard terms of its licence.\n\n${CREDITS.get(name)}\n\n${terms}`;
 }
 
@@ -70,10 +70,10 @@ function thirdPartyLicences() {
   return [
     noticeOf('node_modules/bun'),
     relinking,
-    keptNotice('embedded'),
+    readNotice('embedded'),
     ...npmLicences(),
     ...NESTED_NOTICES.map((path) => section(path, readText('node_modules', path))),
-    ...SHARED_TERMS.map((name) => section(name, keptNotice(name))),
+    ...SHARED_TERMS.map((name) => section(name, readNotice(name))),
   ].join('\n');
 }
 
@@ -84,7 +84,7 @@ export const licenceEntries = (directory) =>
       .map((name) => readText('build', 'package', 'files', name))
       .join('\n'),
     'GPL-2': readText('LICENSE'),
-    'GPL-3': keptNotice('GPL-3'),
+    'GPL-3': readNotice('GPL-3'),
     'third-party-licences': thirdPartyLicences(),
   }).map(([name, content]) => ({ path: join(directory, name), content }));
 

@@ -73,7 +73,7 @@ async function writePackages(options) {
     for (const format of formats) {
       for (const kind of options.package) {
         const scratch = mkdtempSync(join(temporary, format));
-        // The two conflict, so `./metronome*.deb` must not match both.
+        // The two packages conflict, so `./metronome*.deb` must not match both.
         const directory = kind === 'tools' ? join(output, 'tools') : output;
         mkdirSync(directory, { recursive: true });
         console.log(FORMATS[format][kind](build, { scratch, output: directory, fast: options.fast }));

@@ -22,7 +22,7 @@ function git(...args) {
 }
 
 /** @param {string[]} problems */
-function refuse(problems) {
+function exitOnProblems(problems) {
   for (const problem of problems) console.error(`npm run release: ${problem}`);
   if (problems.length > 0) process.exit(1);
 }
@@ -40,8 +40,10 @@ function checksums() {
     .join('');
 }
 
-refuse(process.argv.slice(2).map((word) => `unexpected argument '${word}': the version comes from package.json`));
-refuse(
+exitOnProblems(
+  process.argv.slice(2).map((word) => `unexpected argument '${word}': the version comes from package.json`),
+);
+exitOnProblems(
   Object.entries(PROGRAMS)
     .filter(([program]) => spawnSync(program, ['--version']).error)
     .map(([program, name]) => `${program} is missing: install the package ${name}`),
@@ -55,7 +57,7 @@ const copies = {
 };
 const isClean = git('status', '--porcelain') === '';
 const isTaggedElsewhere = tagged !== undefined && tagged !== git('rev-parse', 'HEAD');
-refuse(releaseProblems({ version, copies, changelog, isClean, isTaggedElsewhere }));
+exitOnProblems(releaseProblems({ version, copies, changelog, isClean, isTaggedElsewhere }));
 
 rmSync(OUTPUT, { recursive: true, force: true });
 const env = { ...process.env, METRONOME_BYTECODE: '' };

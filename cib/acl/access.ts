@@ -35,7 +35,7 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
   const acl = unpackAcl(cib.root, user, groups);
   const marks = new Marks(cib, acl);
   let view: View | undefined;
-  const viewed = (): View => {
+  const getView = (): View => {
     view ??= new View(cib.root, marks);
     return view;
   };
@@ -43,8 +43,8 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
     // A trace must report each denial, so the request cannot be rejected early.
     writes: trace !== undefined || acl.permissions.some(({ kind }) => kind === 'write'),
     budget: (request) => budgetFor(cib.root, request),
-    readable: () => viewed().root,
-    select: (xpath) => viewed().select(xpath),
+    readable: () => getView().root,
+    select: (xpath) => getView().select(xpath),
     canRead: (element) => marks.may(element, 'read'),
     check(editor) {
       const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.unchangedWrites);

@@ -38,17 +38,17 @@ export function unpackAcl(
 ): Acl {
   const section = root.child('configuration')?.child('acls');
   const permissions: Permission[] = [];
-  for (const holder of section?.elements() ?? []) {
-    if (holder.name !== 'acl_target' && holder.name !== 'acl_group') continue;
-    const name = holder.get('name') ?? holder.id;
+  for (const subject of section?.elements() ?? []) {
+    if (subject.name !== 'acl_target' && subject.name !== 'acl_group') continue;
+    const name = subject.get('name') ?? subject.id;
     if (name === undefined) {
-      report({ level: 'error', text: `Ignoring <${holder.name}> element with no name or id attribute` });
+      report({ level: 'error', text: `Ignoring <${subject.name}> element with no name or id attribute` });
       continue;
     }
-    if (holder.name === 'acl_target' ? name !== user : !groups.includes(name)) continue;
-    for (const child of holder.elements()) {
-      if (child.name === 'role') permissions.push(...roleOf(section as Element, child, report));
-      else if (child.name === 'acl_permission') permissions.push(...permission(child, report));
+    if (subject.name === 'acl_target' ? name !== user : !groups.includes(name)) continue;
+    for (const child of subject.elements()) {
+      if (child.name === 'role') permissions.push(...rolePermissions(section as Element, child, report));
+      else if (child.name === 'acl_permission') permissions.push(...parsePermission(child, report));
     }
   }
   return { user, permissions };
@@ -56,25 +56,25 @@ export function unpackAcl(
 
 const label = (element: Element | null): string => element?.id ?? 'without ID';
 
-function roleOf(section: Element, reference: Element, report: (finding: AclFinding) => void): Permission[] {
+function rolePermissions(section: Element, reference: Element, report: (finding: AclFinding) => void): Permission[] {
   const where = `in <${reference.parent?.name}> ${label(reference.parent)}`;
   const role = reference.id === undefined ? undefined : section.child('acl_role', reference.id);
-  if (role) return [...role.elements('acl_permission')].flatMap((child) => permission(child, report));
-  const why = reference.id === undefined ? `with no id attribute` : `: no <acl_role> with matching id found`;
+  if (role) return [...role.elements('acl_permission')].flatMap((child) => parsePermission(child, report));
+  const reason = reference.id === undefined ? `with no id attribute` : `: no <acl_role> with matching id found`;
   const text =
     reference.id === undefined
-      ? `Ignoring <role> element ${where} ${why}`
-      : `Ignoring <role> element ${reference.id} ${where}${why}`;
+      ? `Ignoring <role> element ${where} ${reason}`
+      : `Ignoring <role> element ${reference.id} ${where}${reason}`;
   report({ level: 'error', text });
   return [];
 }
 
 const KINDS: readonly string[] = ['read', 'write', 'deny'] satisfies Kind[];
 
-function permission(element: Element, report: (finding: AclFinding) => void): Permission[] {
-  const ignored = (why: string): [] => {
+function parsePermission(element: Element, report: (finding: AclFinding) => void): Permission[] {
+  const ignored = (reason: string): [] => {
     const where = `(in <${element.parent?.name}> ${label(element.parent)})`;
-    report({ level: 'error', text: `Ignoring <acl_permission> element ${label(element)} ${where} ${why}` });
+    report({ level: 'error', text: `Ignoring <acl_permission> element ${label(element)} ${where} ${reason}` });
     return [];
   };
   const kind = element.get('kind');

@@ -10,7 +10,7 @@ const MAX_COPIES = 10;
 /** Limit on the parts of a request that may scan the CIB repeatedly: upgrades, and XPaths that need the full engine. */
 const MAX_COSTLY_PARTS = 4;
 /** The length of a plain XPath whose evaluation costs as much as one copy of the CIB. */
-const PLAIN_PER_COPY = 500;
+const XPATH_LENGTH_PER_COPY = 500;
 
 /**
  * The work budget of a request under ACLs, minus the costs known in advance. Permissions can be checked only after the
@@ -18,14 +18,14 @@ const PLAIN_PER_COPY = 500;
  * @throws CibError `E2BIG`
  */
 export function budgetFor(root: Element, request: Request): Budget {
-  const copy = costOf(root);
-  const steps = BASE_STEPS + MAX_COPIES * copy;
+  const copyCost = costOf(root);
+  const steps = BASE_STEPS + MAX_COPIES * copyCost;
   const budget = new Budget(steps, 'the request');
   for (const { operation, xpath, input } of [request, ...(request.requests ?? [])]) {
     const length = xpath?.length ?? 0;
     if (length > MAX_XPATH_LENGTH) throw new CibError('E2BIG', 'the XPath expression is too long');
     const isCostly = operation === 'upgrade' || (xpath !== undefined && !isPlain(xpath));
-    budget.spend(isCostly ? steps / (MAX_COSTLY_PARTS + 1) : (copy * length) / PLAIN_PER_COPY);
+    budget.spend(isCostly ? steps / (MAX_COSTLY_PARTS + 1) : (copyCost * length) / XPATH_LENGTH_PER_COPY);
     if (input) budget.spend(costOf(input));
   }
   return budget;

@@ -48,7 +48,7 @@ export class Enforcer {
       if (!allowed) this.refuse(parent, `/${node.kind === 'element' ? node.name : node.kind}`);
     }
     for (const parent of reordered) if (!this.before.may(parent, 'write')) this.refuse(parent);
-    for (const node of created) this.creation(node);
+    for (const node of created) this.checkCreation(node);
     for (const element of confirmed) if (!this.before.may(element, 'read')) this.refuse(element);
     // A denial may select an element by its context. Changing that context must not lift the denial.
     for (const element of this.before.denied()) {
@@ -81,7 +81,7 @@ export class Enforcer {
   }
 
   /** @returns whether something was created that needs, and has, permission */
-  private creation(node: Node): boolean {
+  private checkCreation(node: Node): boolean {
     if (node.kind !== 'element') {
       const { parent } = node;
       const allowed = parent !== null && this.after.may(parent, 'write');
@@ -93,7 +93,7 @@ export class Enforcer {
     if (isScaffolding(node)) {
       this.trace('pcmk__apply_creation_acl', `Creation of ${what} scaffolding ${id} is implicitly allowed`);
       // Scaffolding is allowed only around permitted content, because an id alone can have an effect.
-      const allowed = node.children.map((child) => this.creation(child)).includes(true);
+      const allowed = node.children.map((child) => this.checkCreation(child)).includes(true);
       if (!allowed && !this.after.may(node, 'write')) this.refuse(node);
       return allowed;
     }
@@ -103,7 +103,7 @@ export class Enforcer {
       return false;
     }
     this.trace('pcmk__apply_creation_acl', `ACLs allow creation of ${what} ${id}`);
-    for (const child of node.children) this.creation(child);
+    for (const child of node.children) this.checkCreation(child);
     return true;
   }
 }

@@ -27,7 +27,7 @@ export class View {
   private copy(element: Element, marks: Marks, inherited: boolean): Element | undefined {
     const own = marks.own(element);
     const visible = own === undefined ? inherited : own !== 'deny';
-    const copy = visible ? element.cloneShallow() : bare(element);
+    const copy = visible ? element.cloneShallow() : idOnlyCopy(element);
     for (const child of element.children) {
       const kept = child.kind === 'element' ? this.copy(child, marks, visible) : visible ? child.clone() : undefined;
       if (!kept) continue;
@@ -40,7 +40,7 @@ export class View {
   }
 }
 
-function bare({ name, id }: Element): Element {
+function idOnlyCopy({ name, id }: Element): Element {
   return new Element(name, id === undefined ? [] : ['id', id]);
 }
 

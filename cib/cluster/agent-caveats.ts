@@ -1,11 +1,11 @@
-/** Where well-known agents of promotable clones do not behave as their promotion scores suggest. */
+/** Known behaviour of specific agents that cannot be derived from the CIB, for example from promotion scores. */
 import { isTrue } from '../options/boolean.js';
 
 type Parameter = (name: string) => string | undefined;
 
 const isHana = (type: string): boolean => /^SAPHana(?:Controller)?$/.test(type);
 
-/** What happens after the promoted role has left a node. */
+/** A warning about the agent's behaviour after a switchover, if it has a known limitation. */
 export function switchoverCaveat(type: string, parameter: Parameter): string | undefined {
   if (type === 'pgsql')
     return 'the former primary does not start until you resynchronize it, remove PGSQL.lock and clean up the resource';
@@ -14,9 +14,9 @@ export function switchoverCaveat(type: string, parameter: Parameter): string | u
   return type === 'mariadb' ? 'its agent scores only the primary, so no takeover can be predicted' : undefined;
 }
 
-/** Whether the agent promotes a replica after a crash of the primary, instead of restarting that in place. */
+/** Whether the agent promotes a replica after a crash of the primary, instead of restarting the primary in place. */
 export const switchesAfterCrash = (type: string, parameter: Parameter): boolean =>
   type === 'pgsql' || (isHana(type) && isTrue(parameter('PREFER_SITE_TAKEOVER') ?? 'true'));
 
-/** Their `on` action is required before a node runs resources, and works only on that node. */
+/** Fence agents that require unfencing. Their `on` action works only on the target node itself. */
 export const UNFENCING_AGENTS: readonly string[] = ['fence_scsi', 'fence_mpath'];

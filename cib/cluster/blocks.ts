@@ -9,14 +9,17 @@ import { Role } from './model/role.js';
 
 export interface Block {
   readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'promotion' | 'in-flight';
-  /** Without an instance number. Undefined if it concerns all resources. */
+  /** The resource id without an instance number. Undefined if the block affects all resources. */
   readonly resource?: string;
   readonly text: string;
-  /** When and how it ends. */
+  /** When and how the block ends. */
   readonly release: string;
 }
 
-/** A blocked instance that may be promoted, although it does not count as such. Pacemaker promotes another. */
+/**
+ * Whether a blocked instance may still be promoted although its recorded role is lower. Pacemaker promotes a second
+ * instance in this case.
+ */
 export const mayHidePromotion = (instance: Resource): boolean =>
   currentRole(instance) !== Role.promoted &&
   [...within(instance)].some(({ blocked, mayBePromoted }) => blocked && mayBePromoted);
@@ -24,7 +27,7 @@ export const mayHidePromotion = (instance: Resource): boolean =>
 export const blocksOf = (cluster: Cluster): Block[] => [
   ...controllerBlocks(cluster),
   ...fencedBoots(cluster),
-  ...doubtfulPromotions(cluster),
+  ...blockedPromotions(cluster),
   ...operationsInFlight(cluster),
 ];
 
@@ -59,7 +62,7 @@ function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
     };
 }
 
-function* doubtfulPromotions({ resources }: Cluster): IterableIterator<Block> {
+function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {
   const unbundled = resources.map((top) => bundleOf(top)?.child ?? top);
   for (const clone of unbundled.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))

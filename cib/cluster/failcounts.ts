@@ -22,7 +22,7 @@ export function failureIndex(cluster: Cluster, node: Node): FailureIndex {
   for (const [attribute, value] of node.attributes) {
     const match = FAILURE.exec(attribute);
     if (!match) continue;
-    const record = recordOf(cluster, node, attribute, match[1] === 'fail-count', value);
+    const record = parseFailureAttribute(cluster, node, attribute, match[1] === 'fail-count', value);
     if (!record) continue;
     const name = match[2] as string;
     add(exact, name, record);
@@ -42,7 +42,7 @@ function add(index: Map<string, FailureRecord>, name: string, record: FailureRec
   });
 }
 
-function recordOf(
+function parseFailureAttribute(
   cluster: Cluster,
   node: Node,
   attribute: string,

@@ -1,6 +1,6 @@
 /**
- * Fencing from a disk stops nothing. If the node rejoins without a reboot, unfencing it would give the disk back to
- * whatever still runs there, beside the copy that the cluster has started since. Pacemaker unfences it.
+ * Storage fencing does not stop a node's services. If the node rejoins without a reboot, unfencing would restore their
+ * disk access, although the cluster has since started them elsewhere. Pacemaker unfences such a node.
  */
 import { isInFencedBoot } from '../document/boots.js';
 import type { Element } from '../xml/element.js';
@@ -12,10 +12,10 @@ import type { Node } from './model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 
-/** Any other resource starts on a node that is not unfenced, and must not put it back in standby. */
+/** Resources that do not require unfencing may start on a fenced node, so they must not put it back in standby. */
 const needsDisk = ({ fenceDevice, requires }: Resource): boolean => !fenceDevice && requires === 'unfencing';
 
-/** A resource without an entry may be running: the others' entries can be from after a restart or a refresh. */
+/** A resource without an entry may be running: the history may be only partly rebuilt after a restart or a refresh. */
 function hasCompleteHistory(cluster: Cluster, state: Element): boolean {
   const entries = [...state.walk()].filter(({ name }) => name === 'lrm_rsc_op');
   const recorded = new Set(
@@ -27,10 +27,12 @@ function hasCompleteHistory(cluster: Cluster, state: Element): boolean {
   return recorded.size > 0 && primitivesOf(cluster).filter(needsDisk).filter(runsOnHosts).every(isRecorded);
 }
 
-/** Keeps such a node fenced until its unpacked history shows no active resource that needs the disk. */
+/**
+ * Keeps a node that has not rebooted fenced until its unpacked history shows no active resource that needs the disk.
+ */
 export function checkFencedBoot(cluster: Cluster, node: Node, state: Element): void {
   if (!cluster.safeguards || !cluster.enableUnfencing || !node.online || !isInFencedBoot(state)) return;
-  // A node that has missed its fencing brings this attribute back.
+  // A node that is unaware of having been fenced restores this stale attribute when it rejoins.
   node.attributes.delete(UNFENCED);
   // A restarted controller has no history, and a probe without the disk may fail.
   const hasHistory = hasCompleteHistory(cluster, state);

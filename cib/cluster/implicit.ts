@@ -46,26 +46,26 @@ export interface Connection {
 }
 
 /** The connection to a guest node, as if it were configured. */
-export function connectionResource(of: Connection): Element {
-  const { name, container } = of;
+export function connectionResource(connection: Connection): Element {
+  const { name, container } = connection;
   const primitive = implicitPrimitive(name, 'pacemaker', 'remote');
-  const given = (pairs: [string, string | undefined][]) =>
+  const definedPairs = (pairs: [string, string | undefined][]) =>
     pairs.filter((pair): pair is [string, string] => pair[1] !== undefined);
-  const meta = given([
+  const meta = definedPairs([
     ['internal-rsc', 'true'],
     ['container', container],
-    ['allow-migrate', of.allowMigrate],
-    ['is-managed', of.isManaged],
+    ['allow-migrate', connection.allowMigrate],
+    ['is-managed', connection.isManaged],
   ]);
   addPairs(primitive, 'meta_attributes', `${name}-meta_attributes`, meta);
-  const parameters = given([
-    ['addr', of.address],
-    ['port', of.port],
+  const parameters = definedPairs([
+    ['addr', connection.address],
+    ['port', connection.port],
   ]);
   if (parameters.length > 0) addPairs(primitive, 'instance_attributes', `${name}-instance_attributes`, parameters);
   const operations = primitive.append(new Element('operations'));
   addOperation(operations, name, 'monitor', '30s', '30s');
-  if (of.startTimeout !== undefined) addOperation(operations, name, 'start', '0', of.startTimeout);
+  if (connection.startTimeout !== undefined) addOperation(operations, name, 'start', '0', connection.startTimeout);
   return primitive;
 }
 
@@ -75,7 +75,7 @@ export function connectionResource(of: Connection): Element {
  */
 export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined): Element[] {
   const connections: Element[] = [];
-  const guest = (element: Element): void => {
+  const addGuest = (element: Element): void => {
     const connection = guestConnection(element);
     const name = connection?.id;
     if (!connection || name === undefined) return;
@@ -86,8 +86,8 @@ export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined
     const { id } = element;
     if (isRemoteConnection(element)) {
       if (id !== undefined && !findNode(cluster, id)) createNode(cluster, id, id, 'remote');
-    } else if (element.name === 'primitive') guest(element);
-    else if (element.name === 'group') for (const member of element.elements()) guest(member);
+    } else if (element.name === 'primitive') addGuest(element);
+    else if (element.name === 'group') for (const member of element.elements()) addGuest(member);
   }
   return connections;
 }

@@ -81,8 +81,8 @@ export function agentOf(xml: Element): { class?: string; provider?: string; type
 /** A resource's parameters, including inherited ones. Rules are evaluated for `node`, if given. */
 export function parameters(resource: Resource, node?: Node): ReadonlyMap<string, string> {
   const { cluster, xml, parent, parameterCache } = resource;
-  const kept = cluster.configurationCache.parameters.get(xml);
-  if (kept && kept.parent === parent?.xml) return kept.pairs;
+  const cached = cluster.configurationCache.parameters.get(xml);
+  if (cached && cached.parent === parent?.xml) return cached.pairs;
   const key = node?.name ?? '';
   const known = parameterCache.get(key);
   if (known) return known;

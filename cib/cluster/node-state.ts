@@ -37,10 +37,10 @@ export function determineOnlineStatus(cluster: Cluster, node: Node, state: Eleme
     : isOnlineWithoutFencing(cluster, node, membership);
   if (online) node.online = true;
   if (!online || node.shutdown) node.score = -INFINITY_SCORE;
-  noteState(cluster, node);
+  logState(cluster, node);
 }
 
-function noteState(cluster: Cluster, node: Node): void {
+function logState(cluster: Cluster, node: Node): void {
   const source = 'determine_online_status';
   if (node.unclean) note(cluster, 'warning', source, `${node.name} is unclean`);
   else if (node.online) {
@@ -57,20 +57,20 @@ function noteState(cluster: Cluster, node: Node): void {
   }
 }
 
-/** Whether a node_state has its node as a member of the cluster layer. */
+/** Whether a node_state shows its node as a member of the cluster layer. */
 export const isMember = (state: Element | undefined): boolean => (memberTime(state?.get('in_ccm') ?? '0') ?? 0) > 0;
 
-/** Whether a node_state has its node's controller in the process group. */
+/** Whether a node_state shows its node's controller in the process group. */
 export const isControllerOnline = (state: Element | undefined): boolean => (onlineTime(state?.get('crmd')) ?? 0) > 0;
 
 /** Older releases write words where newer ones write a time. @returns undefined if the value is invalid */
-function timeIn(text: string, yes: RegExp, no: RegExp): number | undefined {
+function parseMembershipTime(text: string, yes: RegExp, no: RegExp): number | undefined {
   const time = yes.test(text) ? 1 : no.test(text) ? 0 : int(text, undefined);
   return time !== undefined && time >= 0 ? time : undefined;
 }
 
-const memberTime = (text: string): number | undefined => timeIn(text, TRUE, FALSE);
-const onlineTime = (text = 'offline'): number | undefined => timeIn(text, /^online$/i, /^offline$/i);
+const memberTime = (text: string): number | undefined => parseMembershipTime(text, TRUE, FALSE);
+const onlineTime = (text = 'offline'): number | undefined => parseMembershipTime(text, /^online$/i, /^offline$/i);
 
 function readMembership(cluster: Cluster, state: Element): Membership {
   return {
@@ -119,7 +119,8 @@ function isOnlineWithoutFencing(cluster: Cluster, node: Node, { member, online, 
 function isOnlineWithFencing(cluster: Cluster, node: Node, membership: Membership): boolean {
   const terminate = terminationRequested(cluster, node);
   const { member, online, join, expected } = membership;
-  // Neither shut down nor fenced. Pacemaker assumes that it was, if either had been requested.
+  // The node left without shutting down or being fenced. Pacemaker assumes that a requested shutdown or fencing has
+  // completed.
   const isLost = cluster.safeguards && online <= 0 && expected === 'member';
   if (node.shutdown && !isLost) return online > 0;
   if (member < 0) {

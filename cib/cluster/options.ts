@@ -1,4 +1,4 @@
-/** Values of the cluster options, as configured and checked; a new one is declared in `cib/options/cluster.ts`. */
+/** Parses and validates the cluster options. Declare new options in `cib/options/cluster.ts`. */
 
 import { type HealthScores, parseScore } from '../number/score.js';
 import { booleanValue, isTrue } from '../options/boolean.js';
@@ -13,7 +13,7 @@ const SOURCE = 'unpack_config';
 const INTEGER = /^(?:[+-]?INFINITY|[ \t\n\v\f\r]*[+-]?\d+.*)$/s;
 
 /** Validators by option type. Other types accept any value. */
-const VALID: Partial<Record<Option['type'], (value: string, option: Option, logger: ClusterLog) => boolean>> = {
+const VALIDATORS: Partial<Record<Option['type'], (value: string, option: Option, logger: ClusterLog) => boolean>> = {
   boolean: (value) => booleanValue(value) !== undefined,
   integer: (value) => INTEGER.test(value),
   score: (value, { name }) =>
@@ -41,7 +41,7 @@ function effectiveOptions(configured: ReadonlyMap<string, string>, logger: Clust
       noteLegacy(logger, 'cluster_option_value', text);
     }
     const value = current ?? old;
-    if (value !== undefined && VALID[option.type]?.(value, option, logger) !== false) {
+    if (value !== undefined && VALIDATORS[option.type]?.(value, option, logger) !== false) {
       values.set(name, value);
       continue;
     }
@@ -68,11 +68,11 @@ export function unpackOptions(
   logger: ClusterLog,
 ): ClusterOptions {
   const text = effectiveOptions(configured, logger);
-  const on = (name: string): boolean => isTrue(text.get(name));
+  const isEnabled = (name: string): boolean => isTrue(text.get(name));
   const time = (name: string): number => intervalMs(text.get(name), logger);
-  warnOfDeprecated(on, logger);
-  const fencingEnabled = on('fencing-enabled');
-  const haveWatchdog = on('have-watchdog');
+  warnOfDeprecated(isEnabled, logger);
+  const fencingEnabled = isEnabled('fencing-enabled');
+  const haveWatchdog = isEnabled('have-watchdog');
   if (haveWatchdog) {
     const when = 'if fencing is required and fencing-watchdog-timeout is nonzero';
     note(logger, 'info', SOURCE, `Watchdog-based self-fencing will be performed via SBD ${when}`);
@@ -80,33 +80,33 @@ export function unpackOptions(
   const noQuorumPolicy = quorumPolicy(text.get('no-quorum-policy') ?? '', fencingEnabled, context, logger);
   const lost = { fence: 'Fence all remaining nodes', ignore: 'Ignore' }[noQuorumPolicy as string];
   if (lost !== undefined) note(logger, 'notice', SOURCE, `On loss of quorum: ${lost}`);
-  const shutdownLock = on('shutdown-lock');
+  const shutdownLock = isEnabled('shutdown-lock');
   const healthStrategy = (text.get('node-health-strategy') ?? 'none').toLowerCase() as HealthStrategy;
   return {
     text,
-    symmetric: on('symmetric-cluster'),
-    maintenanceMode: on('maintenance-mode'),
+    symmetric: isEnabled('symmetric-cluster'),
+    maintenanceMode: isEnabled('maintenance-mode'),
     fencingEnabled,
     fencingAction: text.get('fencing-action') ?? 'reboot',
     fencingTimeoutMs: time('fencing-timeout'),
-    concurrentFencing: on('concurrent-fencing'),
-    startupFencing: startupFencing(fencingEnabled && on('startup-fencing'), logger),
+    concurrentFencing: isEnabled('concurrent-fencing'),
+    startupFencing: startupFencing(fencingEnabled && isEnabled('startup-fencing'), logger),
     haveWatchdog,
     priorityFencingDelayMs: time('priority-fencing-delay'),
     nodePendingTimeoutMs: time('node-pending-timeout'),
     shutdownLock,
     shutdownLockLimitMs: shutdownLock ? time('shutdown-lock-limit') : 0,
     noQuorumPolicy,
-    stopAll: on('stop-all-resources'),
-    stopRemovedResources: on('stop-removed-resources'),
-    cancelRemovedActions: on('cancel-removed-actions'),
-    startupProbes: on('enable-startup-probes'),
-    startFailureIsFatal: on('start-failure-is-fatal'),
+    stopAll: isEnabled('stop-all-resources'),
+    stopRemovedResources: isEnabled('stop-removed-resources'),
+    cancelRemovedActions: isEnabled('cancel-removed-actions'),
+    startupProbes: isEnabled('enable-startup-probes'),
+    startFailureIsFatal: isEnabled('start-failure-is-fatal'),
     placementStrategy: (text.get('placement-strategy') ?? 'default').toLowerCase() as PlacementStrategy,
     healthStrategy,
     healthScores: healthScores(healthStrategy, text),
     clusterDelay: text.get('cluster-delay') ?? '60s',
-    fenceRemoteWithoutQuorum: on('fence-remote-without-quorum'),
+    fenceRemoteWithoutQuorum: isEnabled('fence-remote-without-quorum'),
   };
 }
 
@@ -125,11 +125,11 @@ const DEPRECATED = [
   ['cancel-removed-actions', ''],
 ] as const;
 
-function warnOfDeprecated(on: (name: string) => boolean, logger: ClusterLog): void {
-  for (const [name, instead] of DEPRECATED) {
-    if (on(name)) continue;
+function warnOfDeprecated(isEnabled: (name: string) => boolean, logger: ClusterLog): void {
+  for (const [name, advice] of DEPRECATED) {
+    if (isEnabled(name)) continue;
     const text = `Support for the ${name} cluster property is deprecated and will be removed (and behave as true) in a future release.`;
-    warnOnce(logger, SOURCE, name, text + instead);
+    warnOnce(logger, SOURCE, name, text + advice);
   }
 }
 

@@ -23,12 +23,12 @@ export function unpackRequires(resource: Resource, value: string | undefined): R
       return 'quorum';
     }
   }
-  const byDefault = defaultFor(resource);
+  const defaultValue = defaultFor(resource);
   if (value !== undefined) {
-    const text = `Resetting 'requires' for ${id} to '${byDefault}' because '${value}' is not valid`;
+    const text = `Resetting 'requires' for ${id} to '${defaultValue}' because '${value}' is not valid`;
     configError(cluster, SOURCE, text);
   }
-  return byDefault === 'unfencing' ? unpackRequires(resource, byDefault) : byDefault;
+  return defaultValue === 'unfencing' ? unpackRequires(resource, defaultValue) : defaultValue;
 }
 
 function defaultFor(resource: Resource): Requires {

@@ -34,7 +34,7 @@ export function unpackResource(
     configError(cluster, 'pe__unpack_resource', `Ignoring <${original.name}> configuration without id`);
     return undefined;
   }
-  const xml = expanded(cluster, original);
+  const xml = expandTemplate(cluster, original);
   if (!xml) return undefined;
   const reader = readerOf(xml.name);
   if (!reader) {
@@ -62,7 +62,7 @@ export function unpackResource(
   return resource;
 }
 
-function expanded(cluster: Cluster, original: Element): Element | undefined {
+function expandTemplate(cluster: Cluster, original: Element): Element | undefined {
   if (!original.has('template')) return original;
   const known = cluster.configurationCache.expanded.get(original);
   if (known) return known;
@@ -123,12 +123,12 @@ function warnOfDefault({ cluster }: ResourceBase, name: string, source: string):
   warnDeprecated(cluster, source, text);
 }
 
-function score(resource: Resource, name: string, byDefault: number, source: string): number {
+function score(resource: Resource, name: string, defaultValue: number, source: string): number {
   const text = resource.meta.get(name);
-  if (text === undefined) return byDefault;
+  if (text === undefined) return defaultValue;
   if (text.toLowerCase() === 'default' && name !== 'priority') {
     warnOfDefault(resource, name, source);
-    return byDefault;
+    return defaultValue;
   }
   const value = parseScore(text, resource.cluster.options.healthScores);
   const isThreshold = name === 'migration-threshold';
@@ -142,7 +142,7 @@ function score(resource: Resource, name: string, byDefault: number, source: stri
     source,
     `Using default ${fallback} ${name} because '${text}' is not a valid value: ${why}`,
   );
-  return byDefault;
+  return defaultValue;
 }
 
 function isManaged(resource: Resource): boolean {

@@ -163,7 +163,7 @@ function readOptions(basics: Pick<Cluster, Basics>, section: Element | undefined
 
 /** Whether any meta-attribute set provides or requires unfencing, regardless of its rule. */
 function wantsUnfencing(configuration: Element | undefined): boolean {
-  const asks = (block: Element): boolean => {
+  const mentionsUnfencing = (block: Element): boolean => {
     for (const pair of block.elements('nvpair')) {
       const name = pair.get('name');
       if ((name === 'provides' || name === 'requires') && pair.get('value') === 'unfencing') return true;
@@ -171,10 +171,10 @@ function wantsUnfencing(configuration: Element | undefined): boolean {
     return false;
   };
   for (const block of configuration?.child('rsc_defaults')?.elements('meta_attributes') ?? []) {
-    if (asks(block)) return true;
+    if (mentionsUnfencing(block)) return true;
   }
   const resources = configuration?.child('resources');
-  return resources?.some((block) => block.name === 'meta_attributes' && asks(block)) ?? false;
+  return resources?.some((block) => block.name === 'meta_attributes' && mentionsUnfencing(block)) ?? false;
 }
 
 /** Node attribute expressions are deprecated in op and op_defaults. */
@@ -182,10 +182,10 @@ function warnOfOldRules(cluster: Cluster): void {
   const text =
     'Support for rules with node attribute expressions in op or op_defaults is deprecated and will be dropped in a future release';
   const configuration = cluster.cib.child('configuration');
-  const isOld = (place: Element): boolean => place.some(({ name }) => name === 'expression');
+  const hasNodeExpression = (place: Element): boolean => place.some(({ name }) => name === 'expression');
   cluster.configurationCache.oldRules ??=
-    (configuration?.child('op_defaults')?.some(isOld) ||
-      configuration?.child('resources')?.some((element) => element.name === 'op' && isOld(element))) ??
+    (configuration?.child('op_defaults')?.some(hasNodeExpression) ||
+      configuration?.child('resources')?.some((element) => element.name === 'op' && hasNodeExpression(element))) ??
     false;
   if (cluster.configurationCache.oldRules) warnOnce(cluster, 'check_for_deprecated_rules', 'old rules', text);
 }

@@ -9,15 +9,15 @@ const MAX_CACHED_PATHS = 4096;
  */
 export class Addresses implements TreeIndex {
   readonly attribute = 'id';
-  private readonly known = new Map<Element, string | undefined>();
+  private readonly cached = new Map<Element, string | undefined>();
 
   /** The cached result of `find`. */
   of(element: Element, find: (element: Element) => string | undefined): string | undefined {
-    const known = this.known.get(element);
-    if (known !== undefined || this.known.has(element)) return known;
+    const cached = this.cached.get(element);
+    if (cached !== undefined || this.cached.has(element)) return cached;
     const path = find(element);
-    if (this.known.size >= MAX_CACHED_PATHS) this.known.clear();
-    this.known.set(element, path);
+    if (this.cached.size >= MAX_CACHED_PATHS) this.cached.clear();
+    this.cached.set(element, path);
     return path;
   }
 
@@ -38,6 +38,6 @@ export class Addresses implements TreeIndex {
   }
 
   private invalidate(): void {
-    if (this.known.size > 0) this.known.clear();
+    if (this.cached.size > 0) this.cached.clear();
   }
 }

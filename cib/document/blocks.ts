@@ -11,7 +11,7 @@ export interface PeerWait {
 }
 
 export interface Refusal {
-  /** An operation of the resource. Event logs of release 0.3.0 also have `unfencing` of the target. */
+  /** The refused resource operation. In event logs of release 0.3.0, it can also be `unfencing` of the target node. */
   readonly action: string;
   readonly resource: string;
   /** Node names. */
@@ -34,7 +34,7 @@ export const refusalsValue = (notices: readonly RefusalNotice[]): string =>
     .map((words) => words.join(' '))
     .join(',');
 
-/** A controller that has left could not withdraw its notices. */
+/** Ignores offline controllers, whose notices are stale. */
 const valuesOf = (states: readonly Element[], attribute: string): string[] =>
   states.flatMap((state) => (/^(?:0|offline)$/.test(state.get('crmd') ?? '') ? [] : state.get(attribute) || []));
 

@@ -1,12 +1,12 @@
-/** How the status section names the boots of cluster nodes. */
+/** Boot ids of cluster nodes in the status section. */
 import type { Element } from '../xml/element.js';
 
 /** The attribute for the current boot in a `node_state`, and for the fenced boot in a `fenced_boot`. */
 export const BOOT = 'boot-id';
 
 /**
- * An element with a node's id: its last boot that was fenced and not unfenced since. Unlike the rest of the status, it
- * survives a restart of the daemons, because that stops nothing on the fenced node.
+ * Records the boot in which a node was last fenced, until the node is unfenced. Its id is the node's id. Unlike the
+ * rest of the status, it survives a daemon restart, because resources on the fenced node keep running.
  */
 export const FENCED_BOOT = 'fenced_boot';
 

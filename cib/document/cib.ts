@@ -167,11 +167,11 @@ const TREE_WALK_THRESHOLD = 50;
 /** Negative if `a` precedes `b`. An ancestor precedes its descendants. */
 export function inDocumentOrder(a: Element, b: Element): number {
   if (a === b) return 0;
-  const [above, below] = [chainTo(a), chainTo(b)];
+  const [chainA, chainB] = [chainTo(a), chainTo(b)];
   let i = 0;
-  while (i < above.length && i < below.length && above[i] === below[i]) i++;
-  if (i === above.length || i === below.length) return above.length - below.length;
-  return positionOf(above[i] as Element) - positionOf(below[i] as Element);
+  while (i < chainA.length && i < chainB.length && chainA[i] === chainB[i]) i++;
+  if (i === chainA.length || i === chainB.length) return chainA.length - chainB.length;
+  return positionOf(chainA[i] as Element) - positionOf(chainB[i] as Element);
 }
 
 function chainTo(element: Element): Element[] {

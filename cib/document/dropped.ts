@@ -5,7 +5,7 @@ import { isResolved, noticesNamed, updateNotices } from './notices.js';
 
 export const DROPPED_CHANGE = 'dropped_change';
 
-/** It carries no part of the change itself, which may hold secrets: that stays on the node. */
+/** Metadata of a dropped change. The change itself may contain secrets, so it stays on its node. */
 export interface DroppedChange {
   readonly id: string;
   /** The revision that the change had in its own partition. */
@@ -14,7 +14,7 @@ export interface DroppedChange {
   readonly time: string;
   readonly node: string;
   readonly user: string;
-  /** Without its arguments. */
+  /** The command name, without arguments. */
   readonly command: string;
 }
 

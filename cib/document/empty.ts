@@ -20,7 +20,10 @@ export function emptyCib(schema: string = LATEST_SCHEMA, epoch = 0): Element {
   );
 }
 
-/** Is a feature set newer than ours, or than another? Parts are compared as numbers, a missing one counting as 0. */
+/**
+ * Whether a feature set is newer than `than`, which defaults to ours. Parts are compared as numbers, a missing one
+ * counting as 0.
+ */
 export function isNewerFeatureSet(version: string, than = FEATURE_SET): boolean {
   if (version === than) return false;
   const [theirs, ours] = [version, than].map((text) => text.split('.').map((part) => Number.parseInt(part, 10) || 0));

@@ -4,7 +4,7 @@ import { Element } from '../xml/element.js';
 
 export const noticesNamed = (cib: Element, name: string): Element[] => cib.child('status')?.elements(name) ?? [];
 
-/** A resolved notice stays, for nodes that are offline and would announce it again. */
+/** Resolved notices are kept, because a node that was offline would otherwise announce them again. */
 export const isResolved = (notice: Element): boolean => notice.has('resolved');
 
 /** Create notices, or set attributes of existing ones. */

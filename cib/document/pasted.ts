@@ -4,7 +4,7 @@ const STATUS = /^[ \t]*(?:Cluster Summary:|(?:\* )?(?:Current DC|Stack):|Full [L
 const PCS_CONFIG =
   /^[ \t]*(?:Corosync Nodes:|Pacemaker Nodes:|Resource: \S+ \(class=|(?:Location|Order|Ordering|Colocation) Constraints:)/m;
 
-/** @param text has failed to parse */
+/** @param text input that failed to parse */
 export function pastedReportAdvice(text: string): string | undefined {
   const source = STATUS.test(text)
     ? 'a status report'

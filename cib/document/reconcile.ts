@@ -3,12 +3,12 @@ import { siblingKey } from '../xml/path.js';
 import type { Editor } from './editor.js';
 
 /**
- * Make `target` like `model` by editing only what differs. A child is kept if the model has one of
- * its name and id, a comment if the model has it (whatever its case) at the same position.
+ * Make `target` equal to `model` by editing only the differences. A child element is kept if the model has a child with
+ * the same name and id. A comment is kept if the model has the same text, ignoring case, at the same position.
  */
 export function reconcile(editor: Editor, target: Element, model: Element): void {
   editor.setAttributes(target, model.flat);
-  const partners = pair(target, model);
+  const partners = matchChildren(target, model);
   const kept = new Set(partners.values());
   for (let i = target.children.length - 1; i >= 0; i--) {
     if (!kept.has(target.children[i] as Node)) editor.removeAt(target, i);
@@ -27,7 +27,7 @@ export function reconcile(editor: Editor, target: Element, model: Element): void
 }
 
 /** Maps each child of the model to the matching child of the target. */
-function pair(target: Element, model: Element): Map<Node, Node> {
+function matchChildren(target: Element, model: Element): Map<Node, Node> {
   const partners = new Map<Node, Node>();
   const wanted = new Map<string, Element[]>();
   for (const child of model.elements()) {

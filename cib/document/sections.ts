@@ -42,7 +42,7 @@ export function sectionOf(root: Element, name: string | undefined): Element | un
   const path = PATHS.get(name ?? 'cib');
   if (!path || root.name !== 'cib') return undefined;
   let at: Element | undefined = root;
-  for (const step of path) at = at && only(at, step);
+  for (const step of path) at = at && uniqueChild(at, step);
   return at;
 }
 
@@ -55,7 +55,7 @@ export function parentOfSection(root: Element, name: string | undefined): Elemen
   return at;
 }
 
-function only(parent: Element, name: string): Element | undefined {
+function uniqueChild(parent: Element, name: string): Element | undefined {
   let found: Element | undefined;
   for (const child of parent.children) {
     if (child.kind !== 'element' || child.name !== name) continue;

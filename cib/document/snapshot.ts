@@ -11,7 +11,7 @@ const FORMAT = '1';
 export interface Snapshot {
   /** The metadata of each agent, by its full name. */
   readonly agents: ReadonlyMap<string, string>;
-  /** As JSON; undefined if they could not be read. */
+  /** The quorum votes as JSON; undefined if they could not be read. */
   readonly votes: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Notices in the status section of nodes that cannot store the CIB. A node removes its own when it can again. */
+/** Status notices about nodes that cannot store the CIB. A node removes its notice once a write succeeds. */
 import type { Request } from '../operations/request.js';
 import { Element } from '../xml/element.js';
 import { noticesNamed, updateNotices } from './notices.js';

@@ -18,7 +18,7 @@ export interface FailedRollback {
   readonly user: string;
   /** The time of the failure: ISO 8601, UTC. */
   readonly time: string;
-  /** It names no part of the configuration, which ACLs may hide from the reader. The daemon logs the details. */
+  /** Mentions no part of the configuration, which ACLs may hide from the reader. The daemon logs the details. */
   readonly reason: string;
 }
 

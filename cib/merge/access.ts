@@ -2,17 +2,17 @@
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { differs, VALUE } from './aspects.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { account } from './table.js';
-import { otherParty, type Unit, type Version } from './unit.js';
+import { otherSide, type Unit, type Version } from './unit.js';
 
 type Kind = 'deny' | 'read' | 'write';
 
 interface Permission {
   readonly kind: Kind;
-  /** Comparable between versions. */
+  /** The permission's target, as a key that can be compared between versions. */
   readonly scope: string;
   readonly text: string;
 }
@@ -25,8 +25,8 @@ const hasName = (unit: Unit, ...names: string[]): boolean => {
 };
 
 /**
- * The merge gives no user or group access that neither side gave. A rollback is exempt: withholding what its trial
- * took away would leave a lock-out in place.
+ * The merge gives no user or group access that neither side gave. A rollback is exempt: it must restore the access that
+ * the unconfirmed commit removed, or users would stay locked out.
  */
 export function checkAccess(decisions: Decisions, draft: Draft): void {
   if (decisions.isRollback) return;
@@ -45,7 +45,7 @@ export function checkAccess(decisions: Decisions, draft: Draft): void {
     const winner = decisions.conflict('access', subject, { sides });
     decisions.contest(subject);
     if (subject[winner] && !isSameAccount(winner)) decisions.take(subject, winner);
-    discardWidening(decisions, subject, otherParty(winner), merged);
+    discardWidening(decisions, subject, otherSide(winner), merged);
   }
 }
 
@@ -56,16 +56,16 @@ export function checkAccess(decisions: Decisions, draft: Draft): void {
 function mayExceed(merged: Permission[], mine: Permission[], theirs: Permission[]): boolean {
   const grantsBeyond = (side: Permission[]): Permission[] =>
     merged.filter((each) => each.kind !== 'deny' && !covers(side, each));
-  const lifts = (side: Permission[]): boolean =>
+  const liftsRestriction = (side: Permission[]): boolean =>
     side.some(
       (each) =>
         restricts(each, merged) &&
         !merged.some(({ kind, scope }) => scope === each.scope && kind === each.kind) &&
         !isRaised(each, merged),
     );
-  const exceeds = (side: Permission[]): boolean => lifts(side) || grantsBeyond(side).length > 0;
+  const exceeds = (side: Permission[]): boolean => liftsRestriction(side) || grantsBeyond(side).length > 0;
   if (grantsBeyond(mine).some((grant) => !covers(theirs, grant))) return true;
-  return (lifts(mine) && exceeds(theirs)) || (lifts(theirs) && exceeds(mine));
+  return (liftsRestriction(mine) && exceeds(theirs)) || (liftsRestriction(theirs) && exceeds(mine));
 }
 
 const covers = (permissions: readonly Permission[], grant: Permission): boolean =>
@@ -113,8 +113,8 @@ const mergedPermissions = (decisions: Decisions, draft: Draft, subject: Unit): P
     .flatMap((unit) => permissionOf(decisions, unit, decisions.sideOf(unit, VALUE)) ?? []);
 
 /** Discard the changes by which a side may have widened a subject's access. Those that only narrow it stay. */
-function discardWidening(decisions: Decisions, subject: Unit, loser: Party, merged: Permission[]): void {
-  const winner = otherParty(loser);
+function discardWidening(decisions: Decisions, subject: Unit, loser: Side, merged: Permission[]): void {
+  const winner = otherSide(loser);
   const widens = (before: Permission[], after: Permission[]): boolean =>
     after.some((each) => each.kind !== 'deny' && !covers(before, each)) ||
     before.some(
@@ -128,11 +128,11 @@ function discardWidening(decisions: Decisions, subject: Unit, loser: Party, merg
     }
   };
   for (const assignment of subject.entries) {
-    const isLosers = differs(decisions.alignment, assignment, 'base', loser);
+    const isChangedByLoser = differs(decisions.alignment, assignment, 'base', loser);
     const granted = (version: Version) =>
       permissionsOfRoles(decisions, rolesOf(decisions, [assignment], version), version);
-    if (isLosers && !assignment[winner]) decisions.take(assignment, winner);
-    else if (isLosers) discardIfWidening(assignment, granted);
+    if (isChangedByLoser && !assignment[winner]) decisions.take(assignment, winner);
+    else if (isChangedByLoser) discardIfWidening(assignment, granted);
   }
   for (const role of new Set(rolesOf(decisions, subject.childrenIn([winner]), winner))) {
     if (!role[loser] && role.base) decisions.take(role, winner);

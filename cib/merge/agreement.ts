@@ -2,13 +2,13 @@
 import type { Element } from '../xml/element.js';
 import type { Alignment } from './alignment.js';
 import { differs } from './aspects.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import { canonicalValue, restoresDefault } from './equivalence.js';
-import { otherParty, type Unit } from './unit.js';
+import { otherSide, type Unit } from './unit.js';
 
-/** One side set a pair to its default and the other deleted it, with no value that it would inherit instead. */
-export function isResetOnBothSides(pair: Unit, deleter: Party): boolean {
-  const kept = pair.element(otherParty(deleter));
+/** Whether one side set an nvpair to its default and the other deleted it, and no inherited value would apply. */
+export function isResetOnBothSides(pair: Unit, deleter: Side): boolean {
+  const kept = pair.element(otherSide(deleter));
   if (kept?.name !== 'nvpair' || !restoresDefault(kept)) return false;
   const owner = pair.base?.parent?.base?.parent?.element(deleter);
   if (!owner) return false;
@@ -24,15 +24,16 @@ export function isResetOnBothSides(pair: Unit, deleter: Party): boolean {
 }
 
 /**
- * The `target-role` pairs by which one side stopped resources that the other deleted. A container's count only if
+ * The `target-role` pairs by which one side stopped resources that the other deleted. A container's pairs count only if
  * its members are deleted too: otherwise they would start again.
  * @param deleted a resource and the members that were deleted with it
  */
-export function stopsOf(alignment: Alignment, deleted: readonly Unit[], keeper: Party): Set<Unit> {
-  const isGone = (resource: Unit): boolean => deleted.includes(resource) && resource.members(keeper).every(isGone);
+export function stopsOf(alignment: Alignment, deleted: readonly Unit[], keeper: Side): Set<Unit> {
+  const isFullyDeleted = (resource: Unit): boolean =>
+    deleted.includes(resource) && resource.members(keeper).every(isFullyDeleted);
   const rolesOf = (resource: Unit): Unit[] =>
     resource.entries
-      .filter((set) => set.isHolder && (set.element(keeper) ?? set.element('base'))?.name === 'meta_attributes')
+      .filter((set) => set.isWrapper && (set.element(keeper) ?? set.element('base'))?.name === 'meta_attributes')
       .flatMap((set) => set.entries)
       .filter((pair) => (pair.element(keeper) ?? pair.element('base'))?.get('name') === 'target-role');
   const stops = new Set<Unit>();
@@ -44,6 +45,6 @@ export function stopsOf(alignment: Alignment, deleted: readonly Unit[], keeper: 
     for (const pair of roles) if (isStop(pair) || (isStopped && !pair[keeper])) stops.add(pair);
     for (const member of resource.members(keeper)) collect(member, isStopped);
   };
-  for (const resource of deleted.filter(isGone)) collect(resource, false);
+  for (const resource of deleted.filter(isFullyDeleted)) collect(resource, false);
   return stops;
 }

@@ -1,6 +1,6 @@
 import { ownId, targetsOf } from '../references/targets.js';
 import { type Element, equal, type Node } from '../xml/element.js';
-import type { Party, Versions } from './conflict.js';
+import type { Side, Versions } from './conflict.js';
 import { matchEntries } from './entries.js';
 import { readerOf } from './meaning.js';
 import { isObject, objectKeyOf, objectsIn } from './objects.js';
@@ -8,12 +8,12 @@ import { type Doubt, type Match, Pairing } from './pairing.js';
 import type { Renames } from './recorded.js';
 import { matchObjects, suspectRenames } from './renames.js';
 import { nameOf, type Reader, ruleOf } from './table.js';
-import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } from './unit.js';
+import { type Appearance, otherSide, SIDES, Unit, VERSIONS, type Version } from './unit.js';
 
-type Matches = Record<Party, Map<Node, Match<Node>>>;
+type Matches = Record<Side, Map<Node, Match<Node>>>;
 
 /** Each side's recorded renames and deletions. */
-export type Recorded = Readonly<Partial<Record<Party, Renames | undefined>>>;
+export type Recorded = Readonly<Partial<Record<Side, Renames | undefined>>>;
 
 export const eachVersion = <T>(read: (version: Version) => T): Versions<T> => ({
   base: read('base'),
@@ -27,9 +27,9 @@ export class Alignment {
   /** Objects, each container before its members in the base, and then all other units. */
   readonly units: Unit[] = [];
   readonly readers: Versions<Reader>;
-  /** As `readers`, but all spellings of a value read alike. */
+  /** Like `readers`, but they normalize equivalent spellings of a value. */
   readonly canonicalReaders: Versions<Reader>;
-  /** Some id stands for different objects in different versions, or the reverse. */
+  /** Whether any object has different ids, or any id names different objects, across the versions. */
   hasRenames = false;
   private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
   private objects: readonly Unit[] = [];
@@ -71,7 +71,7 @@ export class Alignment {
     return this.objectsById(version).get(id) ?? this.innerOwners(version).get(id);
   }
 
-  /** The units that refer to a unit or, if it is whole, to a part of it. */
+  /** The units that refer to a unit or, if it is merged as a whole, to a part of it. */
   referrersOf(version: Version, target: Unit): ReadonlySet<Unit> {
     this.referrers[version] ??= this.findReferrers(version);
     return this.referrers[version].get(target) ?? NO_UNITS;
@@ -123,8 +123,8 @@ export class Alignment {
       mine: matchObjects(objects.base, objects.mine, this.recorded.mine ?? []),
       theirs: matchObjects(objects.base, objects.theirs, this.recorded.theirs ?? []),
     };
-    for (const party of this.guesses ? [] : PARTIES) {
-      suspectRenames(objects.base, matched[party], matched[otherParty(party)]);
+    for (const side of this.guesses ? [] : SIDES) {
+      suspectRenames(objects.base, matched[side], matched[otherSide(side)]);
     }
     const matches = { mine: matched.mine.matches, theirs: matched.theirs.matches };
     const units = this.link(objects, matches, (mine, theirs) => {
@@ -136,19 +136,19 @@ export class Alignment {
     this.hasRenames = units.some((unit) => isRenamed(unit, 'mine') || isRenamed(unit, 'theirs'));
     for (const unit of units) {
       this.markIfUntouched(unit);
-      if (!this.guesses && !unit.isUntouched) this.doubtIfRedefined(unit);
+      if (!this.guesses && !unit.isUntouched) this.markUncertainIfRedefined(unit);
     }
   }
 
   /** A resource with a different agent, or a set with a different rule, may be a new object under the old name. */
-  private doubtIfRedefined(unit: Unit): void {
+  private markUncertainIfRedefined(unit: Unit): void {
     const identity = (version: Version): string | undefined => {
       const element = unit.element(version);
       return element && unit.rule.identity?.(element, this.readers[version]);
     };
     if (!unit.base || !unit.rule.identity) return;
-    for (const party of PARTIES) {
-      if (unit[party] && identity(party) !== identity('base')) unit.doubts = { [party]: 'likely', ...unit.doubts };
+    for (const side of SIDES) {
+      if (unit[side] && identity(side) !== identity('base')) unit.doubts = { [side]: 'likely', ...unit.doubts };
     }
   }
 
@@ -180,11 +180,11 @@ export class Alignment {
   /** Most objects are untouched. Skipping them keeps the cost of a merge close to that of comparing the trees. */
   private markIfUntouched(unit: Unit): void {
     const base = unit.element('base');
-    if (!base || unit.rule.members || unit.rule.unit === 'holder' || ACCESS.has(base.name)) return;
-    const isSame = (party: Party): boolean =>
-      unit.element(party)?.parent?.id === base.parent?.id &&
-      unit.element(party)?.parent?.name === base.parent?.name &&
-      this.isIdentical(unit, 'base', party);
+    if (!base || unit.rule.members || unit.rule.unit === 'holder' || ACL_ELEMENTS.has(base.name)) return;
+    const isSame = (side: Side): boolean =>
+      unit.element(side)?.parent?.id === base.parent?.id &&
+      unit.element(side)?.parent?.name === base.parent?.name &&
+      this.isIdentical(unit, 'base', side);
     unit.isUntouched = isSame('mine') && isSame('theirs');
     if (unit.isUntouched) unit.isWhole = true;
   }
@@ -198,22 +198,22 @@ export class Alignment {
     const first = this.units.length;
     if (this.guesses) resolveDoubts(matches);
     for (const node of nodes.base) this.place(this.create(node), 'base', node);
-    for (const party of PARTIES) {
-      for (const [node, { earlier, doubt }] of matches[party]) {
+    for (const side of SIDES) {
+      for (const [node, { earlier, doubt }] of matches[side]) {
         const unit = this.unitOf('base', earlier) as Unit;
-        this.place(unit, party, node);
-        if (doubt) unit.doubts = { ...unit.doubts, [party]: doubt };
+        this.place(unit, side, node);
+        if (doubt) unit.doubts = { ...unit.doubts, [side]: doubt };
       }
     }
-    const [mine, theirs] = PARTIES.map((party) => nodes[party].filter((node) => !matches[party].has(node))) as [
+    const [mine, theirs] = SIDES.map((side) => nodes[side].filter((node) => !matches[side].has(node))) as [
       Node[],
       Node[],
     ];
     const shared = mine.length > 0 && theirs.length > 0 ? matchAdded(mine, theirs) : undefined;
     for (const node of mine) this.place(this.create(node), 'mine', node);
     for (const node of theirs) {
-      const twin = shared?.get(node)?.earlier;
-      this.place(twin ? (this.unitOf('mine', twin) as Unit) : this.create(node), 'theirs', node);
+      const counterpart = shared?.get(node)?.earlier;
+      this.place(counterpart ? (this.unitOf('mine', counterpart) as Unit) : this.create(node), 'theirs', node);
     }
     return this.units.slice(first);
   }
@@ -232,8 +232,8 @@ export class Alignment {
 
 const NO_UNITS: ReadonlySet<Unit> = new Set();
 
-/** Their entries decide a user's access together with those of other objects, changed or not. */
-const ACCESS = new Set(['acl_role', 'acl_target', 'acl_group']);
+/** ACL objects are never marked as untouched, because a user's access also depends on their unchanged entries. */
+const ACL_ELEMENTS = new Set(['acl_role', 'acl_target', 'acl_group']);
 
 /** The elements that belong to a unit and to none of its children. */
 export function ownElements(unit: Unit, version: Version): Element[] {
@@ -243,26 +243,26 @@ export function ownElements(unit: Unit, version: Version): Element[] {
 }
 
 /**
- * Treat a likely match as certain, and a possible one as a deletion and a creation. A likely match of theirs is split
- * too if my side deleted the element, or their new one would be lost. An element that both sides replaced stays one
- * doubtful unit.
+ * Treat a likely match as certain, and a possible match as a deletion plus a creation. A likely match in `theirs` is
+ * also split if `mine` deleted the element, because the replacement would otherwise be lost. If both sides replaced an
+ * element, its match stays uncertain.
  */
 function resolveDoubts(matches: Matches): void {
-  const doubtsIn = (party: Party): Map<Node, Doubt | undefined> =>
-    new Map([...matches[party].values()].map(({ earlier, doubt }) => [earlier, doubt]));
-  if (PARTIES.every((party) => [...matches[party].values()].every(({ doubt }) => !doubt))) return;
+  const doubtsIn = (side: Side): Map<Node, Doubt | undefined> =>
+    new Map([...matches[side].values()].map(({ earlier, doubt }) => [earlier, doubt]));
+  if (SIDES.every((side) => [...matches[side].values()].every(({ doubt }) => !doubt))) return;
   const doubts = { mine: doubtsIn('mine'), theirs: doubtsIn('theirs') };
-  for (const party of PARTIES) {
-    const others = doubts[otherParty(party)];
-    for (const [node, { earlier, doubt }] of matches[party]) {
+  for (const side of SIDES) {
+    const others = doubts[otherSide(side)];
+    for (const [node, { earlier, doubt }] of matches[side]) {
       if (!doubt || others.get(earlier)) continue;
-      if (doubt === 'likely' && (party === 'mine' || others.has(earlier))) matches[party].set(node, { earlier });
-      else matches[party].delete(node);
+      if (doubt === 'likely' && (side === 'mine' || others.has(earlier))) matches[side].set(node, { earlier });
+      else matches[side].delete(node);
     }
   }
 }
 
-export const isRenamed = (unit: Unit, party: Party): boolean => {
-  const [before, after] = [unit.element('base'), unit.element(party)];
+export const isRenamed = (unit: Unit, side: Side): boolean => {
+  const [before, after] = [unit.element('base'), unit.element(side)];
   return unit.isObject && before !== undefined && after !== undefined && nameOf(before) !== nameOf(after);
 };

@@ -1,4 +1,4 @@
-/** The aspects of a unit are what can change independently: its name, its container, each attribute or group. */
+/** An aspect is a part of a unit that can change independently: its name, parent, an attribute or attribute group. */
 import { BOOKKEEPING } from '../patch/rebase.js';
 import { ownId } from '../references/targets.js';
 import type { Alignment } from './alignment.js';
@@ -44,7 +44,7 @@ export function attributeAspect(unit: Unit, name: string): string {
   return rule.together?.find((names) => names.includes(name))?.join(' ') ?? name;
 }
 
-/** Comparable between versions; undefined if the version lacks the unit or the attribute. */
+/** A value that can be compared between versions; undefined if the version lacks the unit or the attribute. */
 function aspectValue(reader: Reader, unit: Unit, version: Version, aspect: string): string | undefined {
   const { node, parent } = unit[version] ?? {};
   if (!node) return undefined;
@@ -61,8 +61,8 @@ function aspectValue(reader: Reader, unit: Unit, version: Version, aspect: strin
 /** Compares with the base as text, and the two sides with each other by meaning. */
 export function isSameAspect(alignment: Alignment, unit: Unit, aspect: string, a: Version, b: Version): boolean {
   if (aspect === VALUE && alignment.isIdentical(unit, a, b)) return true;
-  // A holder that a version lacks is an empty one.
-  if ((aspect === NAME || aspect === ELEMENT) && unit.isHolder && !(unit[a] && unit[b])) return true;
+  // A missing wrapper is equivalent to an empty one.
+  if ((aspect === NAME || aspect === ELEMENT) && unit.isWrapper && !(unit[a] && unit[b])) return true;
   const readers = a === 'base' || b === 'base' ? alignment.readers : alignment.canonicalReaders;
   return aspectValue(readers[a], unit, a, aspect) === aspectValue(readers[b], unit, b, aspect);
 }
@@ -87,7 +87,7 @@ export function differs(
 ): boolean {
   const skipped = typeof ignored === 'object' ? ignored : undefined;
   if ((!unit[a] && !unit[b]) || skipped?.has(unit)) return false;
-  if (!unit.isHolder && !(unit[a] && unit[b])) return true;
+  if (!unit.isWrapper && !(unit[a] && unit[b])) return true;
   const element = unit.element(a);
   if (element && !isContainer(element) && alignment.isIdentical(unit, a, b)) return false;
   const aspects = aspectsOf(unit).filter((aspect) => aspect !== PLACE && aspect !== ignored);

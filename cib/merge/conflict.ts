@@ -1,17 +1,17 @@
 import type { Element } from '../xml/element.js';
 
-export type Party = 'mine' | 'theirs';
+export type Side = 'mine' | 'theirs';
 
-export type Versions<T> = Readonly<Record<Party | 'base', T>>;
+export type Versions<T> = Readonly<Record<Side | 'base', T>>;
 
 export type ConflictKind =
-  /** Both sides gave an attribute, a name, a place or a whole unit different values. */
+  /** Both sides gave an attribute, a name, a parent or a whole unit different values. */
   | 'value'
-  /** One side deleted what the other changed or refers to. */
+  /** One side deleted an element that the other changed or refers to. */
   | 'deletion'
   /** Both sides created different things under one name or identity. */
   | 'creation'
-  /** One side replaced, redefined or perhaps renamed what the other changed or refers to. */
+  /** One side replaced, redefined or possibly renamed an element that the other changed or refers to. */
   | 'replacement'
   /** The sides' members contradict each other in order or number. */
   | 'members'
@@ -21,7 +21,7 @@ export type ConflictKind =
   | 'access';
 
 /** A part of the configuration that the two sides changed differently. */
-export interface Conflict extends Versions<Side> {
+export interface Conflict extends Versions<ConflictValue> {
   readonly kind: ConflictKind;
   /** My version of the element, or theirs if I deleted it. */
   readonly element: Element;
@@ -33,14 +33,14 @@ export interface Conflict extends Versions<Side> {
   readonly id: string | undefined;
   /** The enclosing object, or else section, in each version. */
   readonly owners: Versions<Element | undefined>;
-  /** The attribute; the element as a whole, or its place, if absent. */
+  /** The conflicting attribute. Absent if the conflict concerns the whole element or its parent. */
   readonly attribute?: string;
   /** A new reference, by one side, to the element that the other side deleted or replaced. */
   readonly referrer?: Element;
 }
 
 /** One side of a conflict: a value, an element, or a list of members or permissions; undefined if absent. */
-export type Side = string | Element | readonly string[] | undefined;
+export type ConflictValue = string | Element | readonly string[] | undefined;
 
 export function nearestId(element: Element): string | undefined {
   for (let at: Element | null = element; at; at = at.parent) {

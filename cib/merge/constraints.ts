@@ -1,15 +1,16 @@
 /**
- * A constraint is one unit, because two edits of it can blend into a meaning that nobody wrote. These are the
- * exceptions: one side's change only follows its change of a resource, or both only add or remove members of sets.
+ * A constraint is normally merged as a whole, because combining two edits can produce a meaning that neither side
+ * intended. This module handles two exceptions: one side's edit only results from deleting or moving a resource, or
+ * both sides only add or remove set members.
  */
 import type { Element } from '../xml/element.js';
 import { type Alignment, eachVersion } from './alignment.js';
 import { VALUE } from './aspects.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import type { Decisions, SetMember } from './decisions.js';
 import { readerOf } from './meaning.js';
 import { contradicts, mergeOrder } from './order.js';
-import { otherParty, PARTIES, type Unit, VERSIONS, type Version } from './unit.js';
+import { otherSide, SIDES, type Unit, VERSIONS, type Version } from './unit.js';
 
 const isConstraint = (unit: Unit): boolean => unit.element('base')?.parent?.name === 'constraints';
 
@@ -17,7 +18,7 @@ const membersIn = (constraint: Element): Element[] =>
   constraint.elements('resource_set').flatMap((set) => set.elements('resource_ref'));
 
 /** How many different resources a constraint must name. */
-export const fewestResources = ({ name }: Element): number =>
+export const minResourceCount = ({ name }: Element): number =>
   name === 'rsc_order' || name === 'rsc_colocation' ? 2 : 1;
 
 /** Remove a member from its set, and the set too if that leaves it empty. */
@@ -31,28 +32,29 @@ export function removeMember(member: Element): void {
 export function mergeConstraint(decisions: Decisions, unit: Unit): boolean {
   if (!isConstraint(unit) || unit.doubts) return false;
   const isMerged =
-    PARTIES.some((party) => followDeletion(decisions, unit, party) || followContainer(decisions, unit, party)) ||
-    mergeMembers(decisions, unit);
+    SIDES.some(
+      (side) => mergeResourceDeletion(decisions, unit, side) || mergeMoveIntoContainer(decisions, unit, side),
+    ) || mergeMembers(decisions, unit);
   if (isMerged) decisions.agreed.set(unit, decisions.isWanted(unit));
   return isMerged;
 }
 
 /** Whether a side changed a constraint only by deleting resources of its sets. */
-export function onlyLostMembers(alignment: Alignment, unit: Unit, party: Party): boolean {
-  const [base, side] = [unit.element('base'), unit.element(party)];
-  if (!base || !side || !isConstraint(unit) || side.id !== base.id) return false;
+export function onlyLostMembers(alignment: Alignment, unit: Unit, side: Side): boolean {
+  const [base, edited] = [unit.element('base'), unit.element(side)];
+  if (!base || !edited || !isConstraint(unit) || edited.id !== base.id) return false;
   const expected = base.clone();
-  const lost = membersIn(expected).filter(({ id = '' }) => !alignment.ownerOf('base', id)?.[party]);
+  const lost = membersIn(expected).filter(({ id = '' }) => !alignment.ownerOf('base', id)?.[side]);
   if (lost.length === 0) return false;
   for (const member of lost) removeMember(member);
-  const written = side.child('resource_set') ? expected : withoutSets(expected);
-  return written !== undefined && alignment.readers.base.meaning(written) === alignment.readers[party].meaning(side);
+  const written = edited.child('resource_set') ? expected : withoutSets(expected);
+  return written !== undefined && alignment.readers.base.meaning(written) === alignment.readers[side].meaning(edited);
 }
 
 /** The form that `delete` gives an order or a colocation with two resources left in its sets. */
 function withoutSets(constraint: Element): Element | undefined {
   const [members, sets] = [membersIn(constraint), constraint.elements('resource_set')];
-  if (members.length !== 2 || fewestResources(constraint) !== 2) return undefined;
+  if (members.length !== 2 || minResourceCount(constraint) !== 2) return undefined;
   const isOrder = constraint.name === 'rsc_order';
   // In a colocation's set, the later resource follows the earlier one.
   if (!isOrder && sets.length === 1) members.reverse();
@@ -67,17 +69,17 @@ function withoutSets(constraint: Element): Element | undefined {
   return constraint;
 }
 
-/** The other side's version loses the resources that `deleter` deleted. */
-function followDeletion(decisions: Decisions, unit: Unit, deleter: Party): boolean {
+/** Uses the other side's version of the constraint, without the resources that `deleter` deleted. */
+function mergeResourceDeletion(decisions: Decisions, unit: Unit, deleter: Side): boolean {
   const { alignment } = decisions;
   if (!onlyLostMembers(alignment, unit, deleter)) return false;
-  const writer = otherParty(deleter);
+  const writer = otherSide(deleter);
   const constraint = unit.element(writer) as Element;
   const targets = alignment.targetsOf(writer, unit);
   const isKept = (target: Unit): boolean => decisions.isWanted(target);
   const known = alignment.targetsOf('base', unit);
   if (targets.some((target) => !isKept(target) && !known.includes(target))) return false;
-  if (new Set(targets.filter(isKept)).size < fewestResources(constraint)) {
+  if (new Set(targets.filter(isKept)).size < minResourceCount(constraint)) {
     if (!onlyLostMembers(alignment, unit, writer)) return false;
     decisions.drop(unit);
     return true;
@@ -87,10 +89,10 @@ function followDeletion(decisions: Decisions, unit: Unit, deleter: Party): boole
   return true;
 }
 
-/** `mover` put a resource into a container, which then took its place in the constraint. */
-function followContainer(decisions: Decisions, unit: Unit, mover: Party): boolean {
+/** Handles the case where `mover` put a resource into a container, and made the constraint refer to the container. */
+function mergeMoveIntoContainer(decisions: Decisions, unit: Unit, mover: Side): boolean {
   const { alignment } = decisions;
-  const writer = otherParty(mover);
+  const writer = otherSide(mover);
   const targets = eachVersion((version) => alignment.targetsOf(version, unit));
   if (targets[writer].length !== targets.base.length) return false;
   if (targets[writer].some((target, at) => target !== targets.base[at])) return false;
@@ -115,15 +117,18 @@ function followContainer(decisions: Decisions, unit: Unit, mover: Party): boolea
   return true;
 }
 
-/** Each side only added members to the sets, or only removed some. Replacing a member conflicts. */
+/**
+ * Merges the set members if each side only added members to the sets, or only removed some. Replacing a member
+ * conflicts.
+ */
 function mergeMembers(decisions: Decisions, unit: Unit): boolean {
   const { readers } = decisions.alignment;
-  const frame = (version: Version): string => {
+  const keyWithoutMembers = (version: Version): string => {
     const copy = (unit.element(version) as Element).clone();
     for (const member of membersIn(copy)) member.remove();
     return readers[version].meaning(copy);
   };
-  if (new Set(VERSIONS.map(frame)).size > 1) return false;
+  if (new Set(VERSIONS.map(keyWithoutMembers)).size > 1) return false;
   const sets = eachVersion((version) =>
     (unit.element(version) as Element)
       .elements('resource_set')
@@ -136,14 +141,14 @@ function mergeMembers(decisions: Decisions, unit: Unit): boolean {
   const hasRepeats = (version: Version): boolean =>
     all[version].length < membersIn(unit.element(version) as Element).length;
   if (VERSIONS.some(hasRepeats)) return false;
-  if (PARTIES.some((party) => all[party].length === all.base.length)) return false;
-  if (PARTIES.some((party) => !contains(party, 'base') && !contains('base', party))) return false;
+  if (SIDES.some((side) => all[side].length === all.base.length)) return false;
+  if (SIDES.some((side) => !contains(side, 'base') && !contains('base', side))) return false;
   const merged: SetMember[][] = [];
   const named: string[] = [];
   for (const at of sets.base.keys()) {
     const members = eachVersion((version) => sets[version][at] as Map<string, Element>);
     const orders = eachVersion((version) => [...members[version].keys()]);
-    const stays = (key: string): boolean => !members.base.has(key) || PARTIES.every((each) => members[each].has(key));
+    const stays = (key: string): boolean => !members.base.has(key) || SIDES.every((each) => members[each].has(key));
     const keys = mergeOrder(orders, new Set([...orders.mine, ...orders.theirs].filter(stays)));
     if (keys.length === 0 || contradicts(keys, orders)) return false;
     named.push(...keys);
@@ -154,7 +159,7 @@ function mergeMembers(decisions: Decisions, unit: Unit): boolean {
       }),
     );
   }
-  if (new Set(named).size < Math.max(named.length, fewestResources(unit.element('base') as Element))) return false;
+  if (new Set(named).size < Math.max(named.length, minResourceCount(unit.element('base') as Element))) return false;
   decisions.choose(unit, VALUE, 'theirs');
   decisions.setMembers.set(unit, merged);
   return true;

@@ -2,10 +2,17 @@ import type { Element } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
 import { type Alignment, eachVersion } from './alignment.js';
 import { isSameAspect, PLACE, VALUE } from './aspects.js';
-import { type Conflict, type ConflictKind, nearestId, type Party, type Side, type Versions } from './conflict.js';
-import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
+import {
+  type Conflict,
+  type ConflictKind,
+  type ConflictValue,
+  nearestId,
+  type Side,
+  type Versions,
+} from './conflict.js';
+import { otherSide, SIDES, type Unit, VERSIONS } from './unit.js';
 
-export type Resolver = (conflict: Conflict) => Party;
+export type Resolver = (conflict: Conflict) => Side;
 
 /**
  * - `undo`: my side reverts an earlier change, so its author never saw theirs.
@@ -18,13 +25,13 @@ export const ORDER = '#order';
 
 /** A member of a resource set, as `side` wrote it. */
 export interface SetMember {
-  readonly side: Party;
+  readonly side: Side;
   readonly element: Element;
 }
 
 interface Details extends Pick<Conflict, 'attribute' | 'referrer'> {
-  /** What each version has; the unit's elements by default. */
-  readonly sides?: Versions<Side>;
+  /** The value to report for each version; the unit's elements by default. */
+  readonly sides?: Versions<ConflictValue>;
 }
 
 function ownerOf(unit: Unit): Unit {
@@ -33,7 +40,7 @@ function ownerOf(unit: Unit): Unit {
   return unit.isObject || isSection || !parent ? unit : ownerOf(parent);
 }
 
-/** The state of a merge: a unit takes the change of the side that changed it, unless something else was decided. */
+/** The state of a merge. By default, each unit comes from the side that changed it; a decision overrides that. */
 export class Decisions {
   readonly conflicts: Conflict[] = [];
   /** Resources that leave their container, though no side put them at the top level. */
@@ -44,17 +51,17 @@ export class Decisions {
   readonly redirected = new Map<Unit, ReadonlyMap<Unit, Unit>>();
   /** Constraints whose sets have members of both sides. */
   readonly setMembers = new Map<Unit, readonly (readonly SetMember[])[]>();
-  /** Units on which the sides agree, and whether they exist then. Nothing of either side is lost in them. */
+  /** Units merged without discarding either side's change, mapped to whether they exist in the result. */
   readonly agreed = new Map<Unit, boolean>();
   /** Entries that a side deleted, and that the result has in another set or place. */
-  readonly repeated = new Map<Unit, Party>();
+  readonly repeated = new Map<Unit, Side>();
   /** Units whose members, references or access were repaired once. A second repair drops the offending parts. */
   readonly contested = new Set<Unit>();
   /** Counts the decisions, so that a step can tell whether it made one. */
   revision = 0;
   private readonly presence = new Map<Unit, boolean>();
-  private readonly taken = new Map<Unit, Party>();
-  private readonly aspects = new Map<Unit, Map<string, Party>>();
+  private readonly taken = new Map<Unit, Side>();
+  private readonly aspects = new Map<Unit, Map<string, Side>>();
 
   constructor(
     readonly alignment: Alignment,
@@ -66,65 +73,68 @@ export class Decisions {
     return this.purpose === 'rollback';
   }
 
-  /** Whether the resolution of a conflict has decided that the unit exists or not. */
+  /** Whether the resolution of a conflict has determined the unit's presence in the result. */
   isDecided(unit: Unit): boolean {
     return this.presence.has(unit);
   }
 
-  takenFrom(unit: Unit): Party | undefined {
+  takenFrom(unit: Unit): Side | undefined {
     return this.taken.get(unit);
   }
 
-  /** Whether the result should have the unit, regardless of its parent. An unwanted holder stays until it is empty. */
+  /** Whether the result should have the unit, regardless of its parent. An unwanted wrapper stays until it is empty. */
   isWanted(unit: Unit): boolean {
     const { base, mine, theirs } = unit;
     return this.presence.get(unit) ?? (base ? !!mine && !!theirs : true);
   }
 
-  chosenSide(unit: Unit, aspect: string): Party | undefined {
+  chosenSide(unit: Unit, aspect: string): Side | undefined {
     return this.aspects.get(unit)?.get(aspect) ?? this.taken.get(unit);
   }
 
   /** The side that an aspect comes from. */
-  sideOf(unit: Unit, aspect: string): Party {
+  sideOf(unit: Unit, aspect: string): Side {
     if (unit.isUntouched) return 'theirs';
     const chosen = this.chosenSide(unit, aspect);
-    if (chosen && (unit[chosen] || unit.isHolder)) return chosen;
-    if (!unit.isHolder && !(unit.mine && unit.theirs)) return unit.mine ? 'mine' : 'theirs';
-    const isUnchanged = (party: Party): boolean => isSameAspect(this.alignment, unit, aspect, 'base', party);
+    if (chosen && (unit[chosen] || unit.isWrapper)) return chosen;
+    if (!unit.isWrapper && !(unit.mine && unit.theirs)) return unit.mine ? 'mine' : 'theirs';
+    const isUnchanged = (side: Side): boolean => isSameAspect(this.alignment, unit, aspect, 'base', side);
     if (!isUnchanged('theirs')) return 'theirs';
     if (!isUnchanged('mine')) return 'mine';
     // The meaning is unchanged, but keep any change of ids or spelling.
     return unit.isWhole && this.alignment.isIdentical(unit, 'base', 'theirs') ? 'mine' : 'theirs';
   }
 
-  choose(unit: Unit, aspect: string, party: Party): void {
-    if (this.aspects.get(unit)?.get(aspect) === party) return;
+  choose(unit: Unit, aspect: string, side: Side): void {
+    if (this.aspects.get(unit)?.get(aspect) === side) return;
     if (aspect === VALUE) this.setMembers.delete(unit);
-    this.aspects.set(unit, (this.aspects.get(unit) ?? new Map<string, Party>()).set(aspect, party));
+    this.aspects.set(unit, (this.aspects.get(unit) ?? new Map<string, Side>()).set(aspect, side));
     this.revision++;
   }
 
   /** Use one side's version of a unit, its entries and its list of members. */
-  take(unit: Unit, party: Party): void {
-    if (this.taken.get(unit) === party) return;
-    this.taken.set(unit, party);
+  take(unit: Unit, side: Side): void {
+    if (this.taken.get(unit) === side) return;
+    this.taken.set(unit, side);
     this.aspects.delete(unit);
     this.setMembers.delete(unit);
-    this.presence.set(unit, unit[party] !== undefined);
+    this.presence.set(unit, unit[side] !== undefined);
     this.revision++;
-    for (const entry of unit.entries) this.take(entry, party);
-    if (unit.rule.members && unit[party]) this.takeMembers(unit, party);
+    for (const entry of unit.entries) this.take(entry, side);
+    if (unit.rule.members && unit[side]) this.takeMembers(unit, side);
   }
 
-  /** Give a container the members that one side has in it. The other side's additions are released, not deleted. */
-  takeMembers(container: Unit, party: Party): void {
-    this.choose(container, ORDER, party);
+  /**
+   * Give a container the members that one side has in it. The other side's additions move to the top level instead of
+   * being deleted.
+   */
+  takeMembers(container: Unit, side: Side): void {
+    this.choose(container, ORDER, side);
     for (const member of container.members(...VERSIONS)) {
-      const isInside = member[party]?.parent === container;
-      const wasOtherwiseInside = member[otherParty(party)]?.parent === container;
-      if (!member.isObject || (isInside && !member[otherParty(party)])) this.take(member, party);
-      else if (isInside || (wasOtherwiseInside && member[party])) this.choose(member, PLACE, party);
+      const isInside = member[side]?.parent === container;
+      const wasOtherwiseInside = member[otherSide(side)]?.parent === container;
+      if (!member.isObject || (isInside && !member[otherSide(side)])) this.take(member, side);
+      else if (isInside || (wasOtherwiseInside && member[side])) this.choose(member, PLACE, side);
       else if (wasOtherwiseInside) this.release(member);
     }
   }
@@ -149,13 +159,13 @@ export class Decisions {
   }
 
   /** Record a conflict. @returns the side that wins it */
-  conflict(kind: ConflictKind, unit: Unit, { sides, ...details }: Details = {}): Party {
-    const party = PARTIES.find((each) => unit[each]) ?? 'base';
-    const element = (unit.element(party) ?? unit[party]?.node.parent) as Element;
+  conflict(kind: ConflictKind, unit: Unit, { sides, ...details }: Details = {}): Side {
+    const side = SIDES.find((each) => unit[each]) ?? 'base';
+    const element = (unit.element(side) ?? unit[side]?.node.parent) as Element;
     const conflict = {
       kind,
       element,
-      subject: unit.describe(party),
+      subject: unit.describe(side),
       path: pathOf(element),
       id: nearestId(element),
       owners: eachVersion((version) => ownerOf(unit).element(version)),

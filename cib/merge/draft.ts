@@ -2,19 +2,19 @@ import { ownId, referenceAttributes } from '../references/targets.js';
 import { Element, type Node } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import { removeMember } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isObject } from './objects.js';
 import { mergeOrder } from './order.js';
 import { groupBy } from './pairing.js';
-import { otherParty, type Unit } from './unit.js';
+import { otherSide, type Unit } from './unit.js';
 
 /** An attribute of the merged tree that refers to ids, as `side` wrote it. */
 export interface Reference {
   readonly unit: Unit;
   readonly aspect: string;
-  readonly side: Party;
+  readonly side: Side;
   readonly element: Element;
   readonly attribute: string;
 }
@@ -37,7 +37,7 @@ export class Draft {
     const { units, root } = decisions.alignment;
     this.contents = groupBy(units, (unit) => this.parentOf(unit));
     this.root = this.build(root) as Element;
-    this.separateIds();
+    this.deduplicateIds();
     for (const reference of this.references) this.retarget(reference);
   }
 
@@ -50,12 +50,12 @@ export class Draft {
     return (this.contents.get(unit) ?? []).filter((child) => this.nodes.has(child));
   }
 
-  /** A resource does not disappear with a container that one side put it in. */
+  /** The unit's parent in the result. If its container is dropped, a resource gets another parent and is kept. */
   private parentOf(unit: Unit): Unit | undefined {
     const { decisions } = this;
     if (!isMovable(unit)) return unit.appearance.parent;
     const side = decisions.sideOf(unit, PLACE);
-    const sides = decisions.isRollback ? [side] : [side, otherParty(side)];
+    const sides = decisions.isRollback ? [side] : [side, otherSide(side)];
     const parents = decisions.released.has(unit) ? [] : sides.flatMap((each) => unit[each]?.parent ?? []);
     const top = (each: Unit): Unit => (each.isObject && each.appearance.parent ? top(each.appearance.parent) : each);
     return parents.find((parent) => !parent.isObject || decisions.isWanted(parent)) ?? top(unit);
@@ -64,9 +64,9 @@ export class Draft {
   private build(unit: Unit): Node | undefined {
     const { decisions } = this;
     const isWanted = decisions.isWanted(unit);
-    if (!isWanted && (!unit.isHolder || decisions.isDecided(unit) || !(unit.mine ?? unit.theirs))) return undefined;
+    if (!isWanted && (!unit.isWrapper || decisions.isDecided(unit) || !(unit.mine ?? unit.theirs))) return undefined;
     const node = unit.isWhole ? this.buildWhole(unit) : this.buildParts(unit);
-    if (unit.isHolder && isEmpty(node as Element) && (!isWanted || wasOnlyForContent(unit))) return undefined;
+    if (unit.isWrapper && isEmpty(node as Element) && (!isWanted || wasOnlyForContent(unit))) return undefined;
     this.nodes.set(unit, node);
     return node;
   }
@@ -86,10 +86,10 @@ export class Draft {
   }
 
   /** Give a constraint's sets the members of both sides, if that was decided. @returns the side of each member */
-  private fillSets(unit: Unit, constraint: Element): Map<Element, Party> | undefined {
+  private fillSets(unit: Unit, constraint: Element): Map<Element, Side> | undefined {
     const members = this.decisions.setMembers.get(unit);
     if (!members) return undefined;
-    const writers = new Map<Element, Party>();
+    const writers = new Map<Element, Side>();
     for (const [at, set] of constraint.elements('resource_set').entries()) {
       for (const member of set.elements('resource_ref')) member.remove();
       for (const { side, element } of members[at] ?? []) writers.set(set.append(element.clone()), side);
@@ -106,7 +106,7 @@ export class Draft {
       if (!element.has(attribute) || !referenceAttributes(element).includes(attribute)) continue;
       this.references.push({ unit, aspect: attributeAspect(unit, attribute), side, element, attribute });
     }
-    const children = arrange(unit, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
+    const children = orderChildren(unit, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
     // Schemas before 2.10 require an alert's recipients last.
     if (element.name === 'alert') children.sort((a, b) => Number(isRecipient(a)) - Number(isRecipient(b)));
     for (const child of children) {
@@ -116,11 +116,11 @@ export class Draft {
     return element;
   }
 
-  /** @returns the side that it comes from */
-  private copyAttribute(unit: Unit, element: Element, attribute: string): Party {
+  /** @returns the side that supplied the value */
+  private copyAttribute(unit: Unit, element: Element, attribute: string): Side {
     const aspect = attributeAspect(unit, attribute);
     let side = this.decisions.sideOf(unit, aspect);
-    if (!unit[side] && (aspect === NAME || aspect === GENERATED_ID)) side = otherParty(side);
+    if (!unit[side] && (aspect === NAME || aspect === GENERATED_ID)) side = otherSide(side);
     const value = unit.element(side)?.get(attribute);
     if (value === undefined) element.unset(attribute);
     else element.set(attribute, value);
@@ -128,12 +128,12 @@ export class Draft {
   }
 
   /** Both sides may have generated the same id. An object has priority, then the element that has it in the cluster. */
-  private separateIds(): void {
-    const taken = new Set<string>();
+  private deduplicateIds(): void {
+    const usedIds = new Set<string>();
     const repeated = new Set<string>();
     for (const element of this.root.walk()) {
       const id = xmlIdOf(element);
-      if (id !== undefined && taken.size === taken.add(id).size) repeated.add(id);
+      if (id !== undefined && usedIds.size === usedIds.add(id).size) repeated.add(id);
     }
     if (repeated.size === 0) return;
     const owned = [...this.nodes].flatMap(([unit, node]) => {
@@ -147,8 +147,8 @@ export class Draft {
         owners[0];
       for (const { element } of owners.filter((owner) => owner !== keeper && !isObject(owner.element))) {
         let count = 0;
-        while (taken.has(`${id}-${count}`)) count++;
-        taken.add(`${id}-${count}`);
+        while (usedIds.has(`${id}-${count}`)) count++;
+        usedIds.add(`${id}-${count}`);
         element.set('id', `${id}-${count}`);
       }
     }
@@ -162,8 +162,8 @@ export class Draft {
       if (!target) return id;
       const merged = this.element(target);
       const container = this.decisions.redirected.get(unit)?.get(target);
-      const around = container && this.element(container);
-      if (around?.some((part) => part === merged)) return around.id;
+      const mergedContainer = container && this.element(container);
+      if (mergedContainer?.some((part) => part === merged)) return mergedContainer.id;
       const found = target.element(side)?.id === id ? merged?.id : merged?.some((part) => part.id === id) && id;
       if (found) return found;
       if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) removeMember(element);
@@ -178,17 +178,17 @@ export class Draft {
 const xmlIdOf = (element: Element): string | undefined =>
   element.name === 'node' || element.name === 'acl_target' ? undefined : ownId(element);
 
-const isEmpty = (holder: Element): boolean =>
-  holder.children.length === 0 && holder.attributeNames().every((name) => name === 'id');
+const isEmpty = (wrapper: Element): boolean =>
+  wrapper.children.length === 0 && wrapper.attributeNames().every((name) => name === 'id');
 
-/** A holder that was added for children, all of which were discarded. */
+/** Whether a wrapper was added only to contain children. It is dropped if they are all discarded. */
 const wasOnlyForContent = ({ base, mine, theirs }: Unit): boolean =>
   !base && [mine, theirs].every((side) => side?.children.length !== 0);
 
 const isRecipient = ({ appearance: { node } }: Unit): boolean => node.kind === 'element' && node.name === 'recipient';
 
-/** Order has a meaning only within a sequence, so moves between kinds of children must not affect it there. */
-function arrange(unit: Unit, wanted: ReadonlySet<Unit>, leader: Party | undefined): Unit[] {
+/** Order matters only within a sequence (see `sequencesOf`), so each sequence is also merged on its own. */
+function orderChildren(unit: Unit, wanted: ReadonlySet<Unit>, leader: Side | undefined): Unit[] {
   const all = eachVersion((version) => unit[version]?.children ?? []);
   let children = mergeOrder(all, wanted, leader);
   if (children.length < 3) return children;

@@ -28,8 +28,8 @@ const withId =
 
 /**
  * - `edited`: the second list was made from the first, so an added entry may replace a removed one.
- * - `reverted`: the same in a rollback, where an entry of the trial that got a new identity counts as later work.
- * - `independent`: each side added its own.
+ * - `reverted`: like `edited`, for a rollback. An entry with a new identity counts as a later change.
+ * - `independent`: the two sides added their entries independently.
  */
 export type Relation = 'edited' | 'reverted' | 'independent';
 
@@ -57,18 +57,19 @@ export function matchEntries(before: Entries, after: Entries, relation: Relation
   const identified = [...pairing.matches];
   pairBy(withId(familyOf), (_, earlier) => (ruleOf(earlier).sameWithId ? 'likely' : 'possible'));
   pairBy(familyOf, () => 'possible');
-  doubtShifted(pairing, identified, before, after);
+  markShiftedUncertain(pairing, identified, before, after);
   return pairing.matches;
 }
 
 const kindOf: Read = (node, reader) => (node.kind === 'element' ? ruleOf(node).sameWithId?.(node, reader) : undefined);
 
 /**
- * If monitors at 10s and 20s were rewritten as monitors at 5s and 10s, the one at 10s may be either. So where one
- * operation was replaced, another of its kind that changed too is doubtful.
+ * If monitors at 10s and 20s were rewritten as monitors at 5s and 10s, the new 10s monitor may correspond to either old
+ * monitor. So if one operation was replaced, matches of other changed operations with the same name and role are
+ * uncertain.
  * @param identified the certain matches
  */
-function doubtShifted(
+function markShiftedUncertain(
   pairing: Pairing<Node>,
   identified: readonly (readonly [Node, Match<Node>])[],
   before: Entries,

@@ -1,4 +1,4 @@
-/** Values that Pacemaker reads alike: `on` and `true`, `60s` and `1min`, an option's old and new name. */
+/** Values that Pacemaker treats as equivalent: `on` and `true`, `60s` and `1min`, an option's old and new name. */
 import { parseScore } from '../number/score.js';
 import { booleanValue } from '../options/boolean.js';
 import { CLUSTER_OPTIONS } from '../options/cluster.js';
@@ -47,7 +47,7 @@ const PROPERTIES = new Map<string, Setting>(
 
 const NODE_ATTRIBUTES = byName(['standby', 'maintenance'].map((name) => ({ name, type: 'boolean', default: 'false' })));
 
-/** Undefined for an agent's parameter: only the agent knows how it reads that. */
+/** Undefined for an agent's parameter: only the agent knows its type. */
 function settingOf(pair: Element): Setting | undefined {
   const [name = '', set] = [pair.get('name'), pair.parent];
   if (set?.name === 'cluster_property_set') return PROPERTIES.get(name);
@@ -66,7 +66,7 @@ function canonical(value: string, type: Type | undefined): string {
       return String(booleanValue(value) ?? value);
     case 'duration':
     case 'timeout':
-      return milliseconds(value);
+      return canonicalDuration(value);
     case 'score':
       return /^[+-]?(?:\d+|INFINITY|inf)$/.test(value) ? String(parseScore(value.replace('inf', 'INFINITY'))) : value;
     case 'role':
@@ -76,7 +76,7 @@ function canonical(value: string, type: Type | undefined): string {
   }
 }
 
-function milliseconds(interval: string): string {
+function canonicalDuration(interval: string): string {
   try {
     return `${parseInterval(interval)}ms`;
   } catch (error) {
@@ -85,20 +85,20 @@ function milliseconds(interval: string): string {
   }
 }
 
-/** An attribute's value in one spelling for each meaning. */
+/** An attribute's value in canonical form. */
 export function canonicalValue(element: Element, attribute: string, fallback?: string): string | undefined {
   const value = element.get(attribute) ?? fallback;
   if (value === undefined) return undefined;
   if (element.name !== 'nvpair') return canonical(value, ATTRIBUTES.get(attribute)?.type);
   if (attribute === 'name') return settingOf(element)?.name ?? value;
-  // A hold is not the same as a stop, which has to outlast it.
+  // A temporary hold must not compare equal to a user's stop, which has to remain after the hold is released.
   return attribute === 'value' && !isHeld(element) ? canonical(value, settingOf(element)?.type) : value;
 }
 
 /** `inf` is crm's word for `INFINITY` in a constraint. In a pair it is stored as it is, and Pacemaker rejects it. */
 export const isMisspelt = (pair: Element | undefined): boolean => /^[+-]?inf$/.test(pair?.get('value') ?? '');
 
-/** Whether a pair switches something to its default, as `resource start` and `node online` do. */
+/** Whether a pair resets a boolean or role setting to its default, as `resource start` and `node online` do. */
 export function restoresDefault(pair: Element): boolean {
   const setting = settingOf(pair);
   if (setting?.default === undefined || (setting.type !== 'boolean' && setting.type !== 'role')) return false;

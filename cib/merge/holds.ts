@@ -1,6 +1,6 @@
 /**
- * How a hold, the temporary stop of a restart or removal, is stored: in the resource's own `target-role` pair, so that
- * every tool can start the resource again. See docs/design/holds.md.
+ * A hold is the temporary stop of a resource during a restart or removal. It is stored in the resource's own
+ * `target-role` nvpair, so that every tool can start the resource again. See docs/design/holds.md.
  */
 import type { Element } from '../xml/element.js';
 
@@ -8,11 +8,14 @@ export const TARGET_ROLE = 'target-role';
 
 /** Pacemaker ignores the case. No other tool writes this spelling, so any later stop changes the value. */
 const HELD = 'STOPPED';
-const MARK = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)$/;
-/** Earlier releases added a set of their own, which had a pair with this id. */
+const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)$/;
+/** Earlier releases stored a hold in a separate set, in an nvpair with this id. */
 const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;
 
-/** The score of a hold on one node: -INFINITY in a spelling that no other command writes, so that a later ban stays. */
+/**
+ * The score of a hold on one node: -INFINITY in a spelling that no other command writes, so that releasing the hold
+ * does not remove a later ban.
+ */
 export const HELD_SCORE = '-1000000';
 
 export const isHoldingBan = (constraint: Element | undefined): boolean =>
@@ -33,7 +36,7 @@ export function markHeld(pair: Element, token: string, isInNewSet: boolean): voi
   pair.set('id', `${pair.id}.held-for-${token}-was-${previous}`).set('value', HELD);
 }
 
-export const tokenOf = (pair: Element): string | undefined => MARK.exec(pair.id ?? '')?.[2];
+export const tokenOf = (pair: Element): string | undefined => HOLD_ID.exec(pair.id ?? '')?.[2];
 
 /** False once another tool has written the pair. */
 export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && tokenOf(pair) !== undefined;
@@ -41,14 +44,14 @@ export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && 
 function isLegacyHold(pair: Element): boolean {
   const set = pair.parent;
   if (set?.id === undefined || LEGACY_ID.exec(pair.id ?? '')?.[1] !== set.id) return false;
-  // `crm resource start` of those releases turned it into a duplicate of the resource's own pair.
+  // `crm resource start` of those releases turned the hold into a duplicate of the resource's own pair.
   const isDuplicate = (other: Element): boolean =>
     other !== pair && other.get('name') === TARGET_ROLE && other.get('value') === pair.get('value');
   const sets = set.parent?.elements('meta_attributes') ?? [];
   return pair.get('value') === 'Stopped' || sets.some((each) => each.some(isDuplicate));
 }
 
-/** The pairs of holds in a CIB or a resource, including those that another tool has overwritten. */
+/** The nvpairs that record holds in a CIB or a resource, including nvpairs that another tool has overwritten. */
 export function holdsIn(root: Element): Element[] {
   const top = root.name === 'cib' ? root.child('configuration')?.child('resources') : root;
   const pairs: Element[] = [];
@@ -64,7 +67,7 @@ export function holdsIn(root: Element): Element[] {
  */
 export function releaseHolds(pairs: readonly Element[], keepsSets = false): void {
   for (const pair of pairs) {
-    const [, id, , previous = 'noset'] = MARK.exec(pair.id ?? '') ?? [];
+    const [, id, , previous = 'noset'] = HOLD_ID.exec(pair.id ?? '') ?? [];
     const set = pair.parent;
     if (id !== undefined && !isHeld(pair)) pair.set('id', id);
     else if (id !== undefined && previous !== 'unset' && previous !== 'noset')
@@ -90,6 +93,6 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
 
 /** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
 export function withoutStaleHolds(copy: Element, current: Element): Element {
-  const inForce = new Set(holdsIn(current).map(tokenOf));
-  return withoutHolds(copy, (pair) => isHeld(pair) && !inForce.has(tokenOf(pair)));
+  const activeTokens = new Set(holdsIn(current).map(tokenOf));
+  return withoutHolds(copy, (pair) => isHeld(pair) && !activeTokens.has(tokenOf(pair)));
 }

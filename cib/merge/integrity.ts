@@ -2,13 +2,13 @@
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { PLACE, VALUE } from './aspects.js';
-import type { Party } from './conflict.js';
-import { fewestResources } from './constraints.js';
+import type { Side } from './conflict.js';
+import { minResourceCount } from './constraints.js';
 import type { Decisions } from './decisions.js';
 import type { BrokenReference, Draft } from './draft.js';
 import { namesOf } from './overlaps.js';
 import { groupBy } from './pairing.js';
-import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
+import { otherSide, SIDES, type Unit, VERSIONS } from './unit.js';
 
 /** Ensure that every container has a valid number of members. */
 export function checkContainers(decisions: Decisions, draft: Draft): void {
@@ -17,18 +17,18 @@ export function checkContainers(decisions: Decisions, draft: Draft): void {
     const { min, max } = unit.rule.members;
     const fits = (count: number): boolean => min <= count && count <= max;
     const members = draft.childrenOf(unit).filter((child) => unit.isMember(child.appearance.node));
-    if (fits(members.length) || PARTIES.some((party) => unit[party] && !fits(unit.members(party).length))) continue;
+    if (fits(members.length) || SIDES.some((side) => unit[side] && !fits(unit.members(side).length))) continue;
     const isEmpty = members.length < min;
     const followsFromDecision = (): boolean =>
       unit.members(...VERSIONS).some((each) => decisions.isDecided(each) || decisions.chosenSide(each, PLACE));
     if (isEmpty && (decisions.isRollback || followsFromDecision())) decisions.drop(unit);
-    else if (!decisions.contested.has(unit)) contestMembers(decisions, unit);
+    else if (!decisions.contested.has(unit)) resolveMemberConflict(decisions, unit);
     else if (isEmpty) decisions.drop(unit);
     else for (const member of members.slice(max)) decisions.release(member);
   }
 }
 
-function contestMembers(decisions: Decisions, container: Unit): void {
+function resolveMemberConflict(decisions: Decisions, container: Unit): void {
   const sides = namesOf(eachVersion((version) => container.members(version)));
   const winner = decisions.conflict('members', container, { sides });
   decisions.contest(container);
@@ -38,7 +38,7 @@ function contestMembers(decisions: Decisions, container: Unit): void {
 
 /** Ensure that the target of every reference exists. */
 export function checkReferences(decisions: Decisions, draft: Draft): void {
-  const withdrawn = new Map<Unit, BrokenReference>();
+  const toRemove = new Map<Unit, BrokenReference>();
   for (const [target, references] of groupBy(draft.broken, (each) => each.target)) {
     const { unit, side } = references[0] as BrokenReference;
     const lost = outermostMissing(draft, target, side);
@@ -49,24 +49,29 @@ export function checkReferences(decisions: Decisions, draft: Draft): void {
       else decisions.drop(lost);
       if (winner === side) continue;
     }
-    for (const reference of references) if (!withdrawn.has(reference.unit)) withdrawn.set(reference.unit, reference);
+    for (const reference of references) if (!toRemove.has(reference.unit)) toRemove.set(reference.unit, reference);
   }
-  for (const reference of withdrawn.values()) withdraw(decisions, draft, reference);
+  for (const reference of toRemove.values()) removeBrokenReference(decisions, draft, reference);
 }
 
 /** The target, or the enclosing entry or object that was deleted with it. */
-function outermostMissing(draft: Draft, target: Unit, side: Party): Unit {
+function outermostMissing(draft: Draft, target: Unit, side: Side): Unit {
   const parent = target.isObject ? undefined : target[side]?.parent;
   return parent && !draft.nodes.has(parent) ? outermostMissing(draft, parent, side) : target;
 }
 
-/** Remove a reference to something that is gone, losing as little else as possible. */
-function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, element, target }: BrokenReference): void {
-  const other = otherParty(side);
+/** Remove a reference to a deleted target, keeping as much of the referring unit as possible. */
+function removeBrokenReference(
+  decisions: Decisions,
+  draft: Draft,
+  { unit, aspect, side, element, target }: BrokenReference,
+): void {
+  const other = otherSide(side);
   const targets = decisions.alignment.targetsOf(other, unit);
   const hasUsableVersion =
     unit[other] && !decisions.contested.has(unit) && targets.every((each) => draft.nodes.has(each));
-  // The lost resource may stand for one that the other side's version names, as a new group does for its member.
+  // The missing resource may have replaced a resource that the other side still references, as a new group replaces its
+  // member. Pruning would then lose that reference too.
   const own = new Set(decisions.alignment.targetsOf(side, unit));
   const losesMore = hasUsableVersion && targets.some((each) => !own.has(each));
   const isDeletedMember = element.name === 'resource_ref' && target.base !== undefined;
@@ -78,10 +83,10 @@ function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, elem
   }
 }
 
-/** As on `delete`, a constraint's sets shrink while it still relates enough resources. */
+/** Whether a constraint still has enough resources without its deleted set members. `delete` uses the same rule. */
 function survivesPruning(draft: Draft, constraint: Unit): boolean {
   const element = draft.element(constraint) as Element;
   const gone = new Set(draft.broken.map((reference) => reference.element));
   const remaining = [...element.walk()].filter((part) => part.name === 'resource_ref' && !gone.has(part));
-  return new Set(remaining.map(({ id }) => id)).size >= fewestResources(element);
+  return new Set(remaining.map(({ id }) => id)).size >= minResourceCount(element);
 }

@@ -3,14 +3,16 @@ import { ownId, referenceAttributes, targetsOf } from '../references/targets.js'
 import type { Element } from '../xml/element.js';
 import { isObject, objectKeyOf } from './objects.js';
 import { groupBy } from './pairing.js';
-import { isHolder, labelOf, nameOf, type Reader, ruleOf } from './table.js';
+import { isWrapper, labelOf, nameOf, type Reader, ruleOf } from './table.js';
 
 export const identityOf = (object: Element, reader: Reader): string => {
   const identity = ruleOf(object).identity?.(object, reader);
   return identity === undefined || identity === nameOf(object) ? '' : identity;
 };
 
-/** Members count by name, so that a container is recognised even if they changed. */
+/**
+ * An object's content as a key. Only the names of members are included, so that editing a member does not change it.
+ */
 export function contentOf(object: Element, reader: Reader): string {
   const parts = object.children.map((child) =>
     child.kind === 'element' && isObject(child) ? reader.target(nameOf(child)) : reader.meaning(child),
@@ -35,7 +37,7 @@ export function featuresOf(object: Element, reader: Reader): Set<string> {
       features.push(`${name}=${value}${name === 'ticket' || name === 'rsc-pattern' ? '' : COMMON_FEATURE}`);
     }
   } else {
-    const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0 && !isHolder(part));
+    const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0 && !isWrapper(part));
     for (const leaf of leaves) features.push(reader.meaning(leaf));
   }
   return new Set(features.map((feature) => [labelOf(object), identityOf(object, reader), feature].join('\u0003')));

@@ -4,7 +4,7 @@ import { canonicalValue } from './equivalence.js';
 import type { Reader } from './table.js';
 
 /**
- * @param keyOf gives the key of the object that has an id in this version, if it is an object's
+ * @param keyOf maps an id in this version to its object's key; undefined if no object has the id
  * @param ignoresSpelling read `on` as `true`, and so on
  */
 export function readerOf(keyOf: (id: string) => string | undefined, ignoresSpelling = false): Reader {

@@ -3,19 +3,19 @@ import { hasRemoteAgent, nodeAttributeOf } from '../references/mentions.js';
 import type { Element } from '../xml/element.js';
 import { type Alignment, ownElements } from './alignment.js';
 import { NAME, VALUE } from './aspects.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
-import { otherParty, type Unit, type Version } from './unit.js';
+import { otherSide, type Unit, type Version } from './unit.js';
 
 /** @param isNode the name is that of a node, not the id of an object */
 type Replace = (name: string, isNode: boolean) => string;
 
-/** Users have ids of another namespace. The id of a move contains that of its resource. */
+/** Skips ACL users, whose ids are a separate namespace. A `cli-prefer-` constraint's id contains its resource's id. */
 const XPATH_NAME = /(?<!acl_target\[)(@(id|rsc|uname)\s*=\s*(['"])(?:cli-prefer-)?)(.*?)(?=\3)/g;
 
 /** The attributes in which an element names objects or nodes, with each name replaced. */
-function replaced(element: Element, replace: Replace): [attribute: string, value: string][] {
+function replaceNames(element: Element, replace: Replace): [attribute: string, value: string][] {
   const xpath = element.get('xpath');
   if (xpath !== undefined) {
     return [
@@ -32,7 +32,7 @@ function replaced(element: Element, replace: Replace): [attribute: string, value
 function namesIn(elements: Iterable<Element>): { name: string; isNode: boolean }[] {
   const names: { name: string; isNode: boolean }[] = [];
   for (const element of elements) {
-    replaced(element, (name, isNode) => {
+    replaceNames(element, (name, isNode) => {
       names.push({ name, isNode });
       return name;
     });
@@ -40,7 +40,7 @@ function namesIn(elements: Iterable<Element>): { name: string; isNode: boolean }
   return names;
 }
 
-/** The object that a name stands for. Only a remote node is named after one. */
+/** The object that a name refers to. A node name can refer only to a remote connection resource. */
 function objectNamed(alignment: Alignment, version: Version, name: string, isNode: boolean): Unit | undefined {
   const unit = alignment.ownerOf(version, name);
   const element = unit?.element(version);
@@ -49,16 +49,16 @@ function objectNamed(alignment: Alignment, version: Version, name: string, isNod
   return !isNode || hasRemoteAgent(template ?? element) ? unit : undefined;
 }
 
-/** The units in which a side has started to name an object. */
-export function newMentions(alignment: Alignment, object: Unit, party: Party): Unit[] {
+/** The units to which a side added a mention of the object. */
+export function newMentions(alignment: Alignment, object: Unit, side: Side): Unit[] {
   const mentions = (unit: Unit, version: Version): boolean =>
     namesIn(ownElements(unit, version)).some(
       ({ name, isNode }) => objectNamed(alignment, version, name, isNode) === object,
     );
-  return alignment.units.filter((unit) => mentions(unit, party) && !mentions(unit, 'base'));
+  return alignment.units.filter((unit) => mentions(unit, side) && !mentions(unit, 'base'));
 }
 
-export function followRenames(decisions: Decisions, draft: Draft): void {
+export function propagateRenames(decisions: Decisions, draft: Draft): void {
   const { alignment } = decisions;
   for (const unit of alignment.hasRenames ? draft.nodes.keys() : []) {
     const merged = draft.element(unit);
@@ -68,12 +68,12 @@ export function followRenames(decisions: Decisions, draft: Draft): void {
       const object = objectNamed(alignment, side, name, isNode);
       const id = (object && draft.element(object)?.id) ?? name;
       if (id === name || (merged.name === 'node' && merged.parent?.child('node', id))) return name;
-      // The side that renamed the object has seen this text and left it.
-      return namesIn(ownElements(unit, otherParty(side))).some((each) => each.name === name) ? name : id;
+      // If the side that renamed the object also has the old name here, it kept that name deliberately.
+      return namesIn(ownElements(unit, otherSide(side))).some((each) => each.name === name) ? name : id;
     };
     const [node] = namesIn(merged.walk());
     for (const element of unit.isWhole ? merged.walk() : [merged]) {
-      for (const [attribute, value] of replaced(element, newName)) element.set(attribute, value);
+      for (const [attribute, value] of replaceNames(element, newName)) element.set(attribute, value);
     }
     if (node?.isNode && alignment.referrersOf(side, unit).size === 0) {
       renameBan(draft.root, merged, node.name, newName(node.name, true));

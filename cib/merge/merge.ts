@@ -4,23 +4,23 @@ import { checkAccess } from './access.js';
 import { Alignment, eachVersion, type Recorded } from './alignment.js';
 import { checkHiddenSettings, checkRepeatedEntries, separateClaims } from './claims.js';
 import { configurationOf } from './configuration.js';
-import type { Conflict, Party, Versions } from './conflict.js';
+import type { Conflict, Side, Versions } from './conflict.js';
 import { Decisions, type Purpose, type Resolver } from './decisions.js';
 import { type Discarded, discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
-import { followRenames } from './mentions.js';
+import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
 import type { Rename, Renames } from './recorded.js';
 import { withCommonSchema } from './schemas.js';
 
 export interface Merged {
-  /** Both sides' changes and an empty status; where they conflict, those of the side that won. */
+  /** The merged configuration with an empty status. For each conflict, it has the winning side's change. */
   readonly cib: Element;
   readonly conflicts: readonly Conflict[];
   /** Each side's changes that the result lacks. */
-  readonly discarded: Readonly<Record<Party, readonly Discarded[]>>;
-  /** My record, as one of the change from their version to the result. */
+  readonly discarded: Readonly<Record<Side, readonly Discarded[]>>;
+  /** The recorded renames of `mine`, rebased to describe the change from `theirs` to the result. */
   readonly renames: Renames;
 }
 
@@ -33,7 +33,7 @@ export interface MergeOptions {
   readonly finish?: (decisions: Decisions, draft: Draft) => void;
 }
 
-/** Each may decide conflicts, after which the tree is built again. */
+/** Consistency checks. After a check resolves a conflict, the draft is rebuilt. */
 const CHECKS = [
   separateClaims,
   checkRepeatedEntries,
@@ -59,18 +59,18 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;
   let draft = new Draft(decisions);
   while (repair(decisions, draft)) draft = new Draft(decisions);
-  const discardedOf = (party: Party): Discarded[] =>
-    decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, party);
+  const discardedOf = (side: Side): Discarded[] =>
+    decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, side);
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
-  followRenames(decisions, draft);
+  propagateRenames(decisions, draft);
   finish?.(decisions, draft);
   draft.root.append(new Element('status'));
-  const renames = (recorded?.mine ?? []).flatMap((rename) => carriedOver(decisions, draft, rename));
+  const renames = (recorded?.mine ?? []).flatMap((rename) => rebaseRename(decisions, draft, rename));
   return { cib: draft.root, conflicts: decisions.conflicts, discarded, renames };
 }
 
 /** Translate one of my renames or deletions into a change from their version to the result. */
-function carriedOver(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
+function rebaseRename(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
   if (before === undefined) return [[before, after]];
   const unit = decisions.alignment.ownerOf('base', before);
   const [theirs, merged] = [unit?.element('theirs')?.id, unit && draft.element(unit)?.id];

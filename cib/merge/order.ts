@@ -1,18 +1,18 @@
-import type { Party, Versions } from './conflict.js';
+import type { Side, Versions } from './conflict.js';
 
 type Orders<T> = Versions<readonly T[]>;
 
 /**
- * Arrange the surviving children. Where both sides inserted at one position, theirs come first: a group member
- * that already runs is not restarted for mine.
+ * Arrange the surviving children. Where both sides inserted at one position, the items of `theirs` come first, so that
+ * a group member added by `mine` does not restart a running member.
  * @param leader the side whose order wins, if a conflict was resolved
  */
-export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: ReadonlySet<T>, leader?: Party): T[] {
+export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: ReadonlySet<T>, leader?: Side): T[] {
   const followsTheirs = leader ? leader === 'theirs' : isPermuted(base, theirs) && !isPermuted(base, mine);
   const [leading, following] = followsTheirs ? [theirs, mine] : [mine, theirs];
   const kept = leading.filter((item) => wanted.has(item));
   const positions = new Map(kept.map((item, at) => [item, at + 1]));
-  // Each of the other side's additions goes behind everything that precedes it there.
+  // Each of the other side's additions goes after all items that precede it on that side.
   const slots = [[], ...kept.map((item) => [item])];
   let slot = 0;
   for (const item of following) {

@@ -1,6 +1,6 @@
 /**
- * Why a pair of elements may not be two versions of the same thing, but one deleted and another created.
- * `likely`: most signs say that they are the same. `possible`: it cannot be ruled out.
+ * The confidence of an uncertain match, which may really be a deletion plus an unrelated creation. `likely`: most
+ * evidence supports the match. `possible`: the match cannot be ruled out.
  */
 export type Doubt = 'likely' | 'possible';
 
@@ -9,14 +9,14 @@ export interface Match<T> {
   readonly doubt?: Doubt | undefined;
 }
 
-/** @param isOnly each of the two was the only item with its key */
-export type DoubtOf<T> = (isOnly: boolean, earlier: T) => Doubt | undefined;
+/** @param isUnique each version has exactly one unmatched item with this key */
+export type DoubtOf<T> = (isUnique: boolean, earlier: T) => Doubt | undefined;
 
 type Key<T> = (item: T) => string | undefined;
 
 /** Pairs the items of two versions in steps, from the strongest evidence to the weakest. */
 export class Pairing<T> {
-  /** By the later item. */
+  /** Keyed by the later item. */
   readonly matches = new Map<T, Match<T>>();
   private readonly matched = new Set<T>();
   private excluded: ReadonlySet<T> = new Set();
@@ -76,10 +76,10 @@ export class Pairing<T> {
     if (candidates.size === 0) return;
     for (const [key, items] of groupBy(this.added, laterKey)) {
       const partners = candidates.get(key) ?? [];
-      const isOnly = items.length === 1 && partners.length === 1;
+      const isUnique = items.length === 1 && partners.length === 1;
       for (const [at, item] of items.slice(0, partners.length).entries()) {
         const partner = partners[at] as T;
-        this.pair(partner, item, doubt?.(isOnly, partner));
+        this.pair(partner, item, doubt?.(isUnique, partner));
       }
     }
   }

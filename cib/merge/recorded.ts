@@ -4,13 +4,13 @@
  */
 import type { Version } from '../operations/request.js';
 
-/** An object's id before and after a change. Without the second it was deleted, without the first it is new. */
+/** An object's id before and after a change. `after` is undefined for a deletion, and `before` for a creation. */
 export type Rename = readonly [before: string | undefined, after: string | undefined];
 
 /** The renames of one change. They happen at once, so two objects can swap their ids. */
 export type Renames = readonly Rename[];
 
-/** The record of several consecutive changes as one. */
+/** Combines the renames of consecutive changes. */
 export function chainRenames(changes: Iterable<Renames>): Renames {
   const firstIds = new Map<string, string | undefined>();
   const vacated = new Set<string>();
@@ -19,7 +19,7 @@ export function chainRenames(changes: Iterable<Renames>): Renames {
     if (id === undefined) return undefined;
     const first = firstIds.get(id);
     if (firstIds.delete(id)) return first;
-    // If the object that had this id at the start has given it up, a new one has it now.
+    // If the id's original owner was already renamed or deleted, the id now belongs to a new object.
     return vacated.size < vacated.add(id).size ? id : undefined;
   };
   for (const change of changes) {
@@ -32,7 +32,7 @@ export function chainRenames(changes: Iterable<Renames>): Renames {
   return [...deleted, ...renamed.filter(([first, after]) => first !== after)];
 }
 
-/** The record of the change that reverts this one. */
+/** The renames of the inverse change. */
 export const invertRenames = (renames: Renames): Renames => renames.map(([before, after]) => [after, before]);
 
 /** Maximum length of a stored record. A longer one is omitted. */
@@ -56,11 +56,11 @@ export function parseRenames(text: unknown): Renames {
   });
 }
 
-/** The record of consecutive entries of a journal. */
+/** The combined renames of consecutive journal entries. */
 export const renamesIn = (entries: readonly { readonly renames?: string }[]): Renames =>
   chainRenames(entries.map(({ renames }) => parseRenames(renames)));
 
-/** The record of one change, and that of all changes after it. */
+/** The renames of one change, and the combined renames of all later changes. */
 export interface RecordedAround {
   readonly change: Renames;
   readonly later: Renames;

@@ -30,7 +30,7 @@ export interface MatchedObjects {
 
 export function matchObjects(before: readonly Element[], after: readonly Element[], recorded: Renames): MatchedObjects {
   const pairing = new Pairing(before, after);
-  const settled = followRecord(pairing, recorded);
+  const settled = applyRecordedRenames(pairing, recorded);
   if (pairing.matches.size === 0) {
     pairing.atBothEnds((a, b) => a.name === b.name && ruleOf(a) === ruleOf(b) && nameOf(a) === nameOf(b));
   }
@@ -40,12 +40,12 @@ export function matchObjects(before: readonly Element[], after: readonly Element
     if (isReplaced && !equal(earlier, later)) pairing.pair(earlier, later, 'likely');
   }
   pairing.exclude(settled);
-  if (pairing.added.some(canBeRenamed)) new Inference(pairing, before, after, settled).find();
+  if (pairing.added.some(canBeRenamed)) new RenameInference(pairing, before, after, settled).find();
   return { objects: after, matches: pairing.matches, settled };
 }
 
 /** Pair the objects of recorded renames. A record that does not fit the versions is ignored. */
-function followRecord(pairing: Pairing<Element>, recorded: Renames): Set<Element> {
+function applyRecordedRenames(pairing: Pairing<Element>, recorded: Renames): Set<Element> {
   const settled = new Set<Element>();
   if (recorded.length === 0) return settled;
   const byName = (objects: readonly Element[]): Map<string | undefined, Element> =>
@@ -91,7 +91,7 @@ export function suspectRenames(base: readonly Element[], own: MatchedObjects, ot
   for (const [later, match] of pairing.matches) matches.set(later, match);
 }
 
-/** The names of nodes and users belong to something outside the configuration. */
+/** Nodes and users cannot be renamed, because their names are defined outside the configuration. */
 const canBeRenamed = (object: Element): boolean => ruleOf(object).namespace === 'id';
 
 /** An object is compared after those that it can contain or refer to. */
@@ -99,10 +99,10 @@ const STAGES = ['rsc_template', 'primitive', 'group', 'clone', 'bundle', 'tag', 
 const stageOf = (object: Element): string | undefined => STAGES.find((label) => label === labelOf(object));
 
 /**
- * A rename that was not recorded is inferred from its traces: it keeps the object's inner ids, its content, its
- * position and the references to it. Only inner ids prove it: a similar new object can have all the others.
+ * Infers unrecorded renames. A rename preserves an object's inner ids, content, position and incoming references. Only
+ * the inner ids are conclusive, because a similar new object can match in all other respects.
  */
-class Inference {
+class RenameInference {
   private readonly earlierNames = new Map<string, string>();
   private readonly readers = {
     before: readerOf(() => undefined),
@@ -134,7 +134,7 @@ class Inference {
       pairBy((object, reader) => [contentOf(object, reader), referrers.get(object)], likely);
       pairBy(
         (object, reader) => [contentOf(object, reader)],
-        (isOnly) => (isOnly ? 'likely' : 'possible'),
+        (isUnique) => (isUnique ? 'likely' : 'possible'),
       );
       pairBy((object, reader) => [membersOf(object, reader).join() || undefined], likely);
       this.bySimilarity(stage);
@@ -145,47 +145,48 @@ class Inference {
     }
   }
 
-  /** The old name may have gone to another object since, which is then new or renamed itself. */
+  /** Matches objects by their inner ids. Another object, new or also renamed, may have reused the old name. */
   private byInnerIds(): void {
     const { pairing } = this;
     const owners = new Map(this.before.flatMap((object) => innerIds(object).map((id) => [id, object] as const)));
     // A set that was added before the rename has an id made from the old name.
     for (const object of pairing.removed) for (const set of NVSETS) owners.set(`${nameOf(object)}-${set}`, object);
-    const namesakes = new Map([...pairing.matches].map(([later, { earlier }]) => [earlier, later]));
+    const currentMatches = new Map([...pairing.matches].map(([later, { earlier }]) => [earlier, later]));
     const renamed = new Set<Element>();
     const added = pairing.added.filter(canBeRenamed);
     for (const object of added) {
       const [earlier, ...others] = new Set(innerIds(object).flatMap((id) => owners.get(id) ?? []));
       if (!earlier || others.length > 0 || renamed.has(earlier) || labelOf(earlier) !== labelOf(object)) continue;
-      const namesake = namesakes.get(earlier);
-      if (this.settled.has(earlier) || (namesake && nameOf(namesake) !== nameOf(earlier))) continue;
-      if (namesake && innerIds(namesake).some((id) => owners.get(id) === earlier)) continue;
-      if (namesake) {
-        pairing.unpair(namesake);
-        added.push(namesake);
+      const currentMatch = currentMatches.get(earlier);
+      if (this.settled.has(earlier) || (currentMatch && nameOf(currentMatch) !== nameOf(earlier))) continue;
+      if (currentMatch && innerIds(currentMatch).some((id) => owners.get(id) === earlier)) continue;
+      if (currentMatch) {
+        pairing.unpair(currentMatch);
+        added.push(currentMatch);
       }
       renamed.add(earlier);
-      // A new object of a name that another once had generates the inner ids that the other has kept.
+      // A new object that reuses a renamed object's former name generates the same inner ids that the renamed object
+      // kept.
       const isOwnName = innerIds(object).every((id) => id.startsWith(`${nameOf(object)}-`));
       const mayBeNew = isOwnName && contentOf(earlier, this.readers.before) !== contentOf(object, this.readers.before);
-      pairing.pair(earlier, object, namesake || mayBeNew ? 'likely' : undefined);
+      pairing.pair(earlier, object, currentMatch || mayBeNew ? 'likely' : undefined);
     }
   }
 
-  /** A renamed object that was edited too still has most of its features, and one that no other object has. */
+  /** Matches objects that were renamed and edited: they must share most features, including a unique feature. */
   private bySimilarity(stage: string | undefined): void {
     const { pairing, readers } = this;
-    const featured = (objects: readonly Element[], reader: Reader): Map<Element, Set<string>> =>
+    const featuresByObject = (objects: readonly Element[], reader: Reader): Map<Element, Set<string>> =>
       new Map(
         objects
           .filter((each) => canBeRenamed(each) && stageOf(each) === stage)
           .map((each) => [each, featuresOf(each, reader)]),
       );
     if (pairing.isDone) return;
-    const removed = featured(pairing.removed, readers.before);
+    const removed = featuresByObject(pairing.removed, readers.before);
     const uses = [...removed].flatMap(([object, features]) => [...features].map((feature) => ({ object, feature })));
     const owners = groupBy(uses, ({ feature }) => feature);
-    for (const [object, features] of featured(pairing.added, readers.after)) {
+    for (const [object, features] of featuresByObject(pairing.added, readers.after)) {
       const candidates = [...features]
         .filter(isDistinctive)
         .flatMap((feature) => (owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : []));

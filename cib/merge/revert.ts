@@ -1,24 +1,24 @@
 import { booleanValue } from '../options/boolean.js';
 import { Element } from '../xml/element.js';
 import { differs } from './aspects.js';
-import type { Conflict, Party } from './conflict.js';
+import type { Conflict, Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { withoutEndedHolds } from './holds.js';
 import { mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
 import { invertRenames, type RecordedAround, type Renames } from './recorded.js';
-import { hasDerivedId, isHolder, ruleOf } from './table.js';
+import { hasDerivedId, isWrapper, ruleOf } from './table.js';
 import type { Unit } from './unit.js';
 
 export interface Reverted {
   /** The current CIB without the change, and with an empty status. */
   readonly cib: Element;
-  /** Later changes that were removed because they depend on it, one per line. */
+  /** Later changes that were removed because they depend on the reverted change, one per line. */
   readonly removed: readonly string[];
-  /** Parts of the change that were not reverted, because a later change overrode them. A line each. */
+  /** Parts of the change that were not reverted, because a later change overrode them. One per line. */
   readonly kept: readonly string[];
-  /** The record of the reversal. */
+  /** The renames and deletions that the revert performs. */
   readonly renames: Renames;
 }
 
@@ -34,10 +34,10 @@ export function revertChange(before: Element, after: Element, current: Element, 
       resolve: (conflict) => (wasDeletedWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
       purpose: 'rollback',
       recorded: recorded && { mine: invertRenames(recorded.change), theirs: recorded.later },
-      finish: propagateHolds,
+      finish: propagateRestrictions,
     },
   );
-  // The text of my changes describes the reversal, which deletes what the change created.
+  // `kept` uses `subject`, because `text` describes the revert: it would say "deleted" for a creation.
   return {
     cib,
     renames,
@@ -46,8 +46,8 @@ export function revertChange(before: Element, after: Element, current: Element, 
   };
 }
 
-/** Mine is the reversal, theirs are the later changes. */
-function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Party {
+/** `mine` is the revert, and `theirs` contains the later changes. */
+function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Side {
   if (kind !== 'deletion' || theirs === undefined) return 'theirs';
   if (mine !== undefined) return referrer ? 'mine' : 'theirs';
   // A setting, a permission or a move that was written again no longer depends on the change that first made it.
@@ -62,15 +62,15 @@ function wasDeletedWithDevice({ base, mine, theirs }: Conflict, current: Element
   return !(base.get('devices') ?? '').split(',').some(exists);
 }
 
-/** Meta attributes of a container that hold back its members, with the values that do so. */
-const HOLDS: Readonly<Record<string, (value: string) => boolean>> = {
+/** Meta attributes of a container that stop or unmanage its members, with the values that do so. */
+const RESTRICTIONS: Readonly<Record<string, (value: string) => boolean>> = {
   'target-role': (value) => value.toLowerCase() === 'stopped',
   'is-managed': (value) => booleanValue(value) === false,
   maintenance: (value) => booleanValue(value) === true,
 };
 
-/** A resource that was stopped or unmanaged through one of the change's containers stays so without it. */
-function propagateHolds({ alignment }: Decisions, draft: Draft): void {
+/** If the revert removes a container that was later stopped or unmanaged, its members inherit that setting. */
+function propagateRestrictions({ alignment }: Decisions, draft: Draft): void {
   const survivors = (unit: Unit): Element[] =>
     unit.members('theirs').flatMap((member) => draft.element(member) ?? survivors(member));
   for (const container of alignment.units) {
@@ -78,13 +78,18 @@ function propagateHolds({ alignment }: Decisions, draft: Draft): void {
     const sets = container.childrenIn(['theirs']).filter((set) => isPlainMeta(set.element('theirs')));
     for (const pair of sets.flatMap((set) => set.childrenIn(['theirs']))) {
       const [name = '', value = ''] = ['name', 'value'].map((attribute) => pair.element('theirs')?.get(attribute));
-      if (!Object.hasOwn(HOLDS, name) || !HOLDS[name]?.(value) || !differs(alignment, pair, 'base', 'theirs')) continue;
+      if (
+        !Object.hasOwn(RESTRICTIONS, name) ||
+        !RESTRICTIONS[name]?.(value) ||
+        !differs(alignment, pair, 'base', 'theirs')
+      )
+        continue;
       for (const resource of survivors(container)) setMeta(draft.root, resource, name, value);
     }
   }
 }
 
-const isPlainMeta = (set: Element | undefined): boolean => set?.name === 'meta_attributes' && isHolder(set);
+const isPlainMeta = (set: Element | undefined): boolean => set?.name === 'meta_attributes' && isWrapper(set);
 
 function setMeta(cib: Element, resource: Element, name: string, value: string): void {
   const freeId = (id: string): string => (cib.some((element) => element.id === id) ? freeId(`${id}-0`) : id);

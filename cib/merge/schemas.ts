@@ -8,7 +8,10 @@ import type { Versions } from './conflict.js';
 
 const schemaOf = (cib: Element): string | undefined => cib.get('validate-with');
 
-/** If a side upgraded the schema, upgrade the other versions too: what an upgrade rewrites is no edit. */
+/**
+ * If a side upgraded the schema, upgrade the other versions too, so that the upgrade's transformations do not count as
+ * edits.
+ */
 export function withCommonSchema(cibs: Versions<Element>): Versions<Element> {
   const [mine, theirs] = [schemaOf(cibs.mine), schemaOf(cibs.theirs)];
   const newest = compareSchemas(mine, theirs) > 0 ? mine : theirs;

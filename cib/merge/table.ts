@@ -1,8 +1,8 @@
-/** What identifies each element of a configuration, and what its unit of change is. */
+/** The merge rules for each configuration element: how it is identified, and at what granularity it is merged. */
 import type { Element, Node } from '../xml/element.js';
 import { canonicalValue } from './equivalence.js';
 
-/** Reads one version of a configuration in terms that are the same in all versions. */
+/** Reads one version of a configuration as keys that can be compared between versions. */
 export interface Reader {
   /** The object that an id refers to, whatever this version calls it. */
   target(id: string): string;
@@ -20,8 +20,8 @@ export interface ElementRule {
    * The unit of change.
    * - `whole`: the element with everything in it. Different changes on both sides conflict.
    * - `parts`: each attribute and each child. Deleting the element conflicts with changing any of them.
-   * - `holder`: as `parts`, but the element only holds others. Tools create it with its first child and may
-   *   delete it with its last, so neither is a change of its own.
+   * - `holder`: as `parts`, but the element is only a wrapper. Tools create it with its first child and may
+   *   delete it with its last child, so neither counts as a change.
    */
   readonly unit: 'whole' | 'parts' | 'holder';
   /** The namespace of its name. Set for objects, which are identified by name regardless of their position. */
@@ -46,7 +46,7 @@ export interface ElementRule {
   readonly claim?: Claim;
   /** Attributes that are merged as one value. */
   readonly together?: readonly (readonly string[])[];
-  /** Children whose order has a meaning, and of which it holds between `min` and `max`. */
+  /** The element names of its ordered members, and the allowed number of members. */
   readonly members?: { readonly names: readonly string[]; readonly min: number; readonly max: number };
   /** Both sides can create it independently, and their parts then merge. */
   readonly blends?: true;
@@ -68,7 +68,7 @@ const AGENT = ['class', 'provider', 'type', 'template'];
 const agent: Read = (element, reader) =>
   element.has('template') ? reference('template')(element, reader) : attributes(...AGENT)(element, reader);
 
-/** When a set of name-value pairs applies; empty if always. */
+/** The condition under which an nvpair set applies; empty if it is unconditional. */
 const condition: Read = (set, reader) => {
   if (isUnconditional(set)) return '';
   const rules = set.elements('rule').map((rule) => reader.meaning(rule));
@@ -77,10 +77,13 @@ const condition: Read = (set, reader) => {
 
 export const isUnconditional = (set: Element): boolean => !set.has('id-ref') && !set.has('score') && !set.child('rule');
 
-/** A resource can have only one operation of a name and an interval, whatever its role. */
+/** A resource can have only one operation per name and interval, whatever its role. */
 const schedule = (op: Element): string => `${op.get('name')} ${canonicalValue(op, 'interval', '0')}`;
 
-/** pcs and the move and ban commands derive a constraint's id from its content, and replace it by that content. */
+/**
+ * pcs and the move and ban commands derive a constraint's id from its content, and find the constraint to replace by
+ * its content.
+ */
 export const hasDerivedId = ({ id = '' }: Element): boolean => /^(?:cli|location|colocation|order|ticket)-/.test(id);
 
 /** Identifies a constraint with a derived id by its resources and options. */
@@ -243,10 +246,10 @@ export const labelOf = (node: Node): string =>
 export const nameOf = (object: Element): string => object.get(ruleOf(object).name ?? 'id') ?? '';
 
 /** Whether an element only groups its children. A set with a rule, score or reference has a meaning of its own. */
-export const isHolder = (node: Node): boolean =>
+export const isWrapper = (node: Node): boolean =>
   node.kind === 'element' && ruleOf(node).unit === 'holder' && isUnconditional(node);
 
-/** Sets of name-value pairs. Among those of one element name, the order decides which value counts. */
+/** Sets of name-value pairs. Among sets with the same element name, document order determines precedence. */
 export const NVSETS: ReadonlySet<string> = new Set([
   'cluster_property_set',
   'instance_attributes',

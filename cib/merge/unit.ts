@@ -1,14 +1,14 @@
 import type { Element, Node } from '../xml/element.js';
-import type { Party } from './conflict.js';
+import type { Side } from './conflict.js';
 import type { Doubt } from './pairing.js';
-import { type ElementRule, isHolder, labelOf, NVSETS, nameOf } from './table.js';
+import { type ElementRule, isWrapper, labelOf, NVSETS, nameOf } from './table.js';
 
-export type Version = Party | 'base';
+export type Version = Side | 'base';
 
 export const VERSIONS: readonly Version[] = ['base', 'mine', 'theirs'];
-export const PARTIES: readonly Party[] = ['mine', 'theirs'];
+export const SIDES: readonly Side[] = ['mine', 'theirs'];
 
-export const otherParty = (party: Party): Party => (party === 'mine' ? 'theirs' : 'mine');
+export const otherSide = (side: Side): Side => (side === 'mine' ? 'theirs' : 'mine');
 
 /** One version of a unit. */
 export interface Appearance {
@@ -24,10 +24,10 @@ export class Unit {
   mine: Appearance | undefined = undefined;
   theirs: Appearance | undefined = undefined;
   /** The sides that may have replaced the base's element with a different one. */
-  doubts: Partial<Record<Party, Doubt>> | undefined = undefined;
+  doubts: Partial<Record<Side, Doubt>> | undefined = undefined;
   /** An object that is the same in all versions, in the same place, and refers to the same objects. */
   isUntouched = false;
-  /** It is merged with everything in it: by its rule, or because it is untouched. */
+  /** Whether the whole subtree is merged as one value, because its rule requires that or it is untouched. */
   isWhole: boolean;
 
   /** @param key differs from every other unit's, and from every id */
@@ -42,9 +42,9 @@ export class Unit {
     return this.rule.namespace !== undefined;
   }
 
-  get isHolder(): boolean {
+  get isWrapper(): boolean {
     if (this.isWhole || this.rule.unit !== 'holder') return false;
-    return VERSIONS.every((version) => !this[version] || isHolder(this[version].node));
+    return VERSIONS.every((version) => !this[version] || isWrapper(this[version].node));
   }
 
   /** My version if there is one, else theirs, else the base's. */
@@ -80,13 +80,13 @@ export class Unit {
     const { node, parent } = this[version] ?? this.appearance;
     if (node.kind !== 'element') return [parent?.describe(version), labelOf(node)].filter(Boolean).join(': ');
     if (this.isObject) return `${labelOf(node)} ${nameOf(node)}`;
-    if (!parent || this.isHolder) return parent?.describe(version) ?? '';
+    if (!parent || this.isWrapper) return parent?.describe(version) ?? '';
     return [parent.describe(version), entryName(node)].filter(Boolean).join(': ');
   }
 }
 
 /** Attributes that identify an entry in messages and hold no secret. */
-const NAMING = [
+const IDENTIFYING_ATTRIBUTES = [
   'name',
   'interval',
   'target',
@@ -111,6 +111,6 @@ function entryName(entry: Element): string {
     return `${entry.name} with ${entry.child('rule') ? 'a rule' : `score ${entry.get('score')}`}`;
   }
   const label = entry.name === 'nvpair' ? SETTINGS[entry.parent?.name ?? ''] : undefined;
-  const words = NAMING.flatMap((name) => entry.get(name) ?? []);
+  const words = IDENTIFYING_ATTRIBUTES.flatMap((name) => entry.get(name) ?? []);
   return [label ?? labelOf(entry), ...(words.length > 0 ? words : [entry.id ?? entry.get('id-ref')])].join(' ').trim();
 }

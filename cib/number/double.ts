@@ -1,7 +1,7 @@
 const LEADING_DOUBLE =
   /^[ \t\n\v\f\r]*([+-]?)(?:(inf(?:inity)?)|(nan(?:\(\w*\))?)|0x([\da-f]*)(?:\.([\da-f]*))?(?:p([+-]?\d+))?|(\d+\.?\d*(?:e[+-]?\d+)?|\.\d+(?:e[+-]?\d+)?))/i;
 
-/** The smallest number with full precision; a result below it is taken for an underflow. */
+/** The smallest number with full precision; a result below it is treated as an underflow. */
 const SMALLEST_NORMAL = 2 ** -1022;
 
 /**

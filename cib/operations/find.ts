@@ -27,21 +27,21 @@ export function findLike(
 ): Element | undefined {
   const attributes = search.attributes();
   const testsAttributes = attributes.some(([name]) => name !== 'id');
-  const fits = (element: Element): boolean => {
+  const matches = (element: Element): boolean => {
     if (element === top || element.name !== search.name || (testsAttributes && !canRead(element))) return false;
     for (const [name, value] of attributes) {
       if (!equalIgnoringCase(value, element.get(name))) return false;
     }
     return true;
   };
-  if (search.id === undefined) return first(cib, top, fits);
-  return cib.byFoldedId(search.id).find((element) => fits(element) && isWithin(element, top));
+  if (search.id === undefined) return first(cib, top, matches);
+  return cib.byFoldedId(search.id).find((element) => matches(element) && isWithin(element, top));
 }
 
-function first(cib: Cib, top: Element, fits: (element: Element) => boolean): Element | undefined {
+function first(cib: Cib, top: Element, matches: (element: Element) => boolean): Element | undefined {
   for (const element of top.walk()) {
     cib.chargeVisits(1 + element.flat.length / 2);
-    if (fits(element)) return element;
+    if (matches(element)) return element;
   }
   return undefined;
 }

@@ -62,7 +62,7 @@ function update(change: UpdateContext, top: Element, input: Element): boolean {
   if (!target) return false;
   const scores = request.options?.scoreUpdate ?? false;
   const live: Writer = {
-    set: (element, flat) => editor.setAttributes(element, merged(element, flat, scores)),
+    set: (element, flat) => editor.setAttributes(element, mergeAttributes(element, flat, scores)),
     found: (parent) => editor.recordUnchanged(parent),
     put: (parent, node) => editor.insert(parent, node),
     child: (parent, name, id) => cib.childOf(parent, name, id),
@@ -81,8 +81,8 @@ interface Writer {
   child(parent: Element, name: string, id: string): Element | undefined;
 }
 
-const FRESH: Writer = {
-  set: (element, flat) => void element.flat.splice(0, element.flat.length, ...merged(element, flat, false)),
+const DETACHED_WRITER: Writer = {
+  set: (element, flat) => void element.flat.splice(0, element.flat.length, ...mergeAttributes(element, flat, false)),
   found() {},
   put: (parent, node) => parent.append(node),
   child: (parent, name, id) => parent.child(name, id),
@@ -153,25 +153,25 @@ function keysOf(node: Element | Comment): string[] {
 /** Copy an input element, merging its duplicate children. */
 function mergedCopy(cib: Cib, model: Element): Element {
   const copy = new Element(model.name);
-  mergeInto(cib, copy, model, FRESH);
+  mergeInto(cib, copy, model, DETACHED_WRITER);
   return copy;
 }
 
 /** An element's attributes after an update. Existing ones keep their position, and new ones are appended. */
-function merged(element: Element, flat: readonly string[], scores: boolean): string[] {
+function mergeAttributes(element: Element, flat: readonly string[], scores: boolean): string[] {
   if (element.flat.length === 0) return flat.slice();
   const result = element.flat.slice();
   // Linear searches would be too slow for many attributes.
-  const places =
+  const indexByName =
     flat.length > INDEX_THRESHOLD ? new Map(result.flatMap((name, i) => (i % 2 === 0 ? [[name, i]] : []))) : undefined;
   for (let i = 0; i < flat.length; i += 2) {
     const name = flat[i] as string;
-    const value = scores ? summed(element, name, flat[i + 1] as string) : (flat[i + 1] as string);
+    const value = scores ? applyScoreUpdate(element, name, flat[i + 1] as string) : (flat[i + 1] as string);
     // Updates usually list attributes in the existing order.
-    const at = result[i] === name ? i : places ? (places.get(name) ?? -1) : placeOf(result, name);
+    const at = result[i] === name ? i : indexByName ? (indexByName.get(name) ?? -1) : indexOfName(result, name);
     if (at >= 0) result[at + 1] = value;
     else {
-      places?.set(name, result.length);
+      indexByName?.set(name, result.length);
       result.push(name, value);
     }
   }
@@ -183,13 +183,13 @@ const INDEX_THRESHOLD = 40;
 /** The number of linear searches needed to merge a list, for the work budget. */
 const searches = ({ length }: readonly unknown[]): number => 1 + Math.min(length, INDEX_THRESHOLD);
 
-function placeOf(flat: readonly string[], name: string): number {
+function indexOfName(flat: readonly string[], name: string): number {
   for (let i = 0; i < flat.length; i += 2) if (flat[i] === name) return i;
   return -1;
 }
 
 /** An attribute's new value: `name++` and `name+=N` add to an existing score. */
-function summed(element: Element, name: string, value: string): string {
+function applyScoreUpdate(element: Element, name: string, value: string): string {
   const old = element.get(name);
   if (old === undefined || old === value || !value.startsWith(name)) return value;
   const operator = value.slice(name.length, name.length + 2);

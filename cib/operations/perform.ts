@@ -38,7 +38,8 @@ export async function perform(cib: Cib, request: Request, env: PerformEnv): Prom
  */
 export function performNow(cib: Cib, request: Request, env: PerformEnv): OperationOutput | Promise<OperationOutput> {
   const loading = needsEngine(request) ? loadEngine() : undefined;
-  const begin = () => then(request.origin && env.access?.(cib, request.origin), (may) => run(cib, request, env, may));
+  const begin = () =>
+    then(request.origin && env.access?.(cib, request.origin), (access) => run(cib, request, env, access));
   return loading ? loading.then(begin) : begin();
 }
 

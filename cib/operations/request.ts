@@ -6,7 +6,7 @@ import type { Element } from '../xml/element.js';
  */
 export interface Request {
   readonly operation: Operation;
-  /** Section to work on (`resources`, `status` …); the whole CIB if absent. Excluded by `xpath`. */
+  /** Section to work on (`resources`, `status` …); the whole CIB if absent. Mutually exclusive with `xpath`. */
   readonly section?: string | undefined;
   readonly xpath?: string | undefined;
   /** Input of create, modify, replace, delete, patch and sync. Operations never modify it. */

@@ -32,9 +32,9 @@ export function advance(editor: Editor): void {
 
 /** @throws CibError `old_data` if a change lowered admin_epoch, or epoch within the same admin_epoch */
 export function checkAdvance(before: Version, after: Version): void {
-  const back =
+  const isOlder =
     after.adminEpoch === before.adminEpoch ? after.epoch < before.epoch : after.adminEpoch < before.adminEpoch;
-  if (back) throw new CibError('old_data');
+  if (isOlder) throw new CibError('old_data');
 }
 
 /**
@@ -47,8 +47,8 @@ export function setOrigin(editor: Editor, now: number, origin: Origin | undefine
   editor.setAttribute(root, 'cib-last-written', lastWritten(now));
   // Older schemas do not allow these attributes.
   if (compareSchemas(schema, 'pacemaker-1.2') < 0) return;
-  const marks = { 'update-origin': origin?.node, 'update-client': origin?.client, 'update-user': origin?.user };
-  for (const [name, value] of Object.entries(marks)) {
+  const attributes = { 'update-origin': origin?.node, 'update-client': origin?.client, 'update-user': origin?.user };
+  for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined) editor.removeAttribute(root, name);
     else editor.setAttribute(root, name, value);
   }

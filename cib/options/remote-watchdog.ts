@@ -2,7 +2,7 @@
 import type { Element } from '../xml/element.js';
 import { judgeWatchdogTimeout, watchdogSeconds } from './watchdog.js';
 
-/** A permanent node attribute, set by a remote node while it promises to self-fence: its `SBD_WATCHDOG_TIMEOUT`. */
+/** A permanent node attribute, set by a remote node while it guarantees to self-fence: its `SBD_WATCHDOG_TIMEOUT`. */
 export const WATCHDOG_ATTRIBUTE = 'sbd-watchdog-timeout';
 
 /** @param nodes the CIB's `nodes` */

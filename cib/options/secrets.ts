@@ -1,4 +1,4 @@
-/** The one rule for what is a secret: on screen, and in logs, reports and snapshots. */
+/** Detects and masks secrets, for terminal output, logs, reports and snapshots. */
 import type { Element, Node } from '../xml/element.js';
 
 /** Replaces a secret in any output. */
@@ -100,7 +100,9 @@ export function replaceSecretParts(name: string, value: string, replace: (part: 
   return result + value.slice(end);
 }
 
-/** Finds a mask in a part. Text that a user adds next to a mask can read as more of the secret. */
+/**
+ * Finds the mask within a secret part, because text that a user adds next to the mask may be parsed as the same part.
+ */
 export const MASK = /(?<!\*)\*{6}(?!\*)/;
 
 export const hasMaskedPart = (name: string, value: string): boolean =>

@@ -28,7 +28,7 @@ export function watchdogOption(cib: Element, now: number): string {
 
 /** The cluster nodes to which `fencing-watchdog-timeout` applies; none if it is not set. */
 export function selfFencingNodes(cib: Element, now: number): string[] {
-  // sbd's actual timeout is irrelevant here: a negative option enables watchdog fencing with any.
+  // sbd's actual timeout is irrelevant here: a negative option enables watchdog fencing for any timeout.
   if (fencingWatchdogSeconds(watchdogOption(cib, now), 1) === undefined) return [];
   const listed = watchdogNodes(cib.child('configuration')?.child('resources'));
   return clusterNodes(cib)
@@ -36,7 +36,7 @@ export function selfFencingNodes(cib: Element, now: number): string[] {
     .filter((name) => selfFences(listed, name));
 }
 
-/** The nodes that are configured to self-fence, but do not count as self-fencing. */
+/** The nodes that are configured to self-fence, but are exempt because sbd does not watch them. */
 export function exemptedNodes(cib: Element, now: number): string[] {
   const unwatched = unwatchedNodes(cib);
   return unwatched.length === 0 ? [] : selfFencingNodes(cib, now).filter((name) => unwatched.includes(name));

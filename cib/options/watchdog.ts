@@ -20,7 +20,7 @@ export const msgwaitFor = (watchdog: number): number => 2 * watchdog;
 
 /** The shortest safe timeout for fencing that is known to wait this long. */
 export const withMargin = (wait: number): number => Math.ceil(1.2 * wait);
-/** The `fencing-timeout` to configure for it: never below the default. */
+/** The `fencing-timeout` to configure for this wait: never below the default. */
 export const fencingTimeoutFor = (wait: number): number => Math.max(60, withMargin(wait));
 
 /** A time as sbd and Pacemaker read it: `30`, `30s`, `1min`. Undefined if it is absent, zero or invalid. */
@@ -41,7 +41,7 @@ export function fencingWatchdogSeconds(option: string, sbd: number | undefined):
   return option.trim().startsWith('-') ? 2 * (sbd ?? 0) || undefined : watchdogSeconds(option);
 }
 
-/** The safe `fencing-watchdog-timeout`: sbd takes some seconds to notice before its own timeout begins. */
+/** The safe `fencing-watchdog-timeout`: sbd takes some seconds to detect a failure before its own timeout begins. */
 export const selfFencingTime = (sbd: number): number => sbd + Math.max(sbd, 10);
 
 /**
@@ -57,8 +57,8 @@ export function judgeWatchdogTimeout(fencing: number, sbd: number): WatchdogVerd
 }
 
 /**
- * The host list of the watchdog device, in lower case; empty if all nodes self-fence. It applies wherever the device
- * may run, since all nodes must agree on it.
+ * The host list of the watchdog device, in lower case; empty if all nodes self-fence. The device's placement is
+ * ignored, because all nodes must use the same list.
  */
 export function watchdogNodes(resources: Element | undefined): string[] {
   const device = resources && watchdogDevices(resources)[0];
@@ -84,7 +84,7 @@ const hostLists = (owner: Element): string[] =>
       return (pair.get('name') ?? target?.get('name')) === 'pcmk_host_list' ? (target?.get('value') ?? []) : [];
     });
 
-/** @param nodes of `watchdogNodes` */
+/** @param nodes the result of `watchdogNodes` */
 export const selfFences = (nodes: readonly string[], node: string): boolean =>
   nodes.length === 0 || nodes.includes(node.toLowerCase());
 

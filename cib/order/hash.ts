@@ -19,11 +19,11 @@ export function inHashOrder<T>(entries: Iterable<readonly [string, T]>): (readon
   let count = 0;
   for (const entry of entries) {
     const hash = hashOf(entry[0]);
-    let at = home(hash, table.length);
+    let at = initialSlot(hash, table.length);
     for (let step = 1; table[at]; step++) at = (at + step) & (table.length - 1);
     table[at] = { entry, hash };
     count++;
-    if (table.length <= count + (count >> 4)) table = grown(table, count);
+    if (table.length <= count + (count >> 4)) table = rehash(table, count);
   }
   return table.flatMap((slot) => (slot ? [slot.entry] : []));
 }
@@ -35,12 +35,12 @@ function hashOf(text: string): number {
   return Math.max(2, hash);
 }
 
-function home(hash: number, size: number): number {
+function initialSlot(hash: number, size: number): number {
   return (Math.imul(hash, 11) >>> 0) % (PRIMES[Math.log2(size / MIN_TABLE_SIZE)] ?? size - 1);
 }
 
 /** Rehash into a larger table as GLib does: an entry evicts the occupant of its new slot, which is placed next. */
-function grown<T>(old: Table<T>, count: number): Table<T> {
+function rehash<T>(old: Table<T>, count: number): Table<T> {
   const size = Math.max(MIN_TABLE_SIZE, 2 ** Math.floor(Math.log2(Math.floor(count * 1.333)) + 1));
   const table: Table<T> = [...old, ...new Array(size - old.length).fill(undefined)];
   const settled = new Uint8Array(size);
@@ -49,7 +49,7 @@ function grown<T>(old: Table<T>, count: number): Table<T> {
     let moving = table[i];
     table[i] = undefined;
     while (moving) {
-      let at = home(moving.hash, size);
+      let at = initialSlot(moving.hash, size);
       for (let step = 1; settled[at]; step++) at = (at + step) & (size - 1);
       settled[at] = 1;
       const replaced: Slot<T> | undefined = table[at];

@@ -1,6 +1,6 @@
 /**
- * Sort in place by merging halves, as Pacemaker's lists are sorted (`g_list_sort`): not all of its comparisons are
- * consistent, and then the result depends on which pairs are compared.
+ * Sort in place by merging halves, as Pacemaker's lists are sorted (`g_list_sort`): some of Pacemaker's comparators are
+ * inconsistent, so the result depends on which pairs are compared.
  */
 export function sortAsList<T>(items: T[], compare: (a: T, b: T) => number): T[] {
   if (items.length > 1) sortRange(items, 0, items.length, compare, items.slice());

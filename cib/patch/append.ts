@@ -8,7 +8,8 @@ const ORDERED_PARENT = /\/(group|resource_set)\[@id='([^']*)'\]$/;
 const BEYOND_LAST = 1_000_000;
 
 /**
- * Make members that a patch appends to a group or set come last, even if ACLs hid others from its author.
+ * Make members that a patch appends to a group or set come last, even if ACLs hid other members from the patch's
+ * author.
  * @param after the CIB that the changes lead to, as the author sees it
  */
 export function appendingLast(changes: readonly PatchChange[], after: Element): PatchChange[] {

@@ -64,7 +64,7 @@ export function applyThrough(edits: Edits, root: Element, patch: Patchset | Elem
   }
   const { source, target, digest, changes } = patch instanceof Element ? readPatchset(patch) : patch;
   if (options.checkVersion) checkVersion(root, source, target);
-  new Application(root, edits).run(changes);
+  new PatchApplier(root, edits).run(changes);
   checkDigest(root, digest, options);
 }
 
@@ -107,7 +107,7 @@ interface Pending {
  * Deletions and modifications are applied in order. Creations and moves give final positions, so they are deferred and
  * then applied by ascending position. Until then, moved nodes are parked after their siblings.
  */
-class Application {
+class PatchApplier {
   private readonly pending: Pending[] = [];
 
   private readonly lookup: Lookup;
@@ -165,7 +165,7 @@ class Application {
   }
 
   private deferMove(change: Move): void {
-    const found = this.mustFind(change.path);
+    const found = this.findOrThrow(change.path);
     if (!found.parent) {
       if (change.position === 0) return;
       throw new CibError('diff_failed', 'the root cannot be moved', { path: change.path });
@@ -194,14 +194,14 @@ class Application {
   }
 
   private element(change: { readonly path: string; readonly operation: string }): Element {
-    const { node } = this.mustFind(change.path);
+    const { node } = this.findOrThrow(change.path);
     if (node.kind === 'element') return node;
     throw new CibError('bad_xml_patch', `${change.path} is not an element (${change.operation})`, {
       path: change.path,
     });
   }
 
-  private mustFind(path: string): Found {
+  private findOrThrow(path: string): Found {
     const found = this.lookup.find(path);
     if (!found) throw new CibError('diff_failed', `${path} not found`, { path });
     return found;

@@ -16,12 +16,12 @@ export function diffAttributes(
   const known = new Set<number>();
   const skipBefore = new Set<number>();
   const skipAfter = new Set<number>();
-  const gone: AttributeChange[] = [];
+  const removed: AttributeChange[] = [];
   for (let i = 0; i < before.length; i += 2) {
     const name = before[i] as string;
     const j = indexOfName(after, name);
     if (j < 0) {
-      gone.push({ name });
+      removed.push({ name });
       continue;
     }
     known.add(j);
@@ -41,7 +41,7 @@ export function diffAttributes(
   for (let j = 0; j < after.length; j += 2) {
     if (dirty.has(j) || !known.has(j)) set.push({ name: after[j] as string, value: after[j + 1] as string });
   }
-  return [...set, ...gone];
+  return [...set, ...removed];
 }
 
 function sameFlat(before: readonly string[], after: readonly string[]): boolean {

@@ -1,5 +1,5 @@
 /** The options that `configure commit` and `cib commit` share. */
-import type { Party } from '../../cib/merge/conflict.js';
+import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { whyMissing } from '../../lib/clients/cib/capabilities.js';
@@ -15,7 +15,7 @@ export interface CommitWords {
   /** Commit despite verification errors, and without questions. */
   force: boolean;
   mode?: 'merge' | 'replace';
-  prefer?: Party;
+  prefer?: Side;
   /** Milliseconds. */
   confirmWithin?: number;
   note?: Note;

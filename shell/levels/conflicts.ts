@@ -1,5 +1,5 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
-import type { Conflict, Party, Side } from '../../cib/merge/conflict.js';
+import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Chooser, Question } from '../../lib/editing/commit/conflicts.js';
 import { kindOf } from '../../lib/editing/kinds.js';
@@ -77,9 +77,9 @@ export function chooserFor(session: Session, secret: RegExp | undefined): Choose
   };
 }
 
-function ask(session: Session, question: Question, secret: RegExp | undefined): Promise<Party | 'edit' | undefined> {
+function ask(session: Session, question: Question, secret: RegExp | undefined): Promise<Side | 'edit' | undefined> {
   const { conflict } = question;
-  const lostWith = (winner: Party, whose: string, side: Side): string[] =>
+  const lostWith = (winner: Side, whose: string, side: ConflictValue): string[] =>
     question.discards[winner].map(({ subject, text }) => {
       const value = subject === conflict.subject ? valueText(conflict, side, secret) : undefined;
       const isSetting = value !== undefined && conflict.element.name === 'nvpair';

@@ -1,5 +1,5 @@
 /** The shell's part in a commit: it shows findings, impact and conflicts, and asks about them. */
-import type { Party } from '../../cib/merge/conflict.js';
+import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CommitRequest } from '../../lib/editing/commit/commit.js';
 import type { ConflictPolicy } from '../../lib/editing/commit/conflicts.js';
@@ -94,7 +94,7 @@ function log(session: Session, impact: Impact): void {
 export async function conflictPolicy(
   session: Session,
   line: string,
-  prefer: Party | undefined,
+  prefer: Side | undefined,
 ): Promise<ConflictPolicy> {
   const secret = await secretNames(session);
   const shown = () => import('./conflicts.js');

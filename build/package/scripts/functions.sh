@@ -40,7 +40,7 @@ clone_tree() {
     mv "$2.new" "$2"
 }
 
-# Release 0.1.0 did not retain itself. Its launcher first looks for a daemon beside its own executable, so links
+# Release 0.1.0 kept no copy of its build. Its launcher first looks for a daemon beside its own executable, so links
 # there keep it from respawning the daemons of the new build.
 retain_unversioned_build() {
     old=$prefix/lib/metronome kept=$prefix/lib/metronome-builds/0.1.0
@@ -54,7 +54,7 @@ retain_unversioned_build() {
     done
 }
 
-# Daemons run from this copy, so installing the next version changes nothing under them.
+# Daemons run from this copy, so installing the next version does not affect them.
 retain_build() {
     kept=$prefix/lib/metronome-builds/$(cat "$prefix/lib/metronome/build-id")
     [ -d "$kept" ] || clone_tree "$prefix/lib/metronome" "$kept"

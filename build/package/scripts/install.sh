@@ -73,7 +73,7 @@ copy_system_files() {
     done
 }
 
-# A file that differs was edited, or belongs to another package by now. Arguments: our tree, and where it was copied.
+# A file that differs was edited, or belongs to another package now. Arguments: our tree, and where it was copied.
 remove_files() {
     find "$1" ! -type d -printf '%P\n' | while read -r file; do
         case $file in

@@ -12,7 +12,7 @@ import { intervalOf } from './operation.js';
 /** The OCF results "invalid parameter" and "not configured". */
 const PARAMETER_ERRORS: ReadonlySet<number> = new Set([2, 6]);
 
-/** Whether a history entry reports invalid parameters, and the resource has other parameters by now. */
+/** Whether a history entry reports invalid parameters, and the resource's parameters have changed since. */
 export function isCorrectedError(cluster: Cluster, nodeName: string, historyId: string, entry: Element): boolean {
   if (!PARAMETER_ERRORS.has(int(entry.get('rc-code'), 0))) return false;
   const primitive = primitivesOf(cluster).find(({ xml }) => xml.id === withoutInstance(historyId));

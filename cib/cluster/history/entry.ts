@@ -27,14 +27,14 @@ export function entryIds({ resource, task, interval, failed, attributes }: Recor
   return [interval > 0 ? key : last];
 }
 
-const NO_PARAMETER = new Set(['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip']);
+const NON_PARAMETERS = new Set(['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip']);
 
 /** The action attributes that a digest covers: the parameters, and the timeout of a recurring operation. */
 export function digestedParameters(attributes: ReadonlyMap<string, string>): Map<string, string> {
   const recurring = (attributes.get('CRM_meta_interval') ?? '0') !== '0';
-  const counts = (name: string): boolean =>
-    name.startsWith('CRM_meta_') ? recurring && name === 'CRM_meta_timeout' : !NO_PARAMETER.has(name);
-  return new Map([...attributes].filter(([name]) => counts(name)));
+  const isDigested = (name: string): boolean =>
+    name.startsWith('CRM_meta_') ? recurring && name === 'CRM_meta_timeout' : !NON_PARAMETERS.has(name);
+  return new Map([...attributes].filter(([name]) => isDigested(name)));
 }
 
 /** The parameter digest that history entries record. */

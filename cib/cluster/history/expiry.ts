@@ -54,9 +54,9 @@ function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperatio
 }
 
 /**
- * Two failures must not expire before their recovery. After a lost connection, the node would look online, and every
- * action there would fail. A failed migration has no fail count, so with a clock that is behind it would expire at
- * once, and be repeated for ever. Pacemaker lets both expire.
+ * Two kinds of failure must not expire before their recovery. After a lost connection, the node would look online, and
+ * every action there would fail. A failed migration has no fail count, so with a clock that is behind it would expire
+ * at once, and be repeated for ever. Pacemaker lets both expire.
  */
 function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
   const applies = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');

@@ -11,7 +11,8 @@ import { unpackResource } from '../resource.js';
 /** Finds the resource for a history id on a node. For an anonymous clone, it takes a free instance or creates one. */
 export function findByHistory(cluster: Cluster, node: Node, id: string): Resource | undefined {
   let resource = findResource(cluster, id);
-  // An orphaned replica has the history id of the remaining ones. Pacemaker gives it their history if it is read first.
+  // An orphaned replica shares its history id with the remaining replicas. If the orphan is unpacked first, Pacemaker
+  // assigns their history to it.
   if (resource?.removed && cluster.safeguards) resource = anonymousReplicaOn(node, id) ?? resource;
   let top: Resource | undefined;
   if (resource) {

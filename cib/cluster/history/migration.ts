@@ -15,7 +15,7 @@ const operationsOn = (cluster: Cluster, id: string, node: string): IterableItera
   cluster.history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
 
 /** The only matching entry; undefined if there are several. */
-function only(entries: Iterable<Element>, matches: (entry: Element) => boolean): Element | undefined {
+function findUnique(entries: Iterable<Element>, matches: (entry: Element) => boolean): Element | undefined {
   let found: Element | undefined;
   for (const entry of entries) {
     if (!matches(entry)) continue;
@@ -47,13 +47,13 @@ function routeOf({ resource, node, xml }: HistoryOperation, end: 'source' | 'tar
 }
 
 const migrateFrom = ({ resource }: HistoryOperation, { source, target }: Route): Element | undefined =>
-  only(
+  findUnique(
     operationsOn(resource.cluster, resource.id, target),
     (entry) => entry.get('operation') === 'migrate_from' && entry.get('migrate_source') === source,
   );
 
 const migrateTo = ({ resource }: HistoryOperation, { source, target }: Route): Element | undefined =>
-  only(
+  findUnique(
     operationsOn(resource.cluster, resource.id, source),
     (entry) => entry.get('operation') === 'migrate_to' && entry.get('migrate_target') === target,
   );
@@ -74,7 +74,7 @@ function changedAfter({ cluster, id }: Resource, node: string, entry: Element): 
 
 /** A later monitor found the resource not running on that node. */
 function foundStoppedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
-  const monitor = only(operationsOn(cluster, id, node), (other) => other.get('operation') === 'monitor');
+  const monitor = findUnique(operationsOn(cluster, id, node), (other) => other.get('operation') === 'monitor');
   return monitor !== undefined && endedWith(monitor, Exit.notRunning) && followsMigration(monitor, entry, cluster);
 }
 
@@ -94,7 +94,7 @@ function foundRunningAfter(resource: Resource, node: string, entry: Element): bo
       other.get('operation') === 'monitor' &&
       intervalOf(other) === 0 &&
       endedWith(other, Exit.ok) &&
-      // An old probe stays as the last failure, and the order of two former DCs' terms is unknown.
+      // An old probe persists as the last-failure entry, and entries from two former DC terms cannot be ordered.
       !changedAfter(resource, node, other) &&
       !stoppedBefore.some((stopped) => followsMigration(stopped, other, cluster)) &&
       followsMigration(other, entry, cluster),
@@ -119,25 +119,33 @@ function unknownOn({ cluster, id }: Resource, node: string): boolean {
   return true;
 }
 
-/** The last operation where the resource counts as active is a migration to a node that is not online. */
+/**
+ * Whether, on a node where the resource counts as active, its last operation migrated it to an offline or unclean node.
+ */
 export function mayHaveMigratedAway(resource: Resource): boolean {
   const { cluster, id, activeNodes } = resource;
   return activeNodes.some(({ name }) => {
-    const to = only(operationsOn(cluster, id, name), (entry) => entry.get('operation') === 'migrate_to');
+    const to = findUnique(operationsOn(cluster, id, name), (entry) => entry.get('operation') === 'migrate_to');
     if (!to || changedAfter(resource, name, to)) return false;
     const target = findNode(cluster, to.get('migrate_target') ?? '');
     return !target?.online || target.unclean;
   });
 }
 
-/** @param entry the `lrm_resource` on the node, which names the source of a migration that no operation has followed */
+/**
+ * Records an incoming migration.
+ * @param entry the node's `lrm_resource`, which names the migration source until the next operation on this node
+ */
 export function noteArriving(resource: Resource, node: Node, entry: Element): void {
   const id = entry.get(MIGRATION_SOURCE);
   const source = id ? findNodeBy(resource.cluster, id, undefined) : undefined;
   if (source) node.arriving.set(resource, source);
 }
 
-/** Called once all nodes' states are known. A lost source reports no result, and those here are older than its migration. */
+/**
+ * Stops resources that were migrating to this node from a lost node. The source cannot report a result, and this node's
+ * history predates the migration. Called once all node states are known.
+ */
 export function stopArrivalsFromLostNodes(node: Node): void {
   for (const [resource, source] of node.arriving) if (source.unclean || source.remoteReset) requireStop(resource, node);
 }
@@ -151,14 +159,14 @@ function failMigration(resource: Resource): void {
 
 /**
  * A remote node counts as offline until its own history is unpacked, which is after that of the cluster nodes.
- * Pacemaker therefore overlooks the copy there, and can start a second one.
+ * Pacemaker therefore overlooks the active instance there, and can start a second one.
  */
 function deferIfRemote(resource: Resource, node: Node | undefined): void {
   if (node && node.kind !== 'cluster' && !node.historyUnpacked && !unknownOn(resource, node.name))
     node.migrated.push(resource);
 }
 
-/** Called once the state of a remote node is known. */
+/** Marks migrated resources as active on a remote node, once the node's state is known. */
 export function addMigrated(node: Node): void {
   if (!node.online && !node.unclean) return;
   for (const resource of node.migrated) {

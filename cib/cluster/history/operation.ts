@@ -159,5 +159,5 @@ const [BLANK, ZERO, NINE, COLON] = [32, 48, 57, 58];
 export const endedWith = (xml: Element, exit: number): boolean =>
   int32(xml.get('rc-code'), Exit.error) === exit && int32(xml.get('op-status'), Execution.error) === Execution.done;
 
-/** Attribute of a failed stop, whose entry replaces those that showed the instance's role. */
+/** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';

@@ -23,21 +23,28 @@ export function compareAge(a: Element, b: Element, logger: ClusterLog): number {
   return compareTransition(a, b, callA, callB);
 }
 
-/** Marks the `node_state` of the DC with its term, which its transition keys end with. */
+/** Attribute of the DC's `node_state`: the id of its term, which is the last field of its transition keys. */
 export const TERM_ATTRIBUTE = 'dc-term';
 /** Marks the `lrm_resource` of a migration's target, until an operation there shows the resource's state. */
 export const MIGRATION_SOURCE = 'migration-source';
 
 /**
- * Whether an entry is newer than half of a migration, which may be another node's. The clocks of two nodes need not
- * agree, so they decide only without the safeguards.
+ * Whether an entry is newer than a `migrate_to` or `migrate_from` entry, possibly from another node. Node clocks may
+ * differ, so with safeguards enabled, transition numbers take precedence over timestamps.
  */
-export function followsMigration(entry: Element, half: Element, cluster: Cluster): boolean {
-  const [ours, theirs] = [transitionOf(entry), transitionOf(half)];
-  if (!cluster.safeguards || isSameNode(entry, half) || !ours || !theirs || ours.number < 0 || theirs.number < 0)
-    return compareAge(entry, half, cluster) > 0;
+export function followsMigration(entry: Element, migrationStep: Element, cluster: Cluster): boolean {
+  const [ours, theirs] = [transitionOf(entry), transitionOf(migrationStep)];
+  if (
+    !cluster.safeguards ||
+    isSameNode(entry, migrationStep) ||
+    !ours ||
+    !theirs ||
+    ours.number < 0 ||
+    theirs.number < 0
+  )
+    return compareAge(entry, migrationStep, cluster) > 0;
   if (entry.parent?.get(MIGRATION_SOURCE)) return false;
-  // A DC's transitions do not overlap. Only the mark above can order entries from two former terms.
+  // A DC's transitions do not overlap. Only `MIGRATION_SOURCE` can order entries from two former terms.
   return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== currentTerm(cluster.cib);
 }
 

@@ -43,7 +43,7 @@ function remapExit(operation: HistoryOperation, progress: HistoryProgress, expir
     case Exit.ok:
       if (!probe || expected !== Exit.notRunning) break;
       operation.execution = Execution.done;
-      foundActive(operation, 'active');
+      logFoundActive(operation, 'active');
       break;
     case Exit.notRunning:
       if (!probe && expected !== exit && resource.managed) break;
@@ -55,7 +55,7 @@ function remapExit(operation: HistoryOperation, progress: HistoryProgress, expir
     case Exit.runningPromoted:
       if (probe && exit !== expected) {
         operation.execution = Execution.done;
-        foundActive(operation, 'active and promoted');
+        logFoundActive(operation, 'active and promoted');
       }
       if (!expired || exit === expected) resource.role = Role.promoted;
       break;
@@ -80,7 +80,7 @@ function remapExit(operation: HistoryOperation, progress: HistoryProgress, expir
   }
 }
 
-function foundActive({ resource, node, xml }: HistoryOperation, how: string): void {
+function logFoundActive({ resource, node, xml }: HistoryOperation, how: string): void {
   const text = `Probe found ${resource.id} ${how} on ${node.name} at ${changeTime(xml)}`;
   note(resource.cluster, 'info', SOURCE, text);
 }

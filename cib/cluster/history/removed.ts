@@ -9,7 +9,7 @@ import { createNode, findNode } from '../nodes.js';
 import { unpackResource } from '../resource.js';
 import { contain, linkRemoteNode } from '../resources.js';
 
-/** A resource that is in the history, but no longer (or not as such) in the configuration. */
+/** Creates an orphaned resource for a history entry that matches no configured primitive. */
 export function removedResource(cluster: Cluster, id: string, entry: Element): Resource | undefined {
   const xml = entry.cloneShallow();
   xml.name = 'primitive';

@@ -39,7 +39,7 @@ export const cloneReader: KindReader<Clone> = {
     clone.meta.set('globally-unique', String(clone.unique));
     checkInstances(clone.id, clone.cloneMax);
     // With clone-max=0 there is still one instance, which is never started.
-    for (let made = 0; made < Math.max(1, clone.cloneMax); made++) {
+    for (let count = 0; count < Math.max(1, clone.cloneMax); count++) {
       if (!addInstance(clone, build)) return false;
     }
     return true;
@@ -54,12 +54,15 @@ const childOf = (xml: Element): Element | undefined => {
 function readOptions(clone: Clone): void {
   const { meta, cluster } = clone;
   if (clone.promotable) {
-    clone.promotedMax = atLeast0(meta.get('promoted-max') ?? legacy(clone, 'promoted-max', 'master-max'), 1);
-    const perNode = meta.get('promoted-node-max') ?? legacy(clone, 'promoted-node-max', 'master-node-max');
-    clone.promotedNodeMax = atLeast0(perNode, 1);
+    clone.promotedMax = parseNonNegative(
+      meta.get('promoted-max') ?? readLegacyOption(clone, 'promoted-max', 'master-max'),
+      1,
+    );
+    const perNode = meta.get('promoted-node-max') ?? readLegacyOption(clone, 'promoted-node-max', 'master-node-max');
+    clone.promotedNodeMax = parseNonNegative(perNode, 1);
   }
-  clone.cloneNodeMax = atLeast0(meta.get('clone-node-max'), 1);
-  clone.cloneMax = atLeast0(meta.get('clone-max'), Math.max(1, cluster.nodes.length));
+  clone.cloneNodeMax = parseNonNegative(meta.get('clone-node-max'), 1);
+  clone.cloneMax = parseNonNegative(meta.get('clone-max'), Math.max(1, cluster.nodes.length));
   clone.ordered = isTrue(meta.get('ordered'));
   clone.interleave = isTrue(meta.get('interleave'));
   if (!clone.unique && clone.cloneNodeMax > 1) {
@@ -69,7 +72,7 @@ function readOptions(clone: Clone): void {
   }
 }
 
-function legacy({ meta, id, cluster }: Clone, name: string, oldName: string): string | undefined {
+function readLegacyOption({ meta, id, cluster }: Clone, name: string, oldName: string): string | undefined {
   const value = meta.get(oldName);
   if (value === undefined) return undefined;
   const text = `Support for the ${oldName} meta-attribute (such as in ${id}) is deprecated and will be removed in a future release. Use the ${name} meta-attribute instead.`;
@@ -78,8 +81,8 @@ function legacy({ meta, id, cluster }: Clone, name: string, oldName: string): st
 }
 
 /** Parses an integer. A negative or invalid value gives 0, and an absent one the default. */
-function atLeast0(text: string | undefined, byDefault: number): number {
-  return text === undefined ? byDefault : intAtLeast(0, text);
+function parseNonNegative(text: string | undefined, defaultValue: number): number {
+  return text === undefined ? defaultValue : intAtLeast(0, text);
 }
 
 /** Creates another instance. Instances beyond clone-max are marked as removed. */

@@ -20,7 +20,7 @@ export const ActionFlag = {
   /** No agent is run. */
   pseudo: 1 << 0,
   runnable: 1 << 1,
-  /** Need not be done. */
+  /** The action does not have to run. */
   optional: 1 << 2,
   alwaysInGraph: 1 << 3,
   /** Can be a part of a live migration. */
@@ -72,7 +72,7 @@ export class Action {
   /** Parameters of this action alone. */
   extra: ReadonlyMap<string, string> = NO_PAIRS;
 
-  /** Actions before and after it, the latest relation last. Pacemaker's lists go from the latest to the first. */
+  /** Predecessors and successors, oldest relation first. Pacemaker's lists are in the reverse order. */
   before: RelatedAction[] = [];
   readonly after: RelatedAction[] = [];
   /** The combined ordering flags for each successor. Built only when there are many successors. */
@@ -208,44 +208,44 @@ export interface RelatedAction {
 /** A bit mask of how the `first` action of an ordering affects its `then` action. */
 export const OrderingFlag = {
   none: 0,
-  /** First runs before then, if both run. */
+  /** `first` runs before `then`, if both run. */
   ordered: 1 << 0,
-  /** Only if first cannot be part of a live migration. */
+  /** Applies only if `first` cannot be part of a live migration. */
   ifFirstUnmigratable: 1 << 1,
-  /** If then is required, so is first. */
+  /** If `then` is required, so is `first`. */
   thenImpliesFirst: 1 << 4,
-  /** If first is required, so is then. */
+  /** If `first` is required, so is `then`. */
   firstImpliesThen: 1 << 5,
   promotedThenImpliesFirst: 1 << 6,
-  /** First runs only if then can run and migrate; required if then is. */
+  /** `first` is runnable only if `then` is runnable and migratable, and is required if `then` is required. */
   unmigratableThenBlocks: 1 << 7,
-  /** Then runs only if first can. */
+  /** `then` is runnable only if `first` is runnable. */
   unrunnableFirstBlocks: 1 << 8,
-  /** If first cannot run, then becomes a real action. */
+  /** If `first` is unrunnable, `then` becomes a real action. */
   firstElseThen: 1 << 9,
   firstImpliesSameNodeThen: 1 << 10,
   nestedRemoteProbe: 1 << 11,
   /** Restart of a primitive, or stop of neighbours in a group. */
   intermediateStop: 1 << 12,
-  /** Not at the same time, in either order. */
+  /** The actions may run in either order, but not concurrently. */
   serialize: 1 << 14,
   ifOnSameNode: 1 << 15,
   thenImpliesFirstInGraph: 1 << 16,
   firstImpliesThenInGraph: 1 << 17,
   asymmetric: 1 << 20,
   ifOnSameNodeOrTarget: 1 << 21,
-  /** Then runs if enough instances of first can. */
+  /** `then` is runnable if enough instances of `first` are runnable. */
   minRunnable: 1 << 22,
   ifRequiredOnSameNode: 1 << 23,
-  /** Even if first runs on the guest node that then creates. */
+  /** Applies even if `first` runs on the guest node that `then` creates. */
   guestAllowed: 1 << 24,
-  /** If then becomes required, first becomes optional. */
+  /** If `then` becomes required, `first` becomes optional. */
   thenCancelsFirst: 1 << 25,
 } as const;
 
 /**
- * An ordering between actions that may not exist yet: each side is an action, or a resource and the
- * name of an operation (of a clone or group also running, stopped, promoted, demoted).
+ * An ordering between actions that may not exist yet: each side is an action, or a resource and the name of an
+ * operation (for a clone or group, this includes running, stopped, promoted, demoted).
  */
 export interface Ordering {
   readonly id: number;

@@ -9,17 +9,17 @@ export const candidate = (node: Node, score = node.score): Candidate => ({ node,
 class NodeList {
   readonly nodes: readonly Node[];
   /** Index in the list, by node serial. */
-  private readonly places: (number | undefined)[] = [];
-  private readonly longer = new Map<Node, NodeList>();
+  private readonly indexBySerial: (number | undefined)[] = [];
+  private readonly extended = new Map<Node, NodeList>();
   private lastAdded: Node | undefined;
-  private lastLonger: NodeList | undefined;
+  private lastExtended: NodeList | undefined;
 
   private constructor(nodes: readonly Node[]) {
     this.nodes = nodes;
     for (let i = 0; i < nodes.length; i++) {
       const { serial } = nodes[i] as Node;
-      while (this.places.length <= serial) this.places.push(undefined);
-      this.places[serial] = i;
+      while (this.indexBySerial.length <= serial) this.indexBySerial.push(undefined);
+      this.indexBySerial[serial] = i;
     }
   }
 
@@ -28,7 +28,7 @@ class NodeList {
   private static readonly singles = new WeakMap<Node, NodeList>();
 
   placeOf({ serial }: Node): number | undefined {
-    return this.places[serial];
+    return this.indexBySerial[serial];
   }
 
   /** The last result of `of`. Most resources pass the cluster's node array, which can grow. */
@@ -45,17 +45,17 @@ class NodeList {
 
   with(node: Node): NodeList {
     // Fast path: the next resource usually adds the same node.
-    if (this.lastAdded === node && this.lastLonger) return this.lastLonger;
-    const known = this === NodeList.empty ? NodeList.singles : this.longer;
-    let longer = known.get(node);
-    if (!longer) {
-      longer = new NodeList([...this.nodes, node]);
-      known.set(node, longer);
+    if (this.lastAdded === node && this.lastExtended) return this.lastExtended;
+    const known = this === NodeList.empty ? NodeList.singles : this.extended;
+    let extended = known.get(node);
+    if (!extended) {
+      extended = new NodeList([...this.nodes, node]);
+      known.set(node, extended);
     }
-    if (this === NodeList.empty) return longer;
+    if (this === NodeList.empty) return extended;
     this.lastAdded = node;
-    this.lastLonger = longer;
-    return longer;
+    this.lastExtended = extended;
+    return extended;
   }
 
   without(node: Node): NodeList {
@@ -93,28 +93,28 @@ export class Candidates {
 
   /** Undefined if the node is not a candidate. */
   scoreOn(node: Node): number | undefined {
-    const place = this.list.placeOf(node);
-    return place === undefined ? undefined : this.scores[place];
+    const index = this.list.placeOf(node);
+    return index === undefined ? undefined : this.scores[index];
   }
 
   get(node: Node): Candidate | undefined {
-    const place = this.list.placeOf(node);
-    return place === undefined ? undefined : new CandidateView(this, place);
+    const index = this.list.placeOf(node);
+    return index === undefined ? undefined : new CandidateView(this, index);
   }
 
-  at(place: number): Candidate {
-    return new CandidateView(this, place);
+  at(index: number): Candidate {
+    return new CandidateView(this, index);
   }
 
   set(node: Node, { score, count, probe }: Candidate): void {
-    let place = this.list.placeOf(node);
-    if (place === undefined) {
-      place = this.list.nodes.length;
+    let index = this.list.placeOf(node);
+    if (index === undefined) {
+      index = this.list.nodes.length;
       this.list = this.list.with(node);
     }
-    this.scores[place] = score;
-    this.setCount(place, count);
-    this.setProbe(place, probe);
+    this.scores[index] = score;
+    this.setCount(index, count);
+    this.setProbe(index, probe);
   }
 
   /** Adds the missing nodes with their initial scores. */
@@ -128,35 +128,35 @@ export class Candidates {
   }
 
   delete(node: Node): void {
-    const place = this.list.placeOf(node);
-    if (place === undefined) return;
+    const index = this.list.placeOf(node);
+    if (index === undefined) return;
     this.list = this.list.without(node);
-    for (const column of [this.scores, this.counts, this.probes]) column.splice(place, 1);
+    for (const column of [this.scores, this.counts, this.probes]) column.splice(index, 1);
   }
 
-  countAt(place: number): number {
-    return this.counts[place] ?? 0;
+  countAt(index: number): number {
+    return this.counts[index] ?? 0;
   }
 
-  setCount(place: number, count: number): void {
+  setCount(index: number, count: number): void {
     if (count === 0 && this.counts.length === 0) return;
     for (let i = this.counts.length; i < this.size; i++) this.counts.push(0);
-    this.counts[place] = count;
+    this.counts[index] = count;
   }
 
-  probeAt(place: number): Probe {
-    return this.probes[place] ?? (this.nodes[place] as Node).probe;
+  probeAt(index: number): Probe {
+    return this.probes[index] ?? (this.nodes[index] as Node).probe;
   }
 
-  setProbe(place: number, probe: Probe): void {
+  setProbe(index: number, probe: Probe): void {
     const { nodes } = this;
-    if (this.probes.length === 0 && probe === (nodes[place] as Node).probe) return;
+    if (this.probes.length === 0 && probe === (nodes[index] as Node).probe) return;
     for (let i = this.probes.length; i < nodes.length; i++) this.probes.push((nodes[i] as Node).probe);
-    this.probes[place] = probe;
+    this.probes[index] = probe;
   }
 
   values(): Candidate[] {
-    return this.scores.map((_, place) => new CandidateView(this, place));
+    return this.scores.map((_, index) => new CandidateView(this, index));
   }
 
   copy(): Candidates {
@@ -173,28 +173,28 @@ export class Candidates {
 class CandidateView implements Candidate {
   constructor(
     private readonly list: Candidates,
-    private readonly place: number,
+    private readonly index: number,
   ) {}
   get node(): Node {
-    return this.list.nodes[this.place] as Node;
+    return this.list.nodes[this.index] as Node;
   }
   get score(): number {
-    return this.list.scores[this.place] as number;
+    return this.list.scores[this.index] as number;
   }
   set score(score: number) {
-    this.list.scores[this.place] = score;
+    this.list.scores[this.index] = score;
   }
   get count(): number {
-    return this.list.countAt(this.place);
+    return this.list.countAt(this.index);
   }
   set count(count: number) {
-    this.list.setCount(this.place, count);
+    this.list.setCount(this.index, count);
   }
   get probe(): Probe {
-    return this.list.probeAt(this.place);
+    return this.list.probeAt(this.index);
   }
   set probe(probe: Probe) {
-    this.list.setProbe(this.place, probe);
+    this.list.setProbe(this.index, probe);
   }
 }
 
@@ -210,8 +210,8 @@ export function prefer(resource: Resource, node: Node, score: number, cause: Cau
   for (const child of resource.children) prefer(child, node, score, cause);
   resource.cluster.scoreTrace?.add(resource, node, score, cause);
   const { candidates } = resource;
-  const place = candidates.placeOf(node);
-  if (place !== undefined) candidates.scores[place] = addScores(candidates.scores[place] as number, score);
+  const index = candidates.placeOf(node);
+  if (index !== undefined) candidates.scores[index] = addScores(candidates.scores[index] as number, score);
   else {
     resource.cluster.scoreTrace?.add(resource, node, node.score, { source: 'node' });
     candidates.set(node, candidate(node, addScores(node.score, score)));

@@ -11,7 +11,7 @@ export interface LogEntry {
   readonly level: 'error' | 'warning' | 'notice' | 'info' | 'debug';
   readonly source: string;
   readonly text: string;
-  /** Reports a legacy name that still works. It is no reason to reject a configuration. */
+  /** Reports a legacy name that still works. This does not make the configuration invalid. */
   readonly legacy?: true;
   /** The finding that this line reports. */
   readonly finding?: Finding;

@@ -37,7 +37,7 @@ export interface ResourceChange {
   readonly role: Role;
   readonly nextRole: Role;
   readonly reason: string | undefined;
-  /** It should happen, but cannot. */
+  /** The change is required but unrunnable. */
   readonly blocked: boolean;
 }
 

@@ -41,7 +41,7 @@ export interface Node {
   historyUnpacked: boolean;
   /** Resources that an unfinished migration may have left on this remote node, noted before its state was known. */
   readonly migrated: Resource[];
-  /** Resources that were migrating here and have had no operation here since, with the node that they come from. */
+  /** The source node of each incoming migration, until the resource's next operation on this node. */
   readonly arriving: Map<Resource, Node>;
 
   /** Node attributes, including built-in ones such as `#uname`. Transient values override permanent ones. */
@@ -53,7 +53,7 @@ export interface Node {
   readonly running: Resource[];
   /** Assigned here by the placement, in order. */
   readonly assigned: Resource[];
-  /** The number of further resources that would be assigned here by now, if the CIB is only a part of the cluster's. */
+  /** When scheduling a partial CIB, the number of omitted resources that would already be assigned to this node. */
   omittedLoad: number;
   /** The sum of the active resources' priorities, for priority-fencing-delay. */
   priority: number;

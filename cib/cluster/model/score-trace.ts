@@ -32,7 +32,7 @@ export interface Cause {
   readonly id?: string | undefined;
   /** The other resource of a colocation. */
   readonly other?: string | undefined;
-  /** Facts that are known only while the score is given. */
+  /** Details that are available only at the time the score is applied. */
   readonly detail?: string | undefined;
 }
 
@@ -70,8 +70,9 @@ export class ScoreTrace {
 
   addChanges(resource: Resource, before: Scores, cause: Cause, to: Contribution['to'] = 'placement'): void {
     for (const { node, score } of resource.candidates.values()) {
-      const was = before.get(node) ?? 0;
-      if (score !== was) this.add(resource, node, Math.abs(score) >= INFINITY_SCORE ? score : score - was, cause, to);
+      const previous = before.get(node) ?? 0;
+      if (score !== previous)
+        this.add(resource, node, Math.abs(score) >= INFINITY_SCORE ? score : score - previous, cause, to);
     }
   }
 

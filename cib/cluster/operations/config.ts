@@ -25,11 +25,11 @@ const NONE: readonly OperationConfig[] = [];
 /** Configured operations of a resource, in order; read once for all instances of a clone. */
 export function configuredOperations(resource: Resource): readonly OperationConfig[] {
   // Cached, because each of the resource's actions needs it.
-  resource.configured ??= configuredIn(resource);
+  resource.configured ??= readOperations(resource);
   return resource.configured;
 }
 
-function configuredIn({ operations, cluster }: Resource): readonly OperationConfig[] {
+function readOperations({ operations, cluster }: Resource): readonly OperationConfig[] {
   if (!operations) return NONE;
   const { configurationCache, runCache } = cluster;
   const known = configurationCache.operations.get(operations) ?? runCache.operations.get(operations);
@@ -62,12 +62,12 @@ export function findConfig(
   includeDisabled = true,
 ): OperationConfig | undefined {
   const configs = configuredOperations(resource);
-  const found = exact(configs, name, interval, includeDisabled);
+  const found = findExact(configs, name, interval, includeDisabled);
   if (found || (name !== 'migrate_to' && name !== 'migrate_from')) return found;
-  return exact(configs, 'migrate', 0, includeDisabled);
+  return findExact(configs, 'migrate', 0, includeDisabled);
 }
 
-function exact(
+function findExact(
   configs: readonly OperationConfig[],
   name: string,
   interval: number,

@@ -19,9 +19,9 @@ import { findConfig } from './config.js';
 import { metaOf } from './shared-meta.js';
 
 /** Attributes that digests exclude. */
-const NO_PARAMETER = /^(?:CRM_meta_.*|id|crm_feature_set|op-digest|on_node|on_node_uuid|pcmk_external_ip)$/s;
+const NON_PARAMETER = /^(?:CRM_meta_.*|id|crm_feature_set|op-digest|on_node|on_node_uuid|pcmk_external_ip)$/s;
 const TIMEOUT = 'CRM_meta_timeout';
-/** From this feature set on, secure digests are of all parameters but the secret ones. */
+/** From this feature set on, secure digests cover all parameters except the secret ones. */
 const FULL_SECURE_DIGEST_SINCE = '3.16.0';
 
 /** MD5 of parameters, in the form in which the cluster records it. */
@@ -121,7 +121,7 @@ function merged(...tables: Iterable<readonly [string, string]>[]): Map<string, s
 /** The parameters that a digest covers, and the digest. A recurring operation includes its timeout. */
 function filterAndDigest(all: Pairs, interval: number, timeout: string | undefined): AgentParameters {
   const kept = new Map<string, string>();
-  for (const [name, value] of all) if (!NO_PARAMETER.test(name)) kept.set(name, value);
+  for (const [name, value] of all) if (!NON_PARAMETER.test(name)) kept.set(name, value);
   const overridden = all.get(TIMEOUT) ?? timeout;
   if (interval !== 0 && overridden !== undefined) kept.set(TIMEOUT, overridden);
   return { parameters: kept, digest: parameterDigest(kept) };
@@ -142,7 +142,7 @@ function cachedDigest(
 }
 
 /** The list begins and ends with a space, which must not select a parameter whose name is empty. */
-const namesIn = (operation: Element, attribute: string): string[] | undefined =>
+const parseNameList = (operation: Element, attribute: string): string[] | undefined =>
   operation.get(attribute)?.split(' ').filter(Boolean);
 
 function restartPart(
@@ -151,7 +151,7 @@ function restartPart(
   expired: ReadonlySet<Element>,
 ): ReadonlyMap<string, string> | undefined {
   if (!operation || !(operation.has('op-restart-digest') || expired.has(operation))) return undefined;
-  const listed = namesIn(operation, 'op-force-restart');
+  const listed = parseNameList(operation, 'op-force-restart');
   return listed ? new Map([...all].filter(([name]) => listed.includes(name))) : all;
 }
 
@@ -162,13 +162,13 @@ function securePart(
   { operation, overrides }: DigestQuery,
 ): Map<string, string> {
   const old = compareVersions(featureSetOf(resource, operation), FULL_SECURE_DIGEST_SINCE) < 0;
-  const secret = operation ? namesIn(operation, 'op-secure-params') : ['passwd', 'password', 'user'];
+  const secret = operation ? parseNameList(operation, 'op-secure-params') : ['passwd', 'password', 'user'];
   const fencing = agentCapabilities(resource.xml.get('class')).fencing;
   const kept = new Map<string, string>();
   for (const [name, value] of old ? [...(overrides ?? []), ...own] : all) {
     // The secure digest has never included the timeout.
     if (name === TIMEOUT || secret?.includes(name) || kept.has(name)) continue;
-    if (old && (NO_PARAMETER.test(name) || (fencing && FENCING_PARAMETER.test(name)))) continue;
+    if (old && (NON_PARAMETER.test(name) || (fencing && FENCING_PARAMETER.test(name)))) continue;
     kept.set(name, value);
   }
   return kept;

@@ -61,7 +61,7 @@ function mostFrequentMonitor(resource: Resource): OperationConfig | undefined {
 const PARSER = 'pcmk__parse_ms';
 
 /** A timeout or delay is a number with a unit. Unlike an interval, it cannot be an ISO 8601 duration. */
-function milliseconds(logger: ClusterLog, text: string): number | undefined {
+function parseMilliseconds(logger: ClusterLog, text: string): number | undefined {
   const warn = (message: string): void => note(logger, 'warning', PARSER, message);
   if (text.startsWith('P')) {
     warn(`'${text}' is not a valid time duration: ${new CibError('bad_input').message}`);
@@ -76,7 +76,7 @@ function milliseconds(logger: ClusterLog, text: string): number | undefined {
 }
 
 function timeoutMs(logger: ClusterLog, text: string | undefined): number {
-  const value = text === undefined ? undefined : milliseconds(logger, text);
+  const value = text === undefined ? undefined : parseMilliseconds(logger, text);
   return value === undefined || value <= 0 ? DEFAULT_TIMEOUT_MS : Math.min(value, INT_MAX);
 }
 
@@ -88,17 +88,17 @@ function setStartDelay(
 ): void {
   const delay = meta.get('start-delay');
   if (delay !== undefined) {
-    meta.set('start-delay', String(Math.min(milliseconds(resource.cluster, delay) ?? 0, INT_MAX)));
+    meta.set('start-delay', String(Math.min(parseMilliseconds(resource.cluster, delay) ?? 0, INT_MAX)));
     return;
   }
   const origin = meta.get('interval-origin');
   if (origin === undefined || interval === 0) return;
-  const wait = untilNext(resource, config, interval, origin);
+  const wait = delayUntilNextInterval(resource, config, interval, origin);
   if (wait !== undefined) meta.set('start-delay', String(wait));
 }
 
 /** Milliseconds until the next whole interval since an origin. */
-function untilNext(
+function delayUntilNextInterval(
   { cluster }: Resource,
   config: OperationConfig | undefined,
   interval: number,

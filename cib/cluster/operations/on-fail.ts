@@ -22,7 +22,7 @@ const SEVERITY: readonly OnFail[] = [
 /** Whether on-fail policy `a` is more severe than `b`. */
 export const isWorse = (a: OnFail, b: OnFail): boolean => SEVERITY.indexOf(a) > SEVERITY.indexOf(b);
 
-/** Removes an on-fail value that the operation does not allow. A demote inherits that of the promoted monitor. */
+/** Removes an on-fail value that the operation does not allow. A demote inherits the promoted monitor's value. */
 export function validateOnFail(
   resource: Resource,
   name: string,
@@ -67,7 +67,7 @@ export function onFailOf(resource: Resource, name: string, interval: number, val
   return 'restart';
 }
 
-const NAMED: Readonly<Record<string, OnFail>> = {
+const POLICIES_BY_NAME: Readonly<Record<string, OnFail>> = {
   block: 'block',
   standby: 'standby',
   ignore: 'ignore',
@@ -92,7 +92,7 @@ function configuredOnFail(resource: Resource, name: string, value: string): OnFa
     case 'restart-container':
       return container ? 'restart-container' : undefined;
   }
-  const named = Object.hasOwn(NAMED, key) ? NAMED[key] : undefined;
+  const named = Object.hasOwn(POLICIES_BY_NAME, key) ? POLICIES_BY_NAME[key] : undefined;
   if (!named) {
     configError(cluster, source, `Using default 'on-fail' for ${name} of ${id} because '${value}' is not valid`);
   }

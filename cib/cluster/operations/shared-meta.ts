@@ -23,39 +23,44 @@ export function metaOf(
   if (fenceDevice) return operationMeta(resource, node, task, intervalMs, config);
   const { configurationCache, runCache } = cluster;
   configurationCache.plainOperationDefaults ??= isPlain(cluster.operationDefaults);
-  const own = configurationCache.plainOperationDefaults && isOwn(config, task, intervalMs) ? config : undefined;
+  const own = configurationCache.plainOperationDefaults && isExactMatch(config, task, intervalMs) ? config : undefined;
   if (own?.meta) return own.meta;
   const key = keyOf(task, intervalMs, config);
   const known = configurationCache.operationMeta.get(xml)?.get(key) ?? runCache.operationMeta.get(xml)?.get(key);
   if (known) return known;
   const content = contentKey(cluster, resource, task, intervalMs, config);
-  const alike = content === undefined ? undefined : configurationCache.metaByContent.get(content);
-  if (alike) {
-    if (own) own.meta = alike;
-    else keep(configurationCache, resource, key, alike);
-    return alike;
+  const shared = content === undefined ? undefined : configurationCache.metaByContent.get(content);
+  if (shared) {
+    if (own) own.meta = shared;
+    else cacheMeta(configurationCache, resource, key, shared);
+    return shared;
   }
   const findings = cluster.findings.length;
   const { value, cacheable } = evaluate(cluster, () => operationMeta(resource, node, task, intervalMs, config));
   if (cluster.findings.length > findings) return value;
   if (content !== undefined && cacheable) configurationCache.metaByContent.set(content, value);
-  return keep(cacheable ? configurationCache : runCache, resource, key, value);
+  return cacheMeta(cacheable ? configurationCache : runCache, resource, key, value);
 }
 
 const isPlain = (defaults: Element | undefined): boolean =>
   defaults?.elements().every((block) => !block.has('id-ref') && block.child('rule') === undefined) !== false;
 
 /** Whether `config` is this exact operation, rather than a fallback such as `migrate`. */
-const isOwn = (config: OperationConfig | undefined, task: string, intervalMs: number): boolean =>
+const isExactMatch = (config: OperationConfig | undefined, task: string, intervalMs: number): boolean =>
   config !== undefined && config.name === task && config.intervalMs === intervalMs;
 
 /** Prefers the config object as the key, which is faster than building a string. */
 function keyOf(task: string, intervalMs: number, config: OperationConfig | undefined): OperationKey {
   if (!config) return taskKey(task, intervalMs);
-  return isOwn(config, task, intervalMs) ? config : `${taskKey(task, intervalMs)} ${config.xml.id ?? ''}`;
+  return isExactMatch(config, task, intervalMs) ? config : `${taskKey(task, intervalMs)} ${config.xml.id ?? ''}`;
 }
 
-function keep({ operationMeta: all }: ConfigurationCache, { xml }: Resource, key: OperationKey, value: Pairs): Pairs {
+function cacheMeta(
+  { operationMeta: all }: ConfigurationCache,
+  { xml }: Resource,
+  key: OperationKey,
+  value: Pairs,
+): Pairs {
   const own = all.get(xml) ?? new Map<OperationKey, Pairs>();
   all.set(xml, own.set(key, value));
   return value;

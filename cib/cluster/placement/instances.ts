@@ -1,4 +1,4 @@
-/** What runs where. Commands, predictions, patching, the exporter and the web UI all read it from here. */
+/** Current resource placement, shared by commands, predictions, patching, the exporter and the web UI. */
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
@@ -6,7 +6,10 @@ import { bundleOf, isPrimitive, within } from '../model/relations.js';
 import type { Primitive, Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 
-/** Only an `active` instance is known to work. Any other may be active, so it counts neither as started nor as stopped. */
+/**
+ * Only an `active` instance is known to work. An instance in another state may be running, so it counts neither as
+ * started nor as stopped.
+ */
 export type InstanceState = 'active' | 'changing' | 'stopping' | 'failed' | 'unreachable';
 
 /** A primitive on a node where it is not known to be stopped. */
@@ -17,7 +20,7 @@ export interface Instance {
   /** The name of that node or, in a bundle, of the node that runs the container. */
   readonly node: string;
   readonly state: InstanceState;
-  /** It is promoted or, unless it is `active`, may be. */
+  /** Whether the instance is promoted. In any state other than `active`, whether it may be promoted. */
   readonly isPromoted: boolean;
 }
 
@@ -32,7 +35,7 @@ export const isPendingRoleChange = (entry: Element): boolean =>
 
 export const isReachable = (node: Node | undefined): node is Node => node?.online === true && !node.unclean;
 
-/** The node itself, unless it is the container of a bundle. */
+/** For a bundle's guest node, the host of its container; otherwise the node itself. */
 export function hostOf(node: Node, when: 'current' | 'assigned'): Node {
   const container = node.remote?.container;
   if (!container || !bundleOf(container)) return node;
@@ -72,5 +75,5 @@ export function instancesWithin(resource: Resource): Instance[] {
   });
 }
 
-/** It works, or will once its pending start, migration or change of role has ended. */
+/** Whether the instance is running, or will be once its pending start, migration or role change completes. */
 export const isInService = ({ state }: Instance): boolean => state === 'active' || state === 'changing';

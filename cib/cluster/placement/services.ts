@@ -1,4 +1,4 @@
-/** Services are resources as their users see them: all instances of a cloned primitive, or of a bundle, are one. */
+/** A service is a resource as its clients see it: all instances of a cloned primitive or bundle form one service. */
 
 import type { Cluster } from '../model/cluster.js';
 import { bundleOf, cloneOf, groupOf, primitivesOf } from '../model/relations.js';
@@ -10,14 +10,20 @@ import { type Instance, instancesWithin, isInService } from './instances.js';
 /** Instances by configured service, sorted by node. */
 export type Placement = ReadonlyMap<string, readonly Instance[]>;
 
-/** A bundle stands for the primitive in it, or else for its containers. Its other parts belong to no service. */
+/**
+ * The id of a primitive's service. A bundled primitive has its bundle's id, as do the containers of a bundle without a
+ * primitive. Other parts of a bundle belong to no service.
+ */
 export function serviceOf(primitive: Resource): string | undefined {
   const bundle = bundleOf(primitive);
   if (!bundle) return primitive.xml.id ?? primitive.id;
   return (bundle.child ? cloneOf(primitive) : primitive.isReplicaContainer) ? bundle.id : undefined;
 }
 
-/** A fence device works even while its resource is stopped, and a connection matters only for what runs behind it. */
+/**
+ * Excludes fence devices, which work even while their resource is stopped, and remote connections, which matter only to
+ * the resources on the remote node.
+ */
 export const servesClients = ({ fenceDevice, isRemoteConnection }: Resource): boolean =>
   !fenceDevice && !isRemoteConnection;
 
@@ -44,7 +50,7 @@ export const nodesOf = (instances: readonly Instance[] = []): string[] => instan
 export const promotedOf = (instances: readonly Instance[] = []): Instance[] =>
   instances.filter(({ isPromoted }) => isPromoted);
 
-/** A primitive, the group members before it, and the collectives around it: their settings restrict it too. */
+/** The resources whose settings restrict a primitive: itself, the preceding group members, and its ancestors. */
 export function governorsOf(primitive: Resource): Resource[] {
   const group = groupOf(primitive);
   const found = group?.colocated ? group.children.slice(0, group.children.indexOf(primitive)) : [];

@@ -1,4 +1,4 @@
-import type { Conflict, Party } from '../../../cib/merge/conflict.js';
+import type { Conflict, Side } from '../../../cib/merge/conflict.js';
 import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -20,20 +20,20 @@ export type { Edits };
 
 export interface Question extends AttributedConflict {
   /** The other side's changes that are lost if a side is kept. */
-  readonly discards: Readonly<Record<Party, readonly Discarded[]>>;
+  readonly discards: Readonly<Record<Side, readonly Discarded[]>>;
 }
 
 /** Resolves conflicts interactively, one at a time. */
 export interface Chooser {
   /** @returns undefined to abort */
-  choose(question: Question): Promise<Party | 'edit' | undefined>;
+  choose(question: Question): Promise<Side | 'edit' | undefined>;
   /** Open the conflicting objects in an editor. @returns the edited CIB, or undefined to abort */
   edit(merged: Element, conflicts: readonly Conflict[]): Promise<Element | undefined>;
 }
 
 /** How a front end deals with conflicts. */
 export interface ConflictPolicy {
-  readonly prefer?: Party | undefined;
+  readonly prefer?: Side | undefined;
   readonly chooser?: Chooser | undefined;
   /** The lines of the error for one conflict; by default, one line. */
   readonly describe?: ((conflict: AttributedConflict) => Promise<readonly string[]>) | undefined;
@@ -50,7 +50,7 @@ export interface ConflictPolicy {
 /** Merges edits with the current configuration, as often as that changes, and asks about each conflict once. */
 export class Reconciler {
   /** The user's choices, by conflict including its values: a choice does not cover a later change. */
-  private readonly choices = new Map<string, Party>();
+  private readonly choices = new Map<string, Side>();
   /** Names of the objects that the user resolves in an editor. */
   private readonly edited = new Set<string>();
 
@@ -89,13 +89,13 @@ export class Reconciler {
   }
 
   /** An object that the user will edit starts from my version, if I have one. */
-  private choiceOn(conflict: Conflict): Party | undefined {
+  private choiceOn(conflict: Conflict): Side | undefined {
     if (this.edited.has(ownerName(conflict))) return conflict.owners.mine ? 'mine' : 'theirs';
     return this.choices.get(keyOf(conflict));
   }
 
   private async questionOn(conflict: Conflict, current: Theirs): Promise<Question> {
-    const lostWith = async (winner: Party): Promise<Merged['discarded']> => {
+    const lostWith = async (winner: Side): Promise<Merged['discarded']> => {
       const isAsked = (each: Conflict): boolean => keyOf(each) === keyOf(conflict);
       const merged = await this.mergeWith(current, (each) =>
         isAsked(each) ? winner : (this.choiceOn(each) ?? 'mine'),

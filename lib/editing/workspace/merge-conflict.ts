@@ -1,5 +1,5 @@
-import type { Conflict, ConflictKind, Side } from '../../../cib/merge/conflict.js';
-import { isHolder } from '../../../cib/merge/table.js';
+import type { Conflict, ConflictKind, ConflictValue } from '../../../cib/merge/conflict.js';
+import { isWrapper } from '../../../cib/merge/table.js';
 import { maskedAttribute, maskedValue } from '../../../cib/options/secrets.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -68,7 +68,7 @@ export function withAuthor(text: string, author: Author | undefined): string {
 
 /** The ids under which the journal may have recorded their side of a conflict. */
 function idsInvolved({ id, attribute, base, theirs, owners, referrer }: Conflict): string[] {
-  const idsIn = (side: Side): readonly (string | undefined)[] => {
+  const idsIn = (side: ConflictValue): readonly (string | undefined)[] => {
     if (side === undefined || typeof side === 'string') return [];
     return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
   };
@@ -92,7 +92,7 @@ export const authorText = ({ user, command, time }: Author): string =>
 
 export function conflictText(conflict: Conflict, secret?: RegExp): string {
   const { element, base, mine, theirs } = conflict;
-  const show = (side: Side): string => {
+  const show = (side: ConflictValue): string => {
     if (side === undefined) return base === undefined ? 'not set' : 'deleted';
     if (typeof side === 'string') return valueText(conflict, side, secret) as string;
     if (!('kind' in side)) return side.join(' ');
@@ -107,7 +107,7 @@ export function conflictText(conflict: Conflict, secret?: RegExp): string {
 /** The heading above the three versions of an object. It repeats only single values. */
 export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
   const { kind, base, mine, theirs } = conflict;
-  const isElement = (side: Side): boolean => typeof side === 'object' && 'kind' in side;
+  const isElement = (side: ConflictValue): boolean => typeof side === 'object' && 'kind' in side;
   if (![base, mine, theirs].some(isElement)) return conflictText(conflict, secret);
   const deleted = mine ? 'theirs is deleted' : 'mine is deleted';
   const what = kind === 'creation' ? 'created on both sides' : mine && theirs ? 'changed on both sides' : deleted;
@@ -120,7 +120,7 @@ function subjectOf({ element, subject, path, attribute }: Conflict): string {
 }
 
 /** A side's single value, if the conflict is about one. */
-export function valueText(conflict: Conflict, side: Side, secret?: RegExp): string | undefined {
+export function valueText(conflict: Conflict, side: ConflictValue, secret?: RegExp): string | undefined {
   if (typeof side !== 'string') return undefined;
   return maskedAttribute(conflict.element, conflict.attribute ?? '', side, secret);
 }
@@ -142,7 +142,7 @@ const settingText = (pair: Element, secret: RegExp | undefined): string =>
 function summary(element: Element, secret: RegExp | undefined): string {
   const words = (part: Element): string[] => {
     if (part.name === 'nvpair') return [settingText(part, secret)];
-    if (isHolder(part)) return part.elements().flatMap(words);
+    if (isWrapper(part)) return part.elements().flatMap(words);
     return [REFERENCE_ELEMENTS.has(part.name) ? (part.id ?? '') : label(part) + summary(part, secret)];
   };
   const label = (part: Element): string => (MEMBERS.has(part.name) ? (part.id ?? '') : part.name);

@@ -1,5 +1,5 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import type { Conflict, Party } from '../../../cib/merge/conflict.js';
+import type { Conflict, Side } from '../../../cib/merge/conflict.js';
 import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
@@ -9,7 +9,7 @@ import { changesSince, revisionIn } from '../journal/past.js';
 import { MergeConflict } from './merge-conflict.js';
 
 /** The side that wins all conflicts, or a choice for each. Undefined leaves a conflict unresolved. */
-export type Resolution = Party | ((conflict: Conflict) => Party | undefined) | undefined;
+export type Resolution = Side | ((conflict: Conflict) => Side | undefined) | undefined;
 
 /** A change of the configuration: the differences of `cib` from `base`. */
 export interface Edits {
@@ -56,7 +56,7 @@ export async function mergeConfigurations(edits: Edits, theirs: Theirs, resoluti
   }
   const { mergeThreeWay } = await import('../../../cib/merge/merge.js');
   const unresolved: Conflict[] = [];
-  const resolve = (conflict: Conflict): Party => {
+  const resolve = (conflict: Conflict): Side => {
     const winner = typeof resolution === 'function' ? resolution(conflict) : resolution;
     if (!winner) unresolved.push(conflict);
     return winner ?? 'mine';

@@ -1,7 +1,7 @@
 /** Stages a file's statements without reverting the changes that others made after it was saved. */
 
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import type { Party } from '../../../cib/merge/conflict.js';
+import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../lib/editing/changes.js';
@@ -22,7 +22,7 @@ interface SavedLoad {
   readonly line: string;
   /** The file may refer to objects that it does not define. */
   readonly isPartial: boolean;
-  readonly prefer: Party | undefined;
+  readonly prefer: Side | undefined;
   /** Put the file's statements into a configuration. */
   loadInto(workspace: Workspace): Promise<void>;
 }
@@ -64,7 +64,7 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
 async function baseOf(session: Session, { base, staged, hasCommitted }: SavedFile, current: Element): Promise<Element> {
   if (!staged) return base;
   const client = await session.cib();
-  const wouldChange = async (edits: Edits, prefer: Party): Promise<boolean> =>
+  const wouldChange = async (edits: Edits, prefer: Side): Promise<boolean> =>
     changedObjects(current, (await new Reconciler(client, edits, { prefer }).merge(current)).cib).length > 0;
   // A commit is atomic: if any of the edits is in effect, the missing ones were reverted afterwards.
   // Without a commit, that edit was made separately.

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Party } from '../../../../cib/merge/conflict.js';
+import type { Side } from '../../../../cib/merge/conflict.js';
 import { mergeThreeWay } from '../../../../cib/merge/merge.js';
 import { parseRenames } from '../../../../cib/merge/recorded.js';
 import { Element, equal } from '../../../../cib/xml/element.js';
@@ -394,7 +394,7 @@ const configuration = fc
   });
 
 t.test('laws', async () => {
-  const merge = (base: Element, mine: Element, theirs: Element, winner: Party = 'mine') =>
+  const merge = (base: Element, mine: Element, theirs: Element, winner: Side = 'mine') =>
     mergeThreeWay({ base, mine, theirs }, { resolve: () => winner });
   fc.assert(
     fc.property(configuration, configuration, configuration, (base, mine, theirs) => {
