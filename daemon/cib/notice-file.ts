@@ -4,7 +4,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { replaceFile } from '../../lib/os/fs/files.js';
 import type { WriterOptions } from './writer.js';
 
-/** The newest are kept. */
+/** Beyond this limit, the oldest notices are dropped. */
 export const MAX_NOTICES = 100;
 
 export interface NoticeKind<Entry> {
@@ -49,7 +49,7 @@ export class NoticeFile<Entry> {
     }
   }
 
-  /** @returns those that were not known yet */
+  /** @returns the entries that were new */
   add(entries: readonly Entry[]): Entry[] {
     const known = new Set(this.entries.map(this.idOf));
     const added = entries.filter((entry) => !known.has(this.idOf(entry)));
@@ -57,7 +57,7 @@ export class NoticeFile<Entry> {
     return added;
   }
 
-  /** Forget resolved entries. @returns the request that announces those which the status section lacks */
+  /** Drop resolved entries. @returns a request that adds the open entries missing from the status section */
   reconcile(cib: Element): Request | undefined {
     if (this.entries.length === 0) return undefined;
     const notices = noticesNamed(cib, this.kind.name);

@@ -15,7 +15,7 @@ export interface Job {
   readonly now: number;
   /** The rollback of an unconfirmed change. Clients cannot set this. */
   readonly rollback?: boolean;
-  /** It replaces the local CIB with the cluster's. Clients cannot set this. */
+  /** The request replaces the local CIB with the cluster's. Clients cannot set this. */
   readonly isTakeover?: boolean;
 }
 
@@ -34,10 +34,10 @@ export type Entry =
       readonly established: boolean;
       /** Too few disks have stored the term, so configuration changes are provisional. */
       readonly isProvisional?: boolean;
-      /** Another partition may undo it. */
+      /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;
     }
-  /** A term begins, in which changes are numbered from here on. */
+  /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Replace the local CIB with the cluster's. */
   | {
@@ -100,7 +100,7 @@ export interface Ordering {
   leave(): void;
   /** Whether this node is the leader. */
   readonly leads: boolean;
-  /** The protocol version that all replicas speak. */
+  /** The protocol version that all replicas support. */
   readonly protocol: number;
   /** Postponed configuration changes must fail, because they would wait until a failed disk is repaired. */
   readonly refusesChanges?: boolean;

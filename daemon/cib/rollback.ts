@@ -1,6 +1,6 @@
 /**
  * The rollback of an unconfirmed change. Only the leader calculates it, and sends the result as a patchset, so the
- * merge is no part of the protocol and may differ between builds.
+ * merge algorithm is not part of the protocol and may differ between builds.
  */
 import { noticeTime } from '../../cib/document/notices.js';
 import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
@@ -22,7 +22,7 @@ import { type PendingConfirmation, rollbackOrigin } from '../../lib/store/pendin
 import { versionText } from '../../lib/store/record.js';
 import type { NoticeKind } from './notice-file.js';
 
-/** From this protocol version on, a rollback may be a transaction that is tied to the configuration alone. */
+/** From this protocol version on, a rollback may be a transaction that checks only the configuration's version. */
 const GUARDED_SINCE = 2;
 
 export const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
@@ -31,7 +31,7 @@ export const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
   noticeOf: failureNotice,
 };
 
-/** @param now of the request, which is the same on all nodes */
+/** @param now the request's timestamp, which is the same on all nodes */
 export function failureOf(pending: PendingConfirmation, { code }: CibError, now: number): FailedRollback {
   const revision = versionText(pending.version);
   const reason = new CibError(code).message;
@@ -50,12 +50,12 @@ export const isOutdated = ({ operation }: Request, { code }: CibError): boolean 
 
 let revert: typeof revertChange | undefined;
 
-/** Most daemons never need the merge. */
+/** Load the merge module on demand, because most daemons never need it. */
 export async function loadMerge(): Promise<void> {
   revert ??= (await import('../../cib/merge/revert.js')).revertChange;
 }
 
-/** The part of the journal that has a trial and the changes after it. */
+/** The journal range that covers a trial (an unconfirmed change) and all later changes. */
 export const sinceTrial = ({ version }: PendingConfirmation): HistoryRange => ({
   configuration: true,
   since: versionText({ ...version, epoch: version.epoch - 1, numUpdates: 0 }),
@@ -89,7 +89,7 @@ export function rollbackRequest(
   return { ...patchRequest(cib, patch, protocol), origin };
 }
 
-/** A request that every node refuses, so that all record the failure at the same place in the order. */
+/** A request that fails on every node, so that all record the failure at the same position in the message order. */
 export const failingRequest = (pending: PendingConfirmation): Request => ({
   operation: 'patch',
   input: writePatchset({ changes: [{ operation: 'move', path: '/cib/configuration/rollback', position: 0 }] }),
@@ -102,8 +102,8 @@ export function inverseOf({ inverse }: PendingConfirmation): Patchset {
 }
 
 function patchRequest(cib: Element, patch: Patchset, protocol: number): Request {
-  const tied = rebase(cib, patch);
-  const changes = tied.changes.filter((change) => !isBookkeeping(change));
-  if (protocol < GUARDED_SINCE || !canBeGuarded(changes)) return { operation: 'patch', input: writePatchset(tied) };
+  const rebased = rebase(cib, patch);
+  const changes = rebased.changes.filter((change) => !isBookkeeping(change));
+  if (protocol < GUARDED_SINCE || !canBeGuarded(changes)) return { operation: 'patch', input: writePatchset(rebased) };
   return guardedPatch(cib.get('admin_epoch') ?? 0, cib.get('epoch') ?? 0, changes);
 }

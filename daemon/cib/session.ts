@@ -29,7 +29,10 @@ export interface Limits {
   readonly messageBytes: number;
   /** Largest message of an unprivileged client, in bytes. */
   readonly userMessageBytes: number;
-  /** Limit on XML tags, JSON objects and arrays in such a message, which need far more memory than their text. */
+  /**
+   * Limit on XML tags, JSON objects and arrays in an unprivileged client's message. Once parsed, they need far more
+   * memory than their text.
+   */
   readonly userMessageTags: number;
   /** A client is evicted if it leaves more bytes than this unread. */
   readonly backlogBytes: number;
@@ -68,11 +71,11 @@ export class Session {
   private readonly reader: FrameReader;
   private pending: Buffer[] = [];
   /** Small replies share one buffer. */
-  private small = Buffer.allocUnsafe(0);
-  private smallSize = 0;
+  private replyBuffer = Buffer.allocUnsafe(0);
+  private replyBytes = 0;
   private outstanding = 0;
   /** Bytes of queued requests. */
-  private waiting = 0;
+  private queuedBytes = 0;
   private paused = false;
   private reporting: Promise<void> = Promise.resolve();
   /** A chunk of input is being processed. */
@@ -100,10 +103,10 @@ export class Session {
     this.finishRequest();
     if (output) this.sendText(id, output);
     const size = HEADER_SIZE + VERSION_SIZE;
-    if (this.small.length - this.smallSize < size) this.growSmall();
-    writeHeader(this.small, this.smallSize, FRAME.done, id, VERSION_SIZE);
-    putVersion(this.small, this.smallSize + HEADER_SIZE, version);
-    this.smallSize += size;
+    if (this.replyBuffer.length - this.replyBytes < size) this.allocateReplyBuffer();
+    writeHeader(this.replyBuffer, this.replyBytes, FRAME.done, id, VERSION_SIZE);
+    putVersion(this.replyBuffer, this.replyBytes + HEADER_SIZE, version);
+    this.replyBytes += size;
   }
 
   failed(id: number, error: CibError): void {
@@ -119,7 +122,7 @@ export class Session {
   /** Send the queued replies, unless input is still being processed. Evicts a client whose backlog is too large. */
   flush(): void {
     if (this.reading) return;
-    this.endSmall();
+    this.queueSmallReplies();
     if (this.pending.length === 0 || this.closed) return;
     if (this.connection.backlog > this.daemon.limits.backlogBytes || !this.isWithinQuota()) {
       this.admitted.log('warning', `Evicting client ${this.name}: it is not reading its messages`);
@@ -155,7 +158,7 @@ export class Session {
 
   /** Whether this client's buffered input and output fit its user's quota. */
   private isWithinQuota(): boolean {
-    return this.admitted.setBuffered(this.reader.held + this.waiting + this.connection.backlog);
+    return this.admitted.setBuffered(this.reader.held + this.queuedBytes + this.connection.backlog);
   }
 
   private receive(kind: number, id: number, body: Buffer): void {
@@ -165,9 +168,9 @@ export class Session {
       const text = body.toString();
       const size = body.length;
       this.outstanding++;
-      this.waiting += size;
+      this.queuedBytes += size;
       this.daemon.take(this.admitted.identity.uid, () => {
-        this.waiting -= size;
+        this.queuedBytes -= size;
         if (this.closed) return;
         this.serve(state, kind, id, text);
         this.flush();
@@ -217,7 +220,7 @@ export class Session {
           return;
         case FRAME.history:
           this.checkUnrestricted(origin);
-          this.report(id, readRange(body));
+          this.queueHistoryRequest(id, readRange(body));
           return;
         default:
           throw new CibError('EPROTO', `unknown message ${kind}`);
@@ -233,7 +236,7 @@ export class Session {
   }
 
   /** History requests run one at a time, because each reads much of the journal. */
-  private report(id: number, range: HistoryRange): void {
+  private queueHistoryRequest(id: number, range: HistoryRange): void {
     this.reporting = this.reporting.then(() => this.history(id, range));
   }
 
@@ -259,21 +262,21 @@ export class Session {
   }
 
   private queue(frame: Buffer): void {
-    this.endSmall();
+    this.queueSmallReplies();
     this.pending.push(frame);
   }
 
-  private endSmall(): void {
-    if (this.smallSize === 0) return;
-    this.pending.push(this.small.subarray(0, this.smallSize));
+  private queueSmallReplies(): void {
+    if (this.replyBytes === 0) return;
+    this.pending.push(this.replyBuffer.subarray(0, this.replyBytes));
     // The socket may still read the queued part, so only the rest of the buffer is reused.
-    this.small = this.small.subarray(this.smallSize);
-    this.smallSize = 0;
+    this.replyBuffer = this.replyBuffer.subarray(this.replyBytes);
+    this.replyBytes = 0;
   }
 
-  private growSmall(): void {
-    this.endSmall();
-    this.small = Buffer.allocUnsafeSlow(16 * 1024);
+  private allocateReplyBuffer(): void {
+    this.queueSmallReplies();
+    this.replyBuffer = Buffer.allocUnsafeSlow(16 * 1024);
   }
 
   private finishRequest(): void {

@@ -34,7 +34,7 @@ const MEBIBYTE = 1024 * 1024;
 
 export const NAME = 'pacemaker-based';
 
-/** For manual starts. Neither `pacemakerd` nor a lab passes any. */
+/** Command-line options for manual starts. Neither `pacemakerd` nor a lab passes any. */
 const OPTIONS = {
   directory: value('DIR', 'directory of the CIB, its backups and its journal'),
   'run-directory': value('DIR', 'directory of the socket'),
@@ -59,35 +59,35 @@ export function readOptions(
   env: ClientEnvironment,
   isSystemDaemon: boolean,
 ): CibOptions | UsageOutput {
-  const given = readDaemonOptions(NAME, OPTIONS, args);
-  if ('text' in given) return given;
-  const level = given.value('log-level') ?? 'info';
+  const parsed = readDaemonOptions(NAME, OPTIONS, args);
+  if ('text' in parsed) return parsed;
+  const level = parsed.value('log-level') ?? 'info';
   if (!(LOG_LEVELS as readonly string[]).includes(level)) return usageError(`unknown log level ${level}`);
   const numbers = { checkpointBytes: 16 * MEBIBYTE, checkpointDelay: 5000, historyBytes: 64 * MEBIBYTE };
   for (const [option, name] of NUMBERS) {
-    const text = given.value(option);
+    const text = parsed.value(option);
     if (text === undefined) continue;
     if (!/^\d{1,15}$/.test(text)) return usageError(`option --${option} requires a number`);
     numbers[name] = Number(text);
   }
-  const own = env.METRONOME_DIR ?? (isSystemDaemon ? undefined : ownDirectory(env));
-  const directory = given.value('directory') ?? nodeDirectories({ METRONOME_DIR: own }).cib;
-  const runDirectory = given.value('run-directory') ?? defaultRunDirectory(env, own);
-  const named = given.has('run-directory') ? undefined : env.PCMK_cib_socket;
+  const baseDirectory = env.METRONOME_DIR ?? (isSystemDaemon ? undefined : userDirectory(env));
+  const directory = parsed.value('directory') ?? nodeDirectories({ METRONOME_DIR: baseDirectory }).cib;
+  const runDirectory = parsed.value('run-directory') ?? defaultRunDirectory(env, baseDirectory);
+  const socketOverride = parsed.has('run-directory') ? undefined : env.PCMK_cib_socket;
   return {
     directory,
-    socket: named || socketIn(runDirectory, 'cib'),
-    logFile: given.value('log'),
+    socket: socketOverride || socketIn(runDirectory, 'cib'),
+    logFile: parsed.value('log'),
     logLevel: level as LogLevel,
     settings: numbers,
   };
 }
 
 /** The default directory of a daemon that an unprivileged user starts. */
-const ownDirectory = (env: ClientEnvironment): string =>
+const userDirectory = (env: ClientEnvironment): string =>
   env.XDG_RUNTIME_DIR ? `${env.XDG_RUNTIME_DIR}/metronome` : `${env.HOME ?? '.'}/.metronome`;
 
-function defaultRunDirectory(env: ClientEnvironment, own: string | undefined): string {
-  if (own === undefined) return SYSTEM_RUN_DIRECTORY;
-  return env.METRONOME_DIR || !env.XDG_RUNTIME_DIR ? `${own}/run` : own;
+function defaultRunDirectory(env: ClientEnvironment, baseDirectory: string | undefined): string {
+  if (baseDirectory === undefined) return SYSTEM_RUN_DIRECTORY;
+  return env.METRONOME_DIR || !env.XDG_RUNTIME_DIR ? `${baseDirectory}/run` : baseDirectory;
 }

@@ -3,9 +3,12 @@ import { isPrivileged, type Origin } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 
-/** Parsers accept 256 levels, and patchsets and replies add some to the CIB's. */
+/** Parsers accept 256 levels. This leaves room for the elements that patchsets and replies wrap around the CIB. */
 const MAX_DEPTH = 128;
-/** Limits the names and ids in the path of a user's element, because a patchset repeats the path for each change. */
+/**
+ * Maximum total length of the names and ids in an element's path, for unprivileged users. A patchset repeats the path
+ * for each change.
+ */
 const MAX_PATH_LENGTH = 2048;
 
 /**

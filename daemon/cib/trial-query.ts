@@ -8,9 +8,10 @@ import { versionText } from '../../lib/store/record.js';
 import { inverseOf } from './rollback.js';
 
 /**
- * A user whom ACLs restrict learns of a trial if it is that user's own, or if the attributes of the root are
- * readable, which name the last change and its author anyway. Like the journal, past values stay hidden.
- * @returns pieces of text
+ * Describes the unconfirmed change. A user restricted by ACLs sees it only if the user made it or can read the root
+ * element, whose attributes name the last change and its author anyway. Such a user never sees the previous values,
+ * just as the user cannot read the journal.
+ * @returns the XML text in chunks
  */
 export function describeTrial(
   cib: Element,

@@ -14,17 +14,17 @@ function encode(message: ReplicaMessage<Update>): Buffer {
     message.kind === 'document'
       ? [{ ...message, document: { ...message.document, text: '' } }, message.document.text]
       : [message, ''];
-  const whole = `${JSON.stringify(head)}\n${text}`;
-  return whole.length < MIN_COMPRESSED_LENGTH ? Buffer.from(whole) : deflateSync(whole, { level: 1 });
+  const payload = `${JSON.stringify(head)}\n${text}`;
+  return payload.length < MIN_COMPRESSED_LENGTH ? Buffer.from(payload) : deflateSync(payload, { level: 1 });
 }
 
 function decode(bytes: Buffer): ReplicaMessage<Update> {
   // No compressed message begins with a brace.
-  const whole = (bytes[0] === BRACE ? bytes : inflateSync(bytes)).toString();
-  const end = whole.indexOf('\n');
-  const message = JSON.parse(whole.slice(0, end)) as ReplicaMessage<Update>;
+  const payload = (bytes[0] === BRACE ? bytes : inflateSync(bytes)).toString();
+  const end = payload.indexOf('\n');
+  const message = JSON.parse(payload.slice(0, end)) as ReplicaMessage<Update>;
   if (message.kind !== 'document') return message;
-  return { ...message, document: { ...message.document, text: whole.slice(end + 1) } };
+  return { ...message, document: { ...message.document, text: payload.slice(end + 1) } };
 }
 
 /** A change as it is multicast. */
@@ -41,13 +41,14 @@ export interface Update {
 const VERSION = { adminEpoch: 'number', epoch: 'number', numUpdates: 'number' } as const;
 
 /**
- * A process group without messages. Daemons join it to say that they know `unstored`, `silent` and `responsive`, which
- * are sent only if all do. Unlike a protocol version, that can be seen of a daemon that hangs.
+ * A process group that carries no messages. Daemons join it to advertise support for `unstored`, `silent` and
+ * `responsive`, which are sent only if all daemons support them. Unlike a protocol version, group membership is visible
+ * even when a daemon hangs.
  */
 export const TIMEOUTS_GROUP = 'cib-timeouts';
 
 export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
-  // The one group that is shared with release 0.1.0, so that its daemons are noticed
+  // This is the only group shared with release 0.1.0, so that daemons of that release are detected.
   group: 'cib',
   encode,
   decode,

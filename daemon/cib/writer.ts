@@ -19,7 +19,7 @@ interface ConfirmationNote {
   readonly pending: PendingConfirmation | undefined;
 }
 
-/** Work on the directory that needs the records before it on disk. */
+/** A file operation that runs once all earlier records are on disk. */
 interface Task {
   run(): Promise<void>;
 }
@@ -92,7 +92,7 @@ export class Writer {
     this.flush();
   }
 
-  /** Append a record that nobody waits for: it is written with the next item, or by `flush`. */
+  /** Queue a record without starting a write. It is written with the next item, or by `flush`. */
   defer(record: Unwritten): void {
     this.queue.push(record);
   }
@@ -105,7 +105,7 @@ export class Writer {
     void this.write();
   }
 
-  /** Settles when all that has been appended is on disk, or has failed. */
+  /** Resolves when all appended items have been written or have failed. */
   catchUp(): Promise<void> {
     if (!this.writing) return Promise.resolve();
     this.isDue = true;

@@ -17,7 +17,7 @@ interface AlertHost {
   readonly executor: Executor;
 }
 
-/** Runs the alerts of the CIB's `alerts` section. Every node's controller does. */
+/** Runs the alert agents of the CIB's `alerts` section. The controller on every node does this. */
 export class AlertSender {
   private recipients: readonly Recipient[] = [];
   private members: readonly Member[];

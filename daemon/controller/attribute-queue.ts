@@ -48,7 +48,7 @@ export class AttributeQueue {
 function send(attributes: Attributes, effect: AttributeEffect): Promise<void> {
   switch (effect.kind) {
     case 'attributes':
-      // Acknowledged once it has passed through the process group, so that it survives the local daemon.
+      // The update is acknowledged once the process group has delivered it, so it survives a crash of the local daemon.
       return attributes.update(effect.updates, 'local');
     case 'clear-failures':
       return attributes.clearFailures(effect.filter);

@@ -16,7 +16,7 @@ import type { Candidate } from './election/election.js';
 import { Leadership } from './election/leadership.js';
 import { type Authority, isStale } from './election/term.js';
 import { FencingLedger } from './fencing/ledger.js';
-import { takeFencingResult, takeLocalResult } from './fencing/results.js';
+import { handleFencingResult, handleLocalResult } from './fencing/results.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
 import { announcePresence, awaitRespawn, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
@@ -38,12 +38,12 @@ import type { GraphAction } from './transition/graph.js';
  */
 export class Controller implements Machine<ControllerEvent, ControllerEffect>, DcHost, Authority {
   state: ControllerState = 'S_STARTING';
-  /** The time of all timeouts. It stops while the cluster layer delivers nothing. */
+  /** The clock for all timeouts, in milliseconds. It pauses while the cluster layer delivers no messages. */
   now = 0;
   startedAt = Number.POSITIVE_INFINITY;
   /** This node may be running resources, or has executed an action for a quorate partition. */
-  hasServed: boolean;
-  /** This boot was fenced, and has not been unfenced since. */
+  hasRunResources: boolean;
+  /** This node was fenced during its current boot, and has not been unfenced since. */
   isFenced: boolean;
   quorumChangedAt = 0;
   readonly boot: string | undefined;
@@ -73,7 +73,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.time = time;
     this.boot = setup.boot;
     this.properties = setup.properties ?? {};
-    this.hasServed = setup.isRespawned ?? false;
+    this.hasRunResources = setup.isRespawned ?? false;
     this.isFenced = setup.isFenced ?? false;
     this.options = new ControllerOptions();
     this.inbox = new Inbox(this);
@@ -91,7 +91,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       () => this.monotonic,
       (answer) => this.answer(answer),
     );
-    this.operations.history.hasUnknownPast = this.hasServed;
+    this.operations.history.hasUnknownPast = this.hasRunResources;
   }
 
   get dc(): Dc | undefined {
@@ -159,23 +159,26 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.effects = [];
     try {
       if (event.kind === 'tick') this.tick();
-      else if (!isStale(event, this)) this.take(event);
-      this.dc?.proceed();
+      else if (!isStale(event, this)) this.handleEvent(event);
+      this.dc?.reconcile();
     } catch (error) {
-      // A new term rebuilds all of the DC's state, and unlike an exit it gets no node fenced.
+      // Resign instead of exiting: a new term rebuilds all of the DC's state, and no node is fenced.
       if (!(error instanceof InvariantViolation) || !this.dc) throw error;
       this.resign(error.message);
     }
-    this.join.proceed();
-    this.departure.proceed();
-    this.notices.proceed(this.wait, this.dc?.refusals.notices ?? []);
-    this.resources.local.batch.proceed(now);
+    this.join.syncIfDue();
+    this.departure.advance();
+    this.notices.publish(this.wait, this.dc?.refusals.notices ?? []);
+    this.resources.local.batch.flushIfDue(now);
     if (this.delivery.needsEcho(this.isWaitingForPeers)) this.emit({ kind: 'echo' });
     this.check();
     return this.effects;
   }
 
-  /** A settled controller sends no echoes: a stall can only make it call an election, or the DC calculate again. */
+  /**
+   * Whether to probe the cluster layer for stalls with echo messages. An idle controller does not need to: at worst, a
+   * stall causes an extra election or transition.
+   */
   private get isWaitingForPeers(): boolean {
     const isSettled = this.state === 'S_IDLE' || this.state === 'S_NOT_DC';
     return !isSettled || this.departure.isLeaving || this.candidacy.awaited.length > 0;
@@ -202,13 +205,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.candidacy.tick();
   }
 
-  private take(event: ControllerEvent): void {
+  private handleEvent(event: ControllerEvent): void {
     switch (event.kind) {
       case 'view':
-        this.takeView(event.view);
+        this.handleView(event.view);
         return;
       case 'group':
-        this.takeGroup(event.members, event.left);
+        this.handleGroupChange(event.members, event.left);
         return;
       case 'message':
         this.inbox.receive(event.message, event.from);
@@ -223,10 +226,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
         return;
       case 'legacy-agents':
-        this.takeLegacyAgents(event.areConfigured);
+        this.handleLegacyAgents(event.areConfigured);
         return;
       case 'options':
-        this.takeOptions(event.options);
+        this.handleOptions(event.options);
         return;
       case 'cib':
         this.dc?.observe(event.patch);
@@ -244,10 +247,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.join.flushed(event.id);
         return;
       case 'client':
-        this.requests.ask(event.id, event.request, event.remote);
+        this.requests.handleLocalRequest(event.id, event.request, event.remote);
         return;
       case 'fencing':
-        takeLocalResult(this, event.action);
+        handleLocalResult(this, event.action);
         return;
       case 'fencing-pending':
         this.ledger.setPending(event.actions);
@@ -269,7 +272,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       default:
         invariant(this.dc?.term === event.term, 'a reply reaches only the term that asked for it');
-        this.dc.takeReply(event);
+        this.dc.handleReply(event);
     }
   }
 
@@ -277,22 +280,22 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     return this.properties['have-watchdog'] === 'true';
   }
 
-  private takeOptions(options: ReadonlyMap<string, string>): void {
+  private handleOptions(options: ReadonlyMap<string, string>): void {
     this.options.update(options);
-    // The DC rewrites its properties. Without this one, the scheduler would not know that diskless SBD can fence.
+    // Make the DC rewrite `have-watchdog`. Without it, the scheduler would not know that diskless SBD can fence.
     if (this.hasWatchdog && !this.options.haveWatchdog) this.dc?.nodesChanged([this.self]);
   }
 
-  private takeLegacyAgents(areConfigured: boolean): void {
+  private handleLegacyAgents(areConfigured: boolean): void {
     if (areConfigured === this.options.hasLegacyAgents) return;
     this.options.hasLegacyAgents = areConfigured;
     this.dc?.nodesChanged(this.nodes.all());
   }
 
-  private takeView(view: MembershipView): void {
+  private handleView(view: MembershipView): void {
     const { quorate, sequence } = this.view;
     this.view = view;
-    // This node has been known from the start, but that was not logged.
+    // The constructor added this node without logging it, so include it in the first view's changes.
     const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.updateMembership(view)];
     for (const node of changed) this.emit(announcePresence(node));
     this.dc?.nodesChanged(changed);
@@ -305,7 +308,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     if (this.hasWatchdog && this.options.fencesWithoutQuorum) this.emit({ kind: 'exit', status: PANIC });
   }
 
-  private takeGroup(members: readonly GroupMember[], leavers: readonly GroupMember[]): void {
+  private handleGroupChange(members: readonly GroupMember[], leavers: readonly GroupMember[]): void {
     const left = this.nodes.controllersLeft(leavers);
     const joined = this.nodes.controllersJoined(members);
     // A node that was frozen sees the others leave and return in one change, and never a loss of quorum.
@@ -316,7 +319,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     );
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
-      this.requests.lose(node);
+      this.requests.failRequestsTo(node);
       this.options.loads.remove(node.name);
     }
     this.dc?.controllersChanged(joined, left);
@@ -345,7 +348,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       term: this.ownTerm ?? this.join.lastTerm,
       isDc: this.dc !== undefined,
       isEstablished: this.standing.isEstablished,
-      hasServed: this.hasServed,
+      hasServed: this.hasRunResources,
       isLeaving: this.departure.isLeaving,
       isUnfit:
         this.state === 'S_STOPPING' ||
@@ -376,7 +379,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   execute(action: GraphAction, key: string): void {
-    this.hasServed ||= this.isQuorate() || action.task !== 'monitor';
+    this.hasRunResources ||= this.isQuorate() || action.task !== 'monitor';
     this.operate({ kind: 'asked', action, key }, action.router === undefined ? undefined : action.node?.name);
   }
 
@@ -386,13 +389,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   private answer(answer: Answer): void {
-    if (this.requests.answered(answer)) return;
+    if (this.requests.handleAnswer(answer)) return;
     if (this.dc) this.dc.answer(answer);
     else this.send({ kind: 'answer', answer });
   }
 
   noteFencing(action: FencingAction): void {
-    takeFencingResult(this, action);
+    handleFencingResult(this, action);
   }
 
   /** Shut down, after the DC has moved this node's resources away. */
@@ -400,7 +403,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.departure.begin();
     const hasJoined = this.join.lastTerm !== undefined;
     // Without quorum a new cluster's CIB lists no nodes, so the scheduler would shut none down.
-    const needsDc = this.hasServed || !this.operations.history.isEmpty || (hasJoined && this.isQuorate());
+    const needsDc = this.hasRunResources || !this.operations.history.isEmpty || (hasJoined && this.isQuorate());
     if (needsDc) this.departure.request();
     else this.stop(hasJoined);
   }

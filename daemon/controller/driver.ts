@@ -57,7 +57,7 @@ export interface ControllerHost {
   /** Identifies this boot of the node. */
   readonly boot?: string;
   readonly fencedMark?: FencedMark;
-  /** The launcher has started this controller after another one failed. */
+  /** The launcher has respawned the controller after a failure. */
   readonly isRespawned?: boolean;
   exit(status: number): void;
 }
@@ -86,7 +86,7 @@ export class ControllerDriver implements Service {
   private requests = 0;
   private readonly progress = new CibProgress();
   private hadQuorum = false;
-  /** This node may run only while the watchdog device's host list leaves it out. */
+  /** The watchdog is missing or too slow, so this node may run only if the watchdog device's host list excludes it. */
   private lacksWatchdog = false;
   private load: NodeLoad | undefined;
 
@@ -130,7 +130,7 @@ export class ControllerDriver implements Service {
     });
     const driver = new ControllerDriver(host, controller);
     const { machine } = driver;
-    await cib.subscribe(driver.takeChange, { skipsRoutine: true });
+    await cib.subscribe(driver.handleCibChange, { skipsRoutine: true });
     await Promise.all([
       driver.readOptions(),
       driver.readLegacyAgents(),
@@ -170,7 +170,7 @@ export class ControllerDriver implements Service {
     return driver;
   }
 
-  private readonly takeChange = (change: Notification): void => {
+  private readonly handleCibChange = (change: Notification): void => {
     const { patch } = change;
     this.progress.note(patch);
     const isMerge = change.isTakeover === true;
@@ -226,7 +226,7 @@ export class ControllerDriver implements Service {
    * messages, which operators search for.
    * @param origin the function that Pacemaker's messages name
    */
-  lose(what: string, origin: string): void {
+  handleConnectionLoss(what: string, origin: string): void {
     const { log, exit } = this.host;
     const { state } = this.controller;
     this.machine.stop();
@@ -290,13 +290,13 @@ export class ControllerDriver implements Service {
     const { membership, cib } = this.host;
     return this.attempt('read the configured nodes', async () => {
       this.machine.post({ kind: 'nodes', nodes: await readConfiguredNodes(membership, cib) });
-      // It depends on the number of nodes.
+      // The token timeout depends on the number of nodes.
       const token = await membership.value('runtime.config.totem.token');
       this.machine.post({ kind: 'token', milliseconds: Number(token ?? 0) });
     });
   }
 
-  /** A fenced node that has rejoined has new attributes. */
+  /** Once a fenced node has rejoined, its attributes are new and must not be erased. */
   private isObsolete(effect: AttributeEffect): boolean {
     return effect.kind === 'forget-attributes' && this.controller.nodes.byName(effect.node)?.controller === 'joined';
   }
@@ -357,7 +357,7 @@ export class ControllerDriver implements Service {
         this.background(this.exit(effect.status));
         return;
       default:
-        this.askExecutor(effect);
+        this.callExecutor(effect);
     }
   }
 
@@ -365,12 +365,12 @@ export class ControllerDriver implements Service {
     this.host.executor.unreported(node).then(
       (actions) =>
         actions.length > 0 && this.machine.post({ kind: 'operation', event: { kind: 'unreported', actions }, node }),
-      // The executor is of an earlier release, or its loss is reported separately.
+      // Either the executor is too old to support this request, or the connection was lost, which is handled elsewhere.
       () => {},
     );
   }
 
-  private askExecutor(
+  private callExecutor(
     effect: Extract<ControllerEffect, { kind: 'list-unreported' | 'execute' | 'cancel' | 'forget' | 'describe' }>,
   ): void {
     const { machine } = this;
@@ -408,10 +408,10 @@ export class ControllerDriver implements Service {
     }
   }
 
-  /** This fails only with the connection, and then the controller exits. */
+  /** Subscribing fails only if the connection is lost, in which case the controller exits. */
   private watchStatus(isOn: boolean): Promise<void> {
     return this.attempt('subscribe to the CIB', async () => {
-      await this.host.cib.subscribe(this.takeChange, { skipsRoutine: !isOn, replaces: true });
+      await this.host.cib.subscribe(this.handleCibChange, { skipsRoutine: !isOn, replaces: true });
     });
   }
 
@@ -435,7 +435,7 @@ export class ControllerDriver implements Service {
     this.writes.add(writing);
   }
 
-  /** An error is an answer too. */
+  /** An error reply also shows that the CIB manager is responsive. */
   private pingCib(): Promise<unknown> {
     return this.host.cib.call({ operation: 'query', xpath: '/cib', options: { noChildren: true } }).catch(toError);
   }
@@ -447,7 +447,7 @@ export class ControllerDriver implements Service {
       const text = this.markLostQuorum(await cib.queryText({ operation: 'query' }));
       // Notifications from before this reply are processed first; later ones start another calculation.
       await new Promise<void>((resolve) => clock.after(0, resolve));
-      if (this.progress.isIn(text)) this.machine.post({ kind: 'queried', ...ticket });
+      if (this.progress.isIncludedIn(text)) this.machine.post({ kind: 'queried', ...ticket });
       const scheduler = await this.host.scheduler();
       const { graph, inputFile } = await scheduler.schedule({ cib: text, now: clock.now(), transition: ticket.id });
       this.machine.post({ kind: 'scheduled', ...ticket, graph: readGraph(parseXml(graph)), inputFile });

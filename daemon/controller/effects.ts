@@ -50,9 +50,9 @@ export type ControllerEvent =
   | { readonly kind: 'options'; readonly options: ReadonlyMap<string, string> }
   /** The CIB has changed: a v2 patchset. */
   | { readonly kind: 'cib'; readonly patch: Element }
-  /** The status section was overwritten: by another partition's at a merge (`isMerge`), or by a tool. */
+  /** The status section was overwritten, either in a partition merge (`isMerge`) or by a tool. */
   | { readonly kind: 'cib-replaced'; readonly isMerge: boolean }
-  /** The end of a write that has an id, or that failed. */
+  /** A write has completed. Reported only if it has an id or has failed. */
   | { readonly kind: 'written'; readonly id: number | undefined; readonly error: CibError | undefined }
   /** The fencer reports a finished action, whoever requested it. */
   | { readonly kind: 'fencing'; readonly action: FencingAction }
@@ -102,7 +102,7 @@ export type ControllerEffect =
   | { readonly kind: 'remote-alert'; readonly node: string; readonly state: 'member' | 'lost' }
   /** The answer to a client. */
   | { readonly kind: 'reply'; readonly id: number; readonly outcome: RequestResult }
-  /** Record for later controllers of this boot whether it is fenced. */
+  /** Persist whether this node is fenced, for controllers that start later in the same boot. */
   | { readonly kind: 'mark-fenced'; readonly isFenced: boolean }
   | { readonly kind: 'exit'; readonly status: number }
   | Exclude<OperationEffect, { readonly kind: 'record' | 'erase' | 'answer' | 'migration-obsolete' }>;

@@ -4,8 +4,8 @@ import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
 
 const PAUSE_POLL_INTERVAL_MS = 25;
 
-/** In a copy of a cluster, a scenario can pause the scheduler and stop its clock. */
-export const schedulerOfCopy = (store: CopyStore, scheduler: Scheduler): Scheduler => ({
+/** Wraps the scheduler of a lab copy, so that a scenario can pause it and freeze its clock. */
+export const labCopyScheduler = (store: CopyStore, scheduler: Scheduler): Scheduler => ({
   ...scheduler,
   async schedule(request) {
     while (store.conditions.isPaused) await sleep(PAUSE_POLL_INTERVAL_MS);

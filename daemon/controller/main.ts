@@ -19,13 +19,13 @@ import { findSbd } from '../../lib/os/processes/panic.js';
 import { nodeBootId } from '../../lib/os/processes/process.js';
 import { equivalentRequests } from './clients/permission.js';
 import { ControllerDriver } from './driver.js';
-import { fencedMarkIn } from './fencing/mark.js';
-import { schedulerOfCopy } from './lab-copy.js';
+import { openFencedMark } from './fencing/mark.js';
+import { labCopyScheduler } from './lab-copy.js';
 import { enterStartState } from './nodes/start-state.js';
 
 const NAME = 'pacemaker-controld';
 /** As in Pacemaker, the exit status after the loss of an essential connection. */
-const LOST = 1;
+const EXIT_CONNECTION_LOST = 1;
 
 /** Runs the controller until it is stopped. @returns the exit status */
 export const runController = (args: readonly string[]): Promise<number> =>
@@ -36,38 +36,38 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
     const isRespawned = env['PCMK_respawned'] === 'true';
     // Resources may be running, and after an exit with status 0 the launcher would report a clean stop to sbd.
-    if (isRespawned) lifetime.stop = () => lifetime.end(LOST);
+    if (isRespawned) lifetime.stop = () => lifetime.end(EXIT_CONNECTION_LOST);
     log('notice', 'Connecting to the cluster layer');
     const membership = await connectWithRetry(() => openMembership(env, clock), clock);
-    // With the cluster layer it can stop those resources, once it has started.
+    // Now that the cluster layer is connected, defer a stop request until the controller can stop those resources.
     let isStopDeferred = false;
     if (isRespawned)
       lifetime.stop = () => {
         isStopDeferred = true;
       };
-    let lose = (what: string, _origin: string): void => lifetime.lose(what, LOST);
-    membership.onClosed(() => lose('cluster layer', 'crmd_quorum_destroy'));
+    let onConnectionLost = (what: string, _origin: string): void => lifetime.lose(what, EXIT_CONNECTION_LOST);
+    membership.onClosed(() => onConnectionLost('cluster layer', 'crmd_quorum_destroy'));
     const cib = await connectWithRetry(() => openLive(env, NAME, { node: membership.self.name }), clock);
-    cib.onClosed(() => lose('the CIB manager', 'handle_cib_disconnect'));
+    cib.onClosed(() => onConnectionLost('the CIB manager', 'handle_cib_disconnect'));
     const executor = await connectWithRetry(() => connectExecutor(env, NAME), clock);
-    executor.onClosed(() => lose('local executor', 'lrm_connection_destroy'));
+    executor.onClosed(() => onConnectionLost('local executor', 'lrm_connection_destroy'));
     await enterStartState(env['PCMK_node_start_state'], { cib, clock, log, membership });
     const boot = nodeBootId(env);
     const [runDirectory = ''] = runDirectories(env);
     const starting = ControllerDriver.start({
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(
-        () => connectScheduler(env, NAME).then((own) => (copy ? schedulerOfCopy(copy, own) : own)),
+        () => connectScheduler(env, NAME).then((own) => (copy ? labCopyScheduler(copy, own) : own)),
         clock,
       ),
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
       watchdog: hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined,
-      // The nodes of a lab share a host, so its load average is not theirs.
+      // The nodes of a lab share a host, so its load average does not reflect any one node.
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
       boot,
-      fencedMark: fencedMarkIn(runDirectory, boot, log),
+      fencedMark: openFencedMark(runDirectory, boot, log),
       isRespawned,
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
@@ -76,7 +76,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
     lifetime.stop = () => void starting.then((driver) => driver.shutDown());
     const driver = await starting;
     if (isStopDeferred) driver.shutDown();
-    lose = (what, origin) => driver.lose(what, origin);
+    onConnectionLost = (what, origin) => driver.handleConnectionLoss(what, origin);
     const path = `${runDirectory}/controller`;
     const service = guarded(driver, (body) => equivalentRequests(body, membership.self.name), env, NAME);
     return serve(service, { path, mode: 0o666, accounts: systemAccounts, log });

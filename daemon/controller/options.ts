@@ -21,9 +21,9 @@ export interface ControllerSetup {
   /** Generates the unique id of a term. */
   readonly uuid: () => string;
   readonly featureSet?: string;
-  /** An earlier controller of this node failed: resources may be running that this one does not know. */
+  /** The previous controller on this node failed, so unknown resources may be running. */
   readonly isRespawned?: boolean | undefined;
-  /** An earlier controller of this boot was told that it was fenced. */
+  /** An earlier controller learned that this node was fenced during the current boot. */
   readonly isFenced?: boolean | undefined;
   /** Options that describe the cluster, by name: the DC writes them to the CIB. */
   readonly properties?: Readonly<Record<string, string>>;
@@ -56,7 +56,7 @@ type Name = (typeof CONTROLLER_OPTIONS)[number];
 
 /** The current values of the cluster options that the controller uses. */
 export class ControllerOptions {
-  /** A configured agent needs words instead of timestamps in `node_state`. */
+  /** A configured agent needs the legacy `node_state` values (`true`, `online`) instead of timestamps. */
   hasLegacyAgents = false;
   /** Corosync's token timeout in milliseconds; 0 if it is unknown. */
   token = 0;
@@ -140,7 +140,7 @@ export class ControllerOptions {
   }
 
   /** The exit status of a controller that learns of its own fencing. */
-  get statusOfFenced(): number {
+  get fencedExitStatus(): number {
     const reaction = this.get('fencing-reaction') ?? this.get('fence-reaction');
     return reaction?.toLowerCase() === 'panic' ? PANIC : FATAL;
   }

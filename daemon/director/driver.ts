@@ -189,7 +189,7 @@ export class DirectorDriver {
     if (callback !== undefined) await this.run(callback, [this.file]);
   }
 
-  /** As in the Perl program, the command is a shell command line. */
+  /** As in the Perl ldirectord, the command is a shell command line. */
   private async run(command: string, words: readonly string[]): Promise<void> {
     const args = ['-c', `${command} "$@"`, 'sh', ...words];
     const end = await startProgram('/bin/sh', args, { env: this.env, timeout: COMMAND_TIMEOUT_MS }).ended;

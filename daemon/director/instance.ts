@@ -17,7 +17,7 @@ const DEFAULT_FILE = 'ldirectord.cf';
 
 /** @throws CibError if there is no such file */
 export function findInstance(given: string | undefined): Instance {
-  const file = SEARCH_PATH.map((place) => `${place}${given ?? DEFAULT_FILE}`).find((path) => existsSync(path));
+  const file = SEARCH_PATH.map((directory) => `${directory}${given ?? DEFAULT_FILE}`).find((path) => existsSync(path));
   if (file === undefined) throw new CibError('ENOENT', `Config file ${given ?? DEFAULT_FILE} not found`);
   const name = given === undefined ? 'ldirectord' : basename(given);
   return { file, name, pidFile: `/var/run/ldirectord.${name}.pid` };
@@ -35,7 +35,7 @@ export function stateOf({ pidFile }: Instance): State {
   return isDirector(pid) ? { kind: 'running', pid } : { kind: 'died' };
 }
 
-/** Checks the command line, because the PID may have been reused. A zombie's is empty. */
+/** Checks the command line, because the PID may have been reused. A zombie has an empty command line. */
 function isDirector(pid: number): boolean {
   try {
     return /ldirectord/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));

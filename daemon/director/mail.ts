@@ -35,7 +35,7 @@ export async function sendAlert(
   if (end.kind !== 'exited' || end.status !== 0) throw new Error(`sendmail: ${end.stderr.trim() || end.kind}`);
 }
 
-const addressIn = (text: string): string => /<([^>]+)>/.exec(text)?.[1] ?? text.trim();
+const parseAddress = (text: string): string => /<([^>]+)>/.exec(text)?.[1] ?? text.trim();
 
 async function deliver(server: string, from: string, to: string, lines: readonly string[]): Promise<void> {
   const connection = await Conversation.open({ address: server, port: SMTP }, AbortSignal.timeout(MAIL_TIMEOUT_MS));
@@ -48,8 +48,8 @@ async function deliver(server: string, from: string, to: string, lines: readonly
     let greeting = await connection.expect(/^220/);
     while (greeting[3] === '-') greeting = await connection.expect(/^220/);
     await command('HELO localhost', /^2/);
-    await command(`MAIL FROM:<${addressIn(from)}>`, /^2/);
-    for (const one of to.split(',')) await command(`RCPT TO:<${addressIn(one)}>`, /^2/);
+    await command(`MAIL FROM:<${parseAddress(from)}>`, /^2/);
+    for (const recipient of to.split(',')) await command(`RCPT TO:<${parseAddress(recipient)}>`, /^2/);
     await command('DATA', /^3/);
     await command(`${lines.map((line) => line.replace(/^\./, '..')).join('\r\n')}\r\n.`, /^2/);
     connection.send('QUIT\r\n');

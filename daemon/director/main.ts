@@ -27,13 +27,13 @@ export async function runDirector(
   const engine = await openEngine(process.env);
   log(`Forwarding engine: ${engine.name}`);
   const stopping: Promise<unknown>[] = [];
-  const others = (action: string, names: readonly string[]) => {
+  const controlInstances = (action: string, names: readonly string[]) => {
     for (const other of names) {
       const ended = new Promise((resolve) => startDaemon('ldirectord', resolve, { args: [other, action] }));
       if (action === 'stop') stopping.push(ended);
     }
   };
-  const driver = new DirectorDriver(file, engine, clock, log, process.env, others);
+  const driver = new DirectorDriver(file, engine, clock, log, process.env, controlInstances);
   const stop = (signal: NodeJS.Signals) => {
     log(`Linux Director Daemon terminated on signal: ${signal.slice('SIG'.length)}`);
     driver.stop();
@@ -48,7 +48,7 @@ export async function runDirector(
   if (!foreground) writeFileSync(pidFile, `${process.pid}\n`);
   ready();
   await driver.ended;
-  // A restart would otherwise find the instances running, just before they end
+  // Wait for the `execute` instances to exit, or a restart would find them still running.
   await Promise.race([Promise.all([...stopping, driver.lastCommand]), pause(STOP_TIMEOUT_MS)]);
   if (!foreground) rmSync(pidFile, { force: true });
   // Pending checks would keep the process alive until they time out

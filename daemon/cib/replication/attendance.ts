@@ -1,9 +1,9 @@
-/** Seconds for which a member's missing CIB manager is awaited. Controllers wait as long for each other. */
+/** Seconds to wait for a member's missing CIB manager. Controllers use the same timeout for their peers. */
 const ABSENCE_TIMEOUT_TICKS = 20;
 
 /**
- * Counts the nodes whose disks can store a change. A node whose CIB manager has not started yet, or has crashed,
- * counts until a timeout, because it may hold the newest CIB. One whose CIB manager has stopped cleanly does not.
+ * Counts the nodes whose disks can store a change. A node whose CIB manager has crashed or not started yet is counted
+ * until a timeout, because it may hold the newest CIB. After a clean stop, the node is not counted.
  */
 export class Attendance {
   private nodes: readonly number[] = [];

@@ -2,20 +2,20 @@
 const AUDIT_INTERVAL_TICKS = 10;
 
 /**
- * Replicas re-execute requests, so a bug or a difference between builds can make them diverge. The leader therefore
- * has all of them report their digest as of one place in the order.
+ * Replicas re-execute requests, so a bug or a difference between builds can make them diverge. To detect this, the
+ * leader requests every replica's digest at the same position in the message order.
  */
 export class Audit {
   private ticks = 0;
   /** The latest audit, and the first digest that was reported for it. */
   private reference: { readonly sequence: number; readonly digest: string } | undefined;
 
-  /** @param sequence of the last change @returns whether an audit is due */
+  /** @param sequence the last change's sequence number @returns whether an audit is due */
   tick(sequence: number): boolean {
     return ++this.ticks % AUDIT_INTERVAL_TICKS === 0 && sequence !== this.reference?.sequence;
   }
 
-  /** Depends on the order of the reports alone, so all replicas find a divergence at the same place. */
+  /** The result depends only on the order of the reports, so all replicas detect a divergence at the same message. */
   diverges(sequence: number, digest: string): boolean {
     if (!this.reference || sequence > this.reference.sequence) this.reference = { sequence, digest };
     return sequence === this.reference.sequence && digest !== this.reference.digest;

@@ -14,7 +14,8 @@ import type { ReplicaState } from './message.js';
  * @param states by member, in the order of the members, which breaks ties
  */
 export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): string {
-  // All members must choose alike, so with an older daemon among them provisional changes count as it counts them.
+  // All members must choose the same CIB. If any runs an older release, use its rule: compare epochs including
+  // provisional changes.
   const isMixed = [...states.values()].some(({ quorateEpoch }) => quorateEpoch === undefined);
   const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) => (isMixed ? version.epoch : quorateEpoch);
   const allReportTrials = [...states.values()].every(({ hasTrial }) => hasTrial !== undefined);

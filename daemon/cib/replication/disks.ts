@@ -30,14 +30,17 @@ export class RequiredDisks {
     this.leaving.add(member);
   }
 
-  /** Forget all but these members. A holder that has stopped cleanly knows no more than they do, and is not awaited. */
+  /**
+   * Drop the state of members that have left. Stop waiting for a member that stopped cleanly while it held the
+   * cluster's CIB, because it has no changes that the remaining members lack.
+   */
   regroup(members: readonly MemberKey[], formerHolders: readonly MemberKey[]): void {
     for (const key of formerHolders) if (this.leaving.has(key)) this.attendance.stopAwaiting(Number.parseInt(key, 10));
     for (const key of this.leaving) if (!members.includes(key)) this.leaving.delete(key);
     for (const key of this.stored.keys()) if (!members.includes(key)) this.stored.delete(key);
   }
 
-  /** A round has chosen a CIB, which no disk is known to have. */
+  /** Called when a round has chosen a CIB. No disk is known to have stored that CIB yet. */
   reset(): void {
     this.stored.clear();
   }

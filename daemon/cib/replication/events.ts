@@ -2,7 +2,7 @@ import type { GroupMember, MemberKey } from '../../../lib/clients/membership/mem
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
 import type { Conditions } from './term.js';
 
-/** A change that has its place in the message order. */
+/** A change that the process group has delivered in total order. */
 export interface Change<Update> extends Conditions {
   readonly update: Update;
   readonly from: GroupMember;
@@ -12,7 +12,7 @@ export interface Change<Update> extends Conditions {
 export type Description = Omit<ReplicaState, 'companions' | 'establishedTerm' | 'term'>;
 
 export type ReplicationEvent<Update> =
-  /** A client of this node wants a change. */
+  /** A local client requests a change. */
   | { readonly kind: 'submit'; readonly update: Update }
   | { readonly kind: 'changed'; readonly members: readonly GroupMember[]; readonly joined: readonly GroupMember[] }
   | { readonly kind: 'received'; readonly message: ReplicaMessage<Update>; readonly from: GroupMember }
@@ -22,9 +22,9 @@ export type ReplicationEvent<Update> =
   | { readonly kind: 'captured'; readonly sequence: number; readonly document: ReplicaDocument }
   /** The journal is on disk up to `sequence`. */
   | { readonly kind: 'stored'; readonly sequence: number }
-  /** From the cluster layer. It is never older than the last `changed`. */
+  /** Quorum and membership from the cluster layer, at least as recent as the last `changed` event. */
   | ({ readonly kind: 'presence' } & Presence)
-  /** These daemons know the messages about timeouts. */
+  /** These daemons support the timeout messages: `unstored`, `silent` and `responsive`. */
   | { readonly kind: 'capable'; readonly members: readonly GroupMember[] }
   /** A second has passed. */
   | { readonly kind: 'tick' }
@@ -33,29 +33,29 @@ export type ReplicationEvent<Update> =
   /** The number of configured nodes. */
   | { readonly kind: 'configured'; readonly nodes: number };
 
-/** To be carried out in order, `perform`, `describe`, `capture` and `install` one after the other. */
+/** Effects run in order. Each `perform`, `describe`, `capture` or `install` must finish before the next starts. */
 export type ReplicationEffect<Update> =
   | { readonly kind: 'send'; readonly message: ReplicaMessage<Update> }
   /** Without quorum, a change of the configuration is refused, unless it is forced. */
   | ({ readonly kind: 'perform'; readonly sequence: number } & Change<Update>)
   | { readonly kind: 'describe' }
-  /** These members have timed out. They are excluded only if no daemon is of an older release. */
+  /** These members have timed out. They are excluded only if no daemon runs an older release. */
   | { readonly kind: 'timed-out'; readonly members: readonly MemberKey[]; readonly canExclude: boolean }
   /** An audit has found different digests. */
   | { readonly kind: 'diverged'; readonly sequence: number }
   | { readonly kind: 'capture'; readonly sequence: number }
-  /** Replace the local CIB, which stays in the history. */
+  /** Replace the local CIB. The replaced version stays in the history. */
   | {
       readonly kind: 'install';
       readonly document: ReplicaDocument;
       readonly sequence: number;
       readonly term: number;
     }
-  /** A term begins: changes are numbered from here on. To be noted in the journal. */
+  /** Record the start of a term in the journal. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Other replicas may have performed this local change. Its result will not be known here. */
   | { readonly kind: 'uncertain'; readonly update: Update }
-  /** The required disks have stored all changes up to this one. */
+  /** The required disks have stored all changes up to `sequence`. */
   | { readonly kind: 'committed'; readonly sequence: number }
-  /** The uncommitted changes up to this one may be undone by a merge. */
+  /** A merge may undo the uncommitted changes up to `sequence`. */
   | { readonly kind: 'doubtful'; readonly sequence: number };

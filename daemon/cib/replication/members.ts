@@ -14,7 +14,7 @@ export class Members {
     return this.all.every((member) => this.capable.has(memberKey(member)));
   }
 
-  /** Names the group in an exclusion, which is void once the group has changed. */
+  /** Identifies the current membership. An exclusion message carries it, and is ignored if it no longer matches. */
   get groupKey(): string {
     return this.all.map(memberKey).join(' ');
   }

@@ -1,15 +1,16 @@
 import { type GroupMember, memberKey } from '../../../lib/clients/membership/membership.js';
 
 /**
- * Tracks whether this replica may be alone in its round. All members see a new process join, but a merge can be seen
- * by one side only. Until that merge is replayed, the other side performs the changes that this replica would resend.
+ * Detects partition merges in which only this replica may have started a synchronisation round. All members see a new
+ * process join, but a merge may be reported to one side only. Until the merge is replayed, the other side keeps
+ * performing changes, including those that this replica would resend.
  */
 export class Merges {
-  /** By node: only its latest process can return. */
+  /** The latest daemon PID of each node. Only that process can rejoin in a merge. */
   private readonly pids = new Map<number, number>();
   private isUnconfirmed = false;
 
-  /** @returns whether others may have performed the changes that came back to this replica in its round so far */
+  /** @returns whether peers may have performed the local changes that were delivered during the current round */
   change(before: readonly GroupMember[], joined: readonly GroupMember[]): boolean {
     for (const { node, pid } of before) this.pids.set(node, pid);
     const present = new Set(before.map(memberKey));
@@ -20,7 +21,7 @@ export class Merges {
     return isInDoubt;
   }
 
-  /** The round is complete, so all members were in it. */
+  /** A completed round proves that all members took part in it. */
   finishRound(): void {
     this.isUnconfirmed = false;
   }

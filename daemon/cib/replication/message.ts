@@ -23,7 +23,7 @@ export interface ReplicaState {
   readonly companions: number;
 }
 
-/** The winning CIB, for the members that hold another. */
+/** The winning CIB, sent to the members whose CIB differs. */
 export interface ReplicaDocument {
   readonly text: string;
   /** The term in which its configuration was last changed. */
@@ -39,7 +39,7 @@ export interface Presence {
   readonly nodes: readonly number[];
 }
 
-/** Whether the required disks have stored a term. `word` numbers the leader's announcement that the report follows. */
+/** Whether the required disks have stored a term. `word` is the number of the leader's latest quorum announcement. */
 export type TermReport =
   | { readonly kind: 'established'; readonly term: number; readonly word: number }
   | { readonly kind: 'unstored'; readonly term: number; readonly word: number };
@@ -50,7 +50,7 @@ export type ReplicaMessage<Update> =
   | { readonly kind: 'update'; readonly update: Update }
   /** The sender's report in a round. */
   | { readonly kind: 'state'; readonly state: ReplicaState }
-  /** The cluster's CIB as of `sequence`, for members that hold another. */
+  /** The cluster's CIB as of `sequence`, for members whose CIB differs. */
   | { readonly kind: 'document'; readonly sequence: number; readonly document: ReplicaDocument }
   /** The sender holds the cluster's document as of `sequence` now. */
   | { readonly kind: 'installed'; readonly sequence: number }
@@ -66,5 +66,5 @@ export type ReplicaMessage<Update> =
   | { readonly kind: 'digest'; readonly sequence: number; readonly digest: string }
   /** The sender is shutting down, so peers need not wait for it. */
   | { readonly kind: 'leaving' }
-  /** All changes up to this one are on the sender's disk. */
+  /** All changes up to `sequence` are on the sender's disk. */
   | { readonly kind: 'stored'; readonly sequence: number };

@@ -24,7 +24,7 @@ export class Replication<Update> {
   private readonly disks = new RequiredDisks();
   private readonly merges = new Merges();
   private readonly audit = new Audit();
-  /** What the local cluster layer reports. The leader announces its own to all. */
+  /** Quorum and membership as the local cluster layer reports them. The leader broadcasts its view. */
   private presence: Presence = { quorate: false, nodes: [] };
   /** The last term that allowed changes while this replica was synchronised; 0 if none has since it started. */
   private establishedTerm = 0;
@@ -34,13 +34,16 @@ export class Replication<Update> {
   private readonly submitted: Update[] = [];
   /** Local changes that were delivered during a round. They are sent again first, to keep their order. */
   private readonly returned: Update[] = [];
-  /** This replica's report has not been delivered yet. Its CIB cannot change meanwhile, so it serves a new round too. */
+  /** This replica's report is in flight. The CIB cannot change meanwhile, so a new round can reuse the report. */
   private isReporting = false;
   /** For each unanswered `describe`, the sequence number of its audit, or `round`. */
   private readonly descriptions: (number | 'round')[] = [];
   private effects: ReplicationEffect<Update>[] = [];
 
-  /** @param sequence of the last change in this node's journal @param term the last that this node has seen */
+  /**
+   * @param sequence the sequence number of the last change in this node's journal
+   * @param term the latest term that this node has seen
+   */
   constructor(
     private readonly self: GroupMember,
     private sequence: number,
@@ -52,7 +55,7 @@ export class Replication<Update> {
 
   step(event: ReplicationEvent<Update>): readonly ReplicationEffect<Update>[] {
     this.effects = [];
-    this.take(event);
+    this.handleEvent(event);
     if (this.isSynchronised && this.term.allowsChanges) this.establishedTerm = this.term.number;
     invariant(!this.isExcluded || this.round.state.name === 'comparing', 'an excluded replica waits for a round');
     invariant(this.round.winner || this.term.state.name === 'unannounced', 'no term is in force during a round');
@@ -72,7 +75,7 @@ export class Replication<Update> {
     return this.members.silence.excludedMembers;
   }
 
-  /** The disks do not store the term, and a daemon of an older release prevents provisional changes. */
+  /** Storing the term has timed out, and a daemon of an older release prevents provisional changes. */
   get refusesChanges(): boolean {
     return this.term.haveDisksTimedOut && !this.members.areAllCapable;
   }
@@ -96,7 +99,7 @@ export class Replication<Update> {
     this.effects.push({ kind: 'send', message });
   }
 
-  private take(event: ReplicationEvent<Update>): void {
+  private handleEvent(event: ReplicationEvent<Update>): void {
     switch (event.kind) {
       case 'submit':
         this.submitted.push(event.update);
@@ -168,7 +171,7 @@ export class Replication<Update> {
         this.perform({ update: message.update, from, ...this.term.conditions });
         return;
       case 'presence':
-        if (message.term === this.term.number) this.takeAnnouncement(message);
+        if (message.term === this.term.number) this.handleAnnouncement(message);
         return;
       case 'established':
       case 'unstored':
@@ -211,7 +214,7 @@ export class Replication<Update> {
     if (term.haveDisksTimedOut && members.areAllCapable) this.send(term.report('unstored'));
   }
 
-  /** The members that owe their report, the CIB, or the announcement of the quorum. */
+  /** The members from which a state report, the CIB or a quorum announcement is outstanding. */
   private awaitedMembers(): readonly MemberKey[] {
     const { state } = this.round;
     const { active } = this.members;
@@ -219,7 +222,7 @@ export class Replication<Update> {
       case 'starting':
         return [];
       case 'comparing':
-        // Until this replica's own report is delivered, the delay may be the cluster layer's.
+        // Until this replica's own report is delivered, the cluster layer may be the cause of the delay.
         return this.isReporting || this.isExcluded ? [] : active.filter((key) => !state.reports.has(key));
       case 'receiving':
         return [...state.winner.holders].slice(0, 1);
@@ -232,7 +235,7 @@ export class Replication<Update> {
     const isInDoubt = this.merges.change(this.members.all, joined);
     if (isInDoubt && this.round.state.name === 'comparing') this.reportUncertain(this.returned.splice(0));
     this.members.change(members, joined);
-    // An excluded member's disk is still required, so an exclusion weakens no acknowledgement.
+    // An excluded member's disk is still required, so that acknowledged changes remain just as durable.
     this.disks.attendance.setDaemons(members.map(({ node }) => node));
     this.regroup(joined.length);
   }
@@ -313,7 +316,7 @@ export class Replication<Update> {
   private beginTerm(number: number, sequence: number): void {
     this.term = new Term(number, sequence);
     this.announceQuorum();
-    // Any other replica writes the term to its journal when it installs the CIB.
+    // An unsynchronised replica writes the term to its journal later, when it installs the CIB.
     if (!this.isSynchronised) return;
     this.sequence = sequence;
     this.effects.push({ kind: 'begin', sequence, term: number });
@@ -330,7 +333,7 @@ export class Replication<Update> {
     if (this.leads && this.round.winner) this.send({ kind: 'presence', term: this.term.number, ...this.presence });
   }
 
-  private takeAnnouncement({ quorate, nodes }: Presence): void {
+  private handleAnnouncement({ quorate, nodes }: Presence): void {
     if (!quorate && this.term.state.name !== 'inquorate') this.reportDoubtful();
     this.term.announce(quorate);
     this.disks.attendance.setNodes(nodes);
@@ -350,15 +353,15 @@ export class Replication<Update> {
   }
 
   /**
-   * After a restart of all daemons a majority is not enough: the one that stopped last may have acknowledged changes
-   * alone. A daemon that has been in an established term already has those.
+   * After a restart of all daemons a majority is not enough: the daemon that stopped last may have acknowledged changes
+   * alone. A daemon that has been in an established term already has those changes.
    */
   private get awaitsDaemons(): boolean {
     const { disks } = this;
     return this.members.all.length < (this.establishedTerm === 0 ? disks.attendance.size : disks.count);
   }
 
-  /** Acknowledge what the required disks have stored. If that includes the term's first entry, it is established. */
+  /** Commit the changes that the required disks have stored. The term is established once its first entry is stored. */
   private commit(): void {
     if (!this.isSynchronised || this.term.state.name === 'unannounced') return;
     const sequence = this.disks.storedBy(this.members.active);

@@ -6,9 +6,9 @@ import type { ReplicaState } from './message.js';
 
 /** The result of a round, which is the same on all members. */
 export interface Winner {
-  /** The winning CIB gets this sequence number. Lower numbers are about other CIBs. */
+  /** The winning CIB gets this sequence number. Messages with lower numbers refer to earlier CIBs. */
   readonly sequence: number;
-  /** The members that are known to hold it. The first one sends it to the others. */
+  /** The members known to hold the winning CIB. The first holder sends it to the members that lack it. */
   readonly holders: Set<MemberKey>;
 }
 
@@ -17,7 +17,7 @@ export type RoundState<Update> =
   | { readonly name: 'starting' }
   /** The members report which CIB they hold. No change is performed. */
   | { readonly name: 'comparing'; readonly reports: Map<MemberKey, ReplicaState> }
-  /** Another CIB has won. Its holders perform changes already, which this replica keeps until the CIB arrives. */
+  /** A peer's CIB has won. Its holders already perform changes, which this replica queues until the CIB arrives. */
   | { readonly name: 'receiving'; readonly winner: Winner; readonly backlog: Change<Update>[] }
   /** This replica holds the cluster's CIB, and performs each change as it is delivered. */
   | { readonly name: 'synchronised'; readonly winner: Winner };
@@ -34,14 +34,18 @@ export class Round<Update> {
     return 'winner' in this.state ? this.state.winner : undefined;
   }
 
-  /** Discard the last result. @returns this replica's own changes that others may have performed, but it has not */
+  /** Start a new round. @returns the local changes that peers may have performed, but this replica has not */
   begin(): Update[] {
     const backlog = this.state.name === 'receiving' ? this.state.backlog : [];
     this.state = { name: 'comparing', reports: new Map() };
     return backlog.filter(({ from }) => memberKey(from) === this.self).map(({ update }) => update);
   }
 
-  /** Forget all but these members, of which `joined` are new. @returns the holders that have left */
+  /**
+   * Drop the state of members that have left.
+   * @param joined the number of new members
+   * @returns the holders that have left
+   */
   regroup(members: readonly MemberKey[], joined: number): MemberKey[] {
     const { state, winner } = this;
     const known = state.name === 'comparing' ? state.reports : winner?.holders;
@@ -54,7 +58,7 @@ export class Round<Update> {
     return winner ? left : [];
   }
 
-  /** The others go on without this replica. */
+  /** Called when the peers have excluded this replica. */
   exclude(): void {
     this.companions = 0;
   }
@@ -63,7 +67,10 @@ export class Round<Update> {
     if (this.state.name === 'comparing') this.state.reports.set(member, report);
   }
 
-  /** Choose the winner, if all members have reported. @returns it, and the highest term that a member has seen */
+  /**
+   * Choose the winner, if all members have reported.
+   * @returns the winner, and the highest term that any member has seen
+   */
   choose(members: readonly MemberKey[]): { readonly winner: Winner; readonly lastTerm: number } | undefined {
     const { state } = this;
     if (state.name !== 'comparing' || !members.every((key) => state.reports.has(key))) return undefined;
@@ -71,7 +78,7 @@ export class Round<Update> {
     const chosen = reports.get(chooseDocument(reports))!;
     const holders = new Set(members.filter((key) => isSame(reports.get(key)!, chosen)));
     const all = [...reports.values()];
-    // A replica that installs the CIB needs the number in between for the new term's journal entry.
+    // Skip one number: a replica that installs the CIB uses it for the new term's journal entry.
     const winner = { sequence: Math.max(...all.map(({ sequence }) => sequence)) + 2, holders };
     this.state = holders.has(this.self) ? { name: 'synchronised', winner } : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
@@ -98,7 +105,7 @@ export class Round<Update> {
   }
 }
 
-/** An equal CIB of another term is replaced too, because the term decides the next round. */
+/** Identical CIBs from different terms count as different, because the next round compares their terms. */
 const isSame = (a: ReplicaState, b: ReplicaState): boolean =>
   a.digest === b.digest &&
   a.configurationTerm === b.configurationTerm &&

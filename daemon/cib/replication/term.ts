@@ -1,7 +1,9 @@
 import { STORE_TIMEOUT_TICKS } from '../acknowledgements.js';
 import type { TermReport } from './message.js';
 
-/** Only messages change the name of the state, so it is the same on all members at each place in the message order. */
+/**
+ * Only group messages cause state transitions, so all members agree on `name` at each position in the message order.
+ */
 export type TermState =
   /** The leader has not announced yet whether the partition has quorum. */
   | { readonly name: 'unannounced' }
@@ -13,7 +15,7 @@ export type TermState =
   /** The required disks have stored the term, so changes of the configuration are final. */
   | { readonly name: 'established' };
 
-/** What a change may do. The state of the term at the change's place in the message order decides that. */
+/** The conditions under which a change is performed. They follow from the term's state when the change is delivered. */
 export interface Conditions {
   readonly quorate: boolean;
   readonly established: boolean;
@@ -29,7 +31,7 @@ const CONDITIONS: Readonly<Record<TermState['name'], Conditions>> = {
   established: { quorate: true, established: true, isProvisional: false },
 };
 
-/** One term: the time between two changes of the members. */
+/** A term: the period between two membership changes. */
 export class Term {
   state: TermState = { name: 'unannounced' };
   /** How often the leader has announced the quorum in this term. */
@@ -37,7 +39,7 @@ export class Term {
   /** The last announcement after which this replica has reported the term as established. */
   private reported = 0;
 
-  /** @param firstSequence of the journal entry that begins the term */
+  /** @param firstSequence the sequence number of the term's first journal entry */
   constructor(
     readonly number: number,
     readonly firstSequence: number,
@@ -47,7 +49,7 @@ export class Term {
     return CONDITIONS[this.state.name];
   }
 
-  /** What the leader has announced, if anything. */
+  /** Quorum as announced by the leader; undefined before the first announcement. */
   get hasQuorum(): boolean | undefined {
     return this.state.name === 'unannounced' ? undefined : this.conditions.quorate;
   }
@@ -61,13 +63,13 @@ export class Term {
     return this.state.name === 'storing' && this.state.ticks >= STORE_TIMEOUT_TICKS;
   }
 
-  /** A node that has arrived may know a later term, so the term must be established again after each announcement. */
+  /** A new node may have seen a later term, so the term must be established again after each announcement. */
   announce(isQuorate: boolean): void {
     this.announcements++;
     this.state = isQuorate ? { name: 'storing', ticks: 0 } : { name: 'inquorate' };
   }
 
-  /** @param awaitsDaemons that wait has its own timeout, and does not count against the disks */
+  /** @param awaitsDaemons resets the disk timer, because the wait for missing daemons has its own timeout */
   tick(awaitsDaemons: boolean): void {
     if (this.state.name !== 'storing') return;
     this.state = { name: 'storing', ticks: awaitsDaemons ? 0 : this.state.ticks + 1 };
@@ -84,7 +86,7 @@ export class Term {
     return { kind, term: this.number, word: this.announcements };
   }
 
-  /** The first report counts for all members. One about an earlier term or announcement is ignored. */
+  /** Apply any member's report, unless it refers to an earlier term or announcement. */
   receive({ kind, term, word }: TermReport): void {
     if (term !== this.number || word !== this.announcements) return;
     if (this.state.name === 'storing' || this.state.name === 'unstored') this.state = { name: kind };

@@ -1,6 +1,7 @@
 /**
- * Some agents and their helpers parse `node_state`, and in Debian 12 understand only the words that Pacemaker wrote
- * before 2.1.7. Given timestamps, DRBD's crm-fence-peer.sh keeps I/O frozen for its whole timeout of 90 s.
+ * Some agents and their helpers parse `node_state`. In Debian 12 they understand only the values that Pacemaker wrote
+ * before 2.1.7, such as `online`. Given timestamps, DRBD's crm-fence-peer.sh keeps I/O frozen for its whole timeout of
+ * 90 s.
  */
 import type { Element } from '../../../cib/xml/element.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';

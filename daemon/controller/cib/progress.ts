@@ -8,14 +8,14 @@ import type { Element } from '../../../cib/xml/element.js';
 export class CibProgress {
   private notified: string | undefined;
 
-  /** @param patch of the latest notification */
+  /** @param patch the patchset of the latest notification */
   note(patch: Element): void {
     const target = patch.child('version')?.child('target');
     this.notified = target && VERSION_ATTRIBUTES.map((name) => target.get(name)).join('.');
   }
 
   /** Whether a serialised CIB contains all notified changes. */
-  isIn(text: string): boolean {
+  isIncludedIn(text: string): boolean {
     const tag = text.slice(0, text.indexOf('>'));
     const version = VERSION_ATTRIBUTES.map((name) => new RegExp(` ${name}="(\\d+)"`).exec(tag)?.[1]);
     return this.notified === undefined || this.notified === version.join('.');

@@ -4,14 +4,14 @@ import { READING_STATES, writingState } from '../../../lib/clients/cib/guard.js'
 import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
 import { type Check, checkRequest, isFlag, isName, optional, record } from '../../../lib/ipc/shape.js';
 
-const PLACE = { node: optional(isName), remote: optional(isName) };
+const TARGET_FIELDS = { node: optional(isName), remote: optional(isName) };
 
 const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
   status: record({ node: optional(isName) }),
   nodes: record({ node: optional(isName) }),
-  forget: record({ ...PLACE, resource: isName, failureOnly: optional(isFlag) }),
+  forget: record({ ...TARGET_FIELDS, resource: isName, failureOnly: optional(isFlag) }),
   fail: record({
-    ...PLACE,
+    ...TARGET_FIELDS,
     resource: isName,
     agent: record({ standard: isName, provider: optional(isName), type: isName }),
   }),
@@ -20,7 +20,7 @@ const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
 };
 
 /**
- * The CIB requests by which a request is checked against the ACLs: a read or write of the node states concerned.
+ * Maps a controller request to CIB requests for the ACL check: a read or write of the affected node states.
  * @throws CibError `EPROTO`; `EACCES` for a request that needs root, whatever the ACLs allow
  */
 export function equivalentRequests(body: unknown, localNode: string): readonly Request[] {

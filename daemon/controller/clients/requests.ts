@@ -28,15 +28,15 @@ const KEY = /^client:(\d+):(\d+)$/;
 const isMember = ({ member, online }: NodeRecord): boolean => member > 0 && online > 0;
 const knownNode = (node: NodeRecord): KnownNode => ({ id: node.id, name: node.name, isMember: isMember(node) });
 
-/** Answers clients, also those of other nodes. */
+/** Handles requests from local clients, and requests that other controllers forward. */
 export class ClientRequests {
-  /** The nodes that owe a response, by request id. */
+  /** The target node of each unanswered forwarded request, by request id. */
   private readonly forwarded = new Map<number, NodeRecord>();
 
   constructor(private readonly host: RequestHost) {}
 
   /** Handles a local client's request. @param remote the remote node where the client runs */
-  ask(id: number, request: ControllerRequest, remote?: string): void {
+  handleLocalRequest(id: number, request: ControllerRequest, remote?: string): void {
     const { self, nodes, emit } = this.host;
     const node = request.node === undefined ? self : nodes.byName(request.node);
     if (node === self) this.perform(request, self.id, id, remote);
@@ -49,14 +49,14 @@ export class ClientRequests {
     }
   }
 
-  responded(id: number, outcome: RequestResult): void {
+  handleResponse(id: number, outcome: RequestResult): void {
     if (this.forwarded.delete(id)) this.host.emit({ kind: 'reply', id, outcome });
   }
 
-  /** A controller has left the group: its responses will never come. */
-  lose(node: NodeRecord): void {
+  /** Fail the requests that were forwarded to a controller that has left the group. */
+  failRequestsTo(node: NodeRecord): void {
     const error = { code: 'ENOTCONN', message: `node ${node.name} left the cluster before it replied` } as const;
-    for (const [id, owing] of this.forwarded) if (owing === node) this.responded(id, { error });
+    for (const [id, target] of this.forwarded) if (target === node) this.handleResponse(id, { error });
   }
 
   /** Performs a request that is addressed to this node, by a client on any node. */
@@ -99,7 +99,7 @@ export class ClientRequests {
   }
 
   /** @returns whether the answer was for a client's request */
-  answered({ key, refused }: Answer): boolean {
+  handleAnswer({ key, refused }: Answer): boolean {
     const parts = KEY.exec(key);
     if (!parts) return false;
     const error = refused === undefined ? undefined : ({ code: 'EIO', message: refused } as const);

@@ -1,8 +1,9 @@
 import type { Outbox } from './outbox.js';
 
 /**
- * Tells the other controllers whether the DC is idle. Its actions on its own node pass through no message, so its
- * successor could not know otherwise whether that node may be given time to respawn its controller.
+ * Announces to the other controllers whether the DC is idle. If the DC's controller crashes, its successor waits for a
+ * respawn only if no action was running there. The DC sends no messages for its local actions, so the successor has no
+ * other way to know.
  */
 export class Activity {
   /** As last announced in this term. */
@@ -23,7 +24,7 @@ export class Activity {
     this.outbox.order({ kind: 'welcome', nodes: [], isIdle });
   }
 
-  /** The DC has received its own announcement, so the others get it before they can see the DC leave. */
+  /** Called when the DC receives its own announcement. Peers then receive it before they can see the DC leave. */
   delivered(): void {
     this.undelivered--;
   }

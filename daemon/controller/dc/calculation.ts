@@ -1,7 +1,7 @@
 import type { DcHost } from './host.js';
 
-/** After quorum is gained, further nodes may take at least this long to join before they are fenced. */
-const ARRIVAL_TIMEOUT_MS = 5000;
+/** Minimum grace period after quorum is gained, in which missing nodes can join without being fenced. */
+const JOIN_GRACE_MS = 5000;
 const SCHEDULER_TIMEOUT_MS = 120_000;
 const RETRY_INTERVAL_MS = 500;
 const MAX_SCHEDULER_FAILURES = 5;
@@ -10,7 +10,7 @@ const MAX_SCHEDULER_FAILURES = 5;
 export class Calculation {
   /** The cluster has changed since the scheduler's last input was read. */
   isDue = true;
-  /** When `proceed` must be called next. */
+  /** When `requestIfDue` must be called next. */
   deadline: number | undefined;
   private request: { readonly id: number; readonly timeoutAt: number; isSuperseded?: boolean } | undefined;
   private lastId = 0;
@@ -18,7 +18,7 @@ export class Calculation {
   private notBefore = 0;
   /** The start of `transition-delay`. Its end is not stored, because the option may be lowered meanwhile. */
   private delayedSince: number | undefined;
-  private arrivalEnds = 0;
+  private joinGraceEndsAt = 0;
 
   constructor(
     private readonly host: DcHost,
@@ -29,23 +29,26 @@ export class Calculation {
     return !this.isDue && !this.request;
   }
 
-  /** The CIB has changed. If the input of the current request turns out to include that, it still applies. */
+  /** Called when the CIB changes. A request in flight stays valid if its input turns out to include the change. */
   markDue(): void {
     if (this.isIdle) this.delayedSince = this.host.now;
     this.isDue = true;
   }
 
-  /** Something has changed that is not in the CIB yet. */
+  /** Invalidate the request in flight, because of a change that is not in the CIB yet. */
   supersede(): void {
     if (this.request) this.request.isSuperseded = true;
   }
 
   quorumGained(at: number): void {
     // By default, knet takes up to half a token timeout to find that a link is up again.
-    this.arrivalEnds = at + Math.max(ARRIVAL_TIMEOUT_MS, this.host.options.token / 2);
+    this.joinGraceEndsAt = at + Math.max(JOIN_GRACE_MS, this.host.options.token / 2);
   }
 
-  /** No node is fenced, or left without resources, for being a little late. */
+  /**
+   * The earliest time for the next calculation. The delay keeps a node that joins slightly late from being fenced or
+   * left without resources.
+   */
   private get heldUntil(): number {
     const { nodes, startedAt, options } = this.host;
     const missing = nodes
@@ -56,13 +59,13 @@ export class Calculation {
       this.notBefore,
       this.delayedSince === undefined ? 0 : this.delayedSince + options.transitionDelay,
       hasUnseen ? startedAt + options.dcDeadtime : 0,
-      hasUnseen || missing.length > 0 ? this.arrivalEnds : 0,
+      hasUnseen || missing.length > 0 ? this.joinGraceEndsAt : 0,
       ...missing.map((node) => (node.member > 0 ? (node.respawnBy ?? 0) : 0)),
     );
   }
 
   /** @param isReady the CIB is up to date, and no transition is running */
-  proceed(isReady: boolean): void {
+  requestIfDue(isReady: boolean): void {
     const { now, emit } = this.host;
     if (this.request && now >= this.request.timeoutAt) {
       this.host.resign('the scheduler does not answer');
@@ -74,7 +77,7 @@ export class Calculation {
     if (now < this.deadline) return;
     this.isDue = false;
     this.delayedSince = undefined;
-    this.arrivalEnds = 0;
+    this.joinGraceEndsAt = 0;
     this.deadline = now + SCHEDULER_TIMEOUT_MS;
     this.request = { id: ++this.lastId, timeoutAt: this.deadline };
     emit({ kind: 'schedule', term: this.term, id: this.lastId });

@@ -29,8 +29,8 @@ import { unfenced } from './records.js';
 import { Refusals } from './refusals.js';
 
 /**
- * The DC role, for one term. Events only record what has changed. `proceed` runs after each of them and derives the
- * next step from that state, so no change can be forgotten: the DC is idle only if nothing is outstanding.
+ * The DC role, for one term. Events only record what has changed. `reconcile` runs after each event and derives the
+ * next step from that state, so no change can be missed: the DC is idle only if nothing is outstanding.
  */
 export class Dc {
   /** The running transition, or else the last one. */
@@ -46,7 +46,9 @@ export class Dc {
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
-  /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
+  /**
+   * A newly joined controller may win the election. Until it is decided, this DC makes no writes and starts no actions.
+   */
   private isContested = false;
   private hasOfferedHandover = false;
 
@@ -115,7 +117,7 @@ export class Dc {
   }
 
   controllersChanged(joined: readonly NodeRecord[], left: readonly NodeRecord[]): void {
-    for (const node of left) this.lose(node);
+    for (const node of left) this.handleControllerLoss(node);
     if (joined.length > 0) {
       this.isContested = true;
       this.fencing.resetFailures();
@@ -124,7 +126,7 @@ export class Dc {
     this.nodesChanged([...joined, ...left]);
   }
 
-  private lose(node: NodeRecord): void {
+  private handleControllerLoss(node: NodeRecord): void {
     const { running } = this;
     const { log } = this.host;
     this.integration.desync(node.id);
@@ -163,7 +165,7 @@ export class Dc {
 
   observe(patch: Element): void {
     if (isRivalClaim(patch, this.term) && this.integration.holdsClaim) this.cibReplaced();
-    for (const observation of observe(patch)) this.observer.take(observation);
+    for (const observation of observe(patch)) this.observer.handle(observation);
   }
 
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
@@ -192,7 +194,7 @@ export class Dc {
     if (completion !== 'done') this.abort('Stonith failed', '', completion);
   }
 
-  takeReply(reply: DcReply): void {
+  handleReply(reply: DcReply): void {
     switch (reply.kind) {
       case 'dc-written':
         this.integration.written(reply.id, reply.error);
@@ -223,7 +225,7 @@ export class Dc {
     else if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
   }
 
-  /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
+  /** Calculate another transition once the running one has finished. @param path XPath of the CIB change */
   recalculate(reason: string, path = '', completion: CompletionAction = 'restart'): void {
     this.transitionLog.addReason(reason, path);
     if (this.running) this.running.requestCompletion(completion);
@@ -248,17 +250,17 @@ export class Dc {
       this.outbox.write(recordLost(action, this.keyOf(action), this.host.time()));
       this.abort('Action lost');
     }
-    if (this.rechecks.take(now)) this.recalculate('Recheck timer');
+    if (this.rechecks.removeDue(now)) this.recalculate('Recheck timer');
     this.heartbeat.tick();
     const silent = integration.tick();
     for (const { name } of silent) log('error', `Node ${name} did not join within join-integration-timeout`);
     this.controllersChanged([], silent);
   }
 
-  proceed(): void {
+  reconcile(): void {
     const { host, integration, calculation } = this;
     this.handOverIfFenced();
-    this.fencing.proceed();
+    this.fencing.checkAwaitedFencing();
     const isJoining = this.isContested || integration.isJoining;
     if (isJoining && host.state !== 'S_INTEGRATION') {
       this.abort('Node join');
@@ -268,7 +270,7 @@ export class Dc {
     if (!isJoining && this.activity.isKnownBusy) this.advance();
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
-    const isRecorded = !this.isContested && !isLosing && integration.proceed();
+    const isRecorded = !this.isContested && !isLosing && integration.reconcile();
     if (!isRecorded) calculation.supersede();
     const isReady = isRecorded && !this.running;
     if (isReady && this.execution?.completion === 'shutdown') {
@@ -281,10 +283,13 @@ export class Dc {
       host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
     invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');
     this.activity.announce(host.state === 'S_IDLE' && !this.mayBeBusy(host.self.name));
-    calculation.proceed(isReady);
+    calculation.requestIfDue(isReady);
   }
 
-  /** A DC that is being fenced calculates no transition, and the device may hang. It is unfit in this election. */
+  /**
+   * Call an election, in which this node counts as unfit, if it is being fenced. It calculates no transition until the
+   * fencing ends, and the fence device may hang.
+   */
   private handOverIfFenced(): void {
     const { ledger, self, log, emit } = this.host;
     const isBeingFenced = ledger.pendingFor(self.name).length > 0;
@@ -298,7 +303,8 @@ export class Dc {
   private beginTransition(graph: TransitionGraph, inputFile: string | undefined): void {
     const { host } = this;
     invariant(!this.running, 'one transition runs at a time');
-    // Not at the election: a booting node is briefly the DC of itself, which is no event for the timeline.
+    // Logged here and not at the election, because a booting node briefly elects itself, which would clutter the
+    // timeline.
     if (!this.execution)
       host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
     this.rechecks.cancel('time');
@@ -319,7 +325,7 @@ export class Dc {
   private endTransition(execution: TransitionExecution): void {
     const { host } = this;
     host.emit(this.transitionLog.end(execution));
-    // The state reached by now may no longer have the cause of a refusal, or of a loop in the scheduler's orderings.
+    // The completed actions may have removed the cause of an interlock refusal or an ordering loop, so recalculate.
     const isUnfinished = this.refusals.transitionEnded() || execution.isStuck;
     if (execution.completion === 'done' && isUnfinished && execution.hasProgressed) this.abort('Transition terminated');
     execution.release();
@@ -341,15 +347,17 @@ export class Dc {
       const guest = task === 'stonith' && node ? ledger.markFenced(node.name) : undefined;
       if (guest) {
         this.recordFencing(guest.id);
-        this.integration.proceed();
+        this.integration.reconcile();
       }
       this.dispatcher.setMaintenance(action);
     } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
     else if (this.refusals.refuses(action, execution.interlock)) execution.confirm(action.id, false);
     else {
-      const outcome = this.fencing.keepsOut(action) ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
+      const outcome = this.fencing.blocksConnection(action)
+        ? 'failed'
+        : this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
-      // The node's join or loss starts the next transition; one now would only repeat the action.
+      // Wait for the node to join or be lost. An immediate transition would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
   }

@@ -6,7 +6,7 @@ import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
 
-/** `sent`: its result comes later. */
+/** `sent` means that the action's result arrives later. */
 export type Dispatched = 'sent' | 'succeeded' | 'failed';
 
 /** Starts the resource and cluster actions of a transition: sends each to its node, or carries it out in the CIB. */
@@ -26,7 +26,7 @@ export class Dispatcher {
     if (task === 'clear_failcount') {
       this.clearFailure(action, node.name);
       // Otherwise the node would write the failure again at its next sync.
-      if (isJoined) this.ask(target, action, key);
+      if (isJoined) this.requestExecution(target, action, key);
       return 'succeeded';
     }
     if (task === 'lrm_delete' && action.inCib) {
@@ -39,11 +39,11 @@ export class Dispatcher {
     }
     if (task === 'migrate_to') this.dropEarlierMigration(action);
     if (task === 'do_shutdown') this.outbox.order({ kind: 'stop', node: target.id });
-    else this.ask(target, task === 'lrm_delete' ? { ...action, task: 'delete' } : action, key);
+    else this.requestExecution(target, task === 'lrm_delete' ? { ...action, task: 'delete' } : action, key);
     return 'sent';
   }
 
-  /** Remote nodes enter or leave maintenance mode: the scheduler and the connection's host must know. */
+  /** Record that remote nodes enter or leave maintenance mode, and notify the hosts of their connections. */
   setMaintenance({ maintenance = [] }: GraphAction): void {
     for (const { node, isOn } of maintenance) {
       this.outbox.write([remoteState(node, { node_in_maintenance: isOn ? '1' : '0' })]);
@@ -51,8 +51,9 @@ export class Dispatcher {
     }
   }
 
-  private ask(target: NodeRecord, action: GraphAction, key: string): void {
-    // A copy, as other nodes get: the history keeps its strings, which are slices of the whole graph's text.
+  private requestExecution(target: NodeRecord, action: GraphAction, key: string): void {
+    // Deep-copy the action: its strings are slices of the graph's text, which the history would otherwise keep in
+    // memory.
     if (target === this.host.self) this.host.execute(JSON.parse(JSON.stringify(action)), key);
     else {
       this.host.log('notice', `Asking ${target.name} to execute ${action.key} on ${action.node?.name}`);
@@ -64,14 +65,14 @@ export class Dispatcher {
     const id = resource?.id ?? '';
     const operation = parameters['CRM_meta_operation'];
     const interval = operation === undefined ? undefined : Number(parameters['CRM_meta_interval'] ?? 0);
-    const which = operation === undefined ? '' : `[@operation=${xpathLiteral(operation)}][@interval='${interval}']`;
+    const predicate = operation === undefined ? '' : `[@operation=${xpathLiteral(operation)}][@interval='${interval}']`;
     this.host.emit({ kind: 'clear-failures', filter: { resource: id, node, operation, interval } });
     // The host of a remote connection does not know the entries that an earlier host wrote.
     const isRemote = !this.host.nodes.byName(node);
-    this.erase(isRemote ? failurePath(node, id, which) : historyPath(node, id, `${id}_last_failure_0`) + which);
+    this.erase(isRemote ? failurePath(node, id, predicate) : historyPath(node, id, `${id}_last_failure_0`) + predicate);
   }
 
-  /** If this migration is interrupted, the scheduler would take an old `migrate_from` for its second half. */
+  /** If this migration is interrupted, the scheduler would pair its `migrate_to` with an old `migrate_from` entry. */
   private dropEarlierMigration({ node, resource, parameters }: GraphAction): void {
     const id = resource?.id ?? '';
     const target = parameters['CRM_meta_migrate_target'] ?? '';

@@ -11,7 +11,7 @@ import type { DcHost } from './host.js';
 interface Attempt {
   readonly action: GraphAction;
   readonly request: FencingRequest;
-  /** False while it waits for an equal action, or an `off`, that a former DC or an operator requested. */
+  /** False while the attempt waits for pending fencing (the same action, or `off`) by a former DC or an operator. */
   isSent: boolean;
 }
 
@@ -23,7 +23,7 @@ export class FencingRequests {
   /** Consecutive failures, by target. */
   private readonly failures = new Map<string, number>();
   /** Remote nodes that were not connected because they are being fenced. */
-  private readonly keptOut = new Set<string>();
+  private readonly blockedRemotes = new Set<string>();
 
   /** @param ended is called with `done` on success, else with the transition's completion action */
   constructor(
@@ -55,7 +55,8 @@ export class FencingRequests {
 
   private isInProgress({ target, action }: FencingRequest): boolean {
     const { ledger } = this.host;
-    // Its owner names the boot of an unseen target if it learns that before its first order.
+    // An action against an unseen node may still become conclusive: the fencer that owns it fills in the target's boot
+    // id if it learns the id before it sends its first order.
     const mayCount = (other: FencingAction) => other.boot === UNSEEN_BOOT || ledger.isConclusive(other);
     // A reboot would turn a node on again that an operator is switching off.
     const suffices = (other: FencingAction) => other.action === action || other.action === 'off';
@@ -79,25 +80,28 @@ export class FencingRequests {
     );
   }
 
-  /** Like a cluster node, a remote node gets no resources that its fencing would then declare stopped. */
-  keepsOut({ task, resource }: GraphAction): boolean {
+  /**
+   * Whether to block the connection to a remote node that is being fenced. The fencing result would mark any resources
+   * started there as stopped.
+   */
+  blocksConnection({ task, resource }: GraphAction): boolean {
     if (task !== 'start' || !resource || !isRemoteNode(resource.agent)) return false;
     if (this.host.ledger.pendingFor(resource.id).length === 0) return false;
     this.host.log('notice', `Not connecting to ${resource.id} until its fencing has ended`);
-    this.keptOut.add(resource.id);
+    this.blockedRemotes.add(resource.id);
     return true;
   }
 
-  /** An awaited action that ended without success leaves the decision to the next transition. */
-  proceed(): void {
-    for (const name of this.keptOut)
-      if (this.host.ledger.pendingFor(name).length === 0 && this.keptOut.delete(name))
+  /** Request a new transition when awaited fencing is no longer pending, for example because it failed. */
+  checkAwaitedFencing(): void {
+    for (const name of this.blockedRemotes)
+      if (this.host.ledger.pendingFor(name).length === 0 && this.blockedRemotes.delete(name))
         this.recalculate('Fencing ended');
     for (const [id, { request, isSent }] of this.attempts)
       if (!isSent && !this.isInProgress(request)) this.end(id, 'restart');
   }
 
-  /** A node was fenced, at anyone's request. */
+  /** Called when a node has been fenced, regardless of which client requested it. */
   nodeFenced(name: string): void {
     this.failures.delete(name);
     for (const [id, { request, isSent }] of this.attempts)

@@ -4,13 +4,13 @@ import type { Outbox } from './outbox.js';
 const INTERVAL_MS = 10_000;
 
 /**
- * Shows the other controllers that the DC works. Each heartbeat waits for the local CIB manager and fencer to answer,
- * since a DC without them looks idle while it recovers nothing.
+ * The DC's heartbeat to the other controllers. It is sent only after the local CIB manager and fencer have answered a
+ * ping, because a DC without these daemons looks idle but cannot recover resources.
  */
 export class Heartbeat {
   /** Undefined while the daemons have not answered. */
   deadline: number | undefined;
-  private askedAt = 0;
+  private pingSentAt = 0;
 
   constructor(
     private readonly host: DcHost,
@@ -21,13 +21,13 @@ export class Heartbeat {
   }
 
   get isOverdue(): boolean {
-    return this.deadline === undefined && this.host.now >= this.askedAt + INTERVAL_MS;
+    return this.deadline === undefined && this.host.now >= this.pingSentAt + INTERVAL_MS;
   }
 
   tick(): void {
     if (this.host.now < (this.deadline ?? Infinity)) return;
     this.deadline = undefined;
-    this.askedAt = this.host.now;
+    this.pingSentAt = this.host.now;
     this.host.emit({ kind: 'ping', term: this.term, id: 0 });
   }
 

@@ -18,14 +18,14 @@ export interface DcHost {
   readonly state: ControllerState;
   /** Cluster options that the DC maintains, such as `dc-version`. */
   readonly properties: Readonly<Record<string, string>>;
-  /** Milliseconds on the `DeliveryClock`: of the current event, and of the controller's start. */
+  /** The time of the current event and the controller's start time, in milliseconds on the `DeliveryClock`. */
   readonly now: number;
   readonly startedAt: number;
   /** Seconds since 1970-01-01 UTC. */
   time(): number;
   isQuorate(): boolean;
   enter(state: ControllerState, input: string): void;
-  /** Execute an action on this node, or on a remote node behind it. */
+  /** Execute an action on this node, or on a remote node whose connection it hosts. */
   execute(action: GraphAction, key: string): void;
   /** Process a fencing result, as if the fencer had announced it. */
   noteFencing(action: FencingAction): void;

@@ -10,15 +10,15 @@ const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 10;
 
 /**
- * Brings the status section in line with the cluster: claim the CIB, record nodes and fencing, have nodes write
- * their history, acknowledge their joins. Events only note what is out of date; `proceed` takes the next step, so
- * any step can be interrupted and repeated.
+ * Keeps the status section up to date: claims the CIB, records nodes and fencing, requests each node's resource
+ * history, and acknowledges joins. Events only mark state as outdated; `reconcile` takes the next step, so any step can
+ * be interrupted and repeated.
  */
 export class Integration {
   private claim: 'due' | 'sent' | 'held' = 'due';
   /** The round of each node's sync; `done` once its history is in the CIB. */
   private readonly syncs = new Map<number, number | 'done'>();
-  /** By node, when the sync that it owes is overdue. A further round does not extend its time. */
+  /** The deadline of each node's outstanding sync. A new round does not extend it. */
   private readonly dueAt = new Map<number, number>();
   /** Nodes whose history is in this CIB from the previous term, and needs no rewrite. */
   private readonly continuing: Set<number>;
@@ -32,7 +32,10 @@ export class Integration {
   /** When the CIB is claimed again after a failed write. */
   private retryAt: number | undefined;
 
-  /** @param isBeingFenced such a node does not join, or it would get resources that its fencing then declares stopped */
+  /**
+   * @param isBeingFenced a node that is being fenced must not join, because the fencing result would mark its newly
+   *   started resources as stopped
+   */
   constructor(
     private readonly host: DcHost,
     private readonly outbox: Outbox,
@@ -51,18 +54,21 @@ export class Integration {
     return writingSince === undefined ? undefined : writingSince + this.host.options.finalizationTimeout;
   }
 
-  /** Ids of the nodes that owe a sync. */
+  /** Ids of the nodes with an outstanding sync. */
   get awaited(): number[] {
     return [...this.dueAt.keys()];
   }
 
-  /** If the DC's own join is late, the CIB is at fault. @returns the nodes that have missed the join timeout */
+  /**
+   * Check the timeouts. If the DC's own join is also outstanding, the CIB manager is at fault and the DC resigns.
+   * @returns the nodes that have missed the join timeout
+   */
   tick(): NodeRecord[] {
     const { host } = this;
     if (host.now >= (this.retryAt ?? Infinity)) this.retryAt = undefined;
     const late = [...this.dueAt].filter(([, at]) => at <= host.now).map(([id]) => id);
     const isOwnFault = late.length > 0 && this.dueAt.has(host.self.id);
-    if (!isOwnFault && host.now < (this.writeDueAt ?? Infinity)) return host.nodes.silence(late);
+    if (!isOwnFault && host.now < (this.writeDueAt ?? Infinity)) return host.nodes.markSilent(late);
     host.resign('the CIB manager does not answer');
     return [];
   }
@@ -75,7 +81,7 @@ export class Integration {
     return this.syncs.get(id) === 'done';
   }
 
-  /** Nothing in the status section can be relied on. */
+  /** Claim the CIB and rewrite the whole status section, which can no longer be trusted. */
   restart(): void {
     this.claim = 'due';
     this.syncs.clear();
@@ -146,7 +152,7 @@ export class Integration {
   }
 
   /** @returns whether the CIB is up to date, so that a transition can be calculated */
-  proceed(): boolean {
+  reconcile(): boolean {
     const { host, outbox } = this;
     for (const id of this.awaited) if (!this.admissible().some((node) => node.id === id)) this.dueAt.delete(id);
     if (this.claim === 'due' && this.retryAt === undefined) {
@@ -171,11 +177,10 @@ export class Integration {
   }
 
   /**
-   * Whether the DC must wait for a fencing result before it calculates a transition:
-   *
-   * - for its own, if no other node could take over, since it joined itself unchecked when it booted;
-   * - for that of a node that is kept out, unless it is known to run nothing. To the scheduler it would be merely
-   *   pending, which does not prevent the promotion of another instance.
+   * Whether the DC must wait for a fencing result before it calculates a transition. There are two cases:
+   * - The DC itself is being fenced and no other node could take over. Its own join at boot was not checked.
+   * - Pending fencing blocks the join of a node that may be running resources. The scheduler would see that node as
+   *   merely pending, which does not prevent the promotion of another instance.
    */
   private get awaitsFencing(): boolean {
     const { self, nodes, ledger } = this.host;
@@ -211,7 +216,7 @@ export class Integration {
     const round = ++this.round;
     for (const id of nodes) {
       this.syncs.set(id, round);
-      // A build that names no boot first waits for its operations in flight.
+      // Older builds, which send no boot id, wait for their operations in flight before they sync.
       const extra = this.host.nodes.get(id)?.boot === undefined ? INHERITED_ACTION_TIMEOUT_MS : 0;
       if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout + extra);
     }

@@ -23,26 +23,26 @@ export class CibObserver {
     private readonly host: DcHost,
   ) {}
 
-  take(observation: Observation): void {
+  handle(observation: Observation): void {
     switch (observation.kind) {
       case 'changed':
         this.dc.abort(observation.reason, observation.path);
         return;
       case 'removed':
-        this.takeRemoval(observation);
+        this.handleRemoval(observation);
         return;
       case 'result':
-        this.takeResult(observation.entry, observation.node);
+        this.handleResult(observation.entry, observation.node);
         return;
       case 'refreshed':
-        for (const { entry, node } of observation.results) this.takeResult(entry, node);
+        for (const { entry, node } of observation.results) this.handleResult(entry, node);
         return;
       case 'forgotten':
-        this.takeErasure(observation);
+        this.handleErasure(observation);
     }
   }
 
-  private takeErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
+  private handleErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
     const { dc } = this;
     const cancellation = dc.execution?.cancellation(entry, node);
     const failed = /^(.*)_last_failure_0$/.exec(entry)?.[1];
@@ -52,14 +52,14 @@ export class CibObserver {
     else dc.abort('Resource operation removal', path);
   }
 
-  private takeRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
+  private handleRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
     const { dc } = this;
     // An expected removal does not abort the transition, but the removed state may have blocked a start.
     if (dc.execution?.takesDown(node)) dc.recalculate(reason, path);
     else dc.abort(reason, path);
   }
 
-  private takeResult(entry: Element, node: string): void {
+  private handleResult(entry: Element, node: string): void {
     const verdict = judgeResult(entry, node, this.dc.execution, this.dc.term);
     if (!verdict) return;
     const { ends, abort, failure } = verdict;

@@ -3,10 +3,10 @@ import { claim, withinTerm } from '../election/term.js';
 import type { DcOrder } from '../protocol/messages.js';
 import type { DcHost } from './host.js';
 
-/** `optional`: there may be nothing to change, or no quorum to change it. */
+/** An `optional` write may fail because its target does not exist or the partition has no quorum. */
 export type WritePurpose = 'claim' | 'status' | 'optional';
 
-/** The DC's only way to the CIB and to other controllers: it adds the term to all that it sends. */
+/** Sends the DC's CIB writes and its orders to other controllers, and tags each with the term. */
 export class Outbox {
   private readonly writes = new Map<number, { readonly purpose: WritePurpose; readonly sentAt: number }>();
   private lastWrite = 0;

@@ -33,7 +33,7 @@ export class Rechecks {
   }
 
   /** Removes the rechecks that are due. @returns whether there were any */
-  take(now: number): boolean {
+  removeDue(now: number): boolean {
     const causes = [...this.due].filter(([, at]) => at <= now).map(([cause]) => cause);
     this.cancel(...causes);
     return causes.length > 0;

@@ -18,22 +18,26 @@ function merge(section: string, input: Element): Request {
 
 const remove = (xpath: string): Request => ({ operation: 'delete', xpath });
 
-/** @param inWords as Pacemaker before 2.1.7. A pending node keeps its timestamp, for `node-pending-timeout`. */
-function membership(node: NodeRecord, inWords: boolean): { in_ccm: string; crmd: string } {
-  // A silent node that is down would otherwise be pending, and hold up every start until it was probed.
+/**
+ * @param useLegacyFormat write `true` and `online` instead of timestamps, as Pacemaker did before 2.1.7. A pending node
+ *   keeps its timestamp, for `node-pending-timeout`.
+ */
+function membership(node: NodeRecord, useLegacyFormat: boolean): { in_ccm: string; crmd: string } {
+  // Record an unresponsive node that is expected down as a non-member. It would otherwise count as pending, and block
+  // every start until it was probed.
   const silent = { member: node.expected === 'down' ? 0 : Math.min(node.member, NO_TIME), online: 0 };
   const { member, online } = node.controller === 'silent' ? silent : node;
-  if (!inWords) return { in_ccm: String(member), crmd: String(online) };
+  if (!useLegacyFormat) return { in_ccm: String(member), crmd: String(online) };
   const isPending = member > 0 && online === 0;
   return { in_ccm: String(isPending ? member : member > 0), crmd: online > 0 ? 'online' : 'offline' };
 }
 
-function nodeState(node: NodeRecord, inWords: boolean): Element {
+function nodeState(node: NodeRecord, useLegacyFormat: boolean): Element {
   const { id, name, controller, expected } = node;
   const state = new Element('node_state', {
     id: String(id),
     uname: name,
-    ...membership(node, inWords),
+    ...membership(node, useLegacyFormat),
     'crm-debug-origin': 'peer_update_callback',
   });
   state.set('join', controller === 'joined' ? 'member' : 'down');
@@ -45,8 +49,8 @@ function nodeState(node: NodeRecord, inWords: boolean): Element {
 export const isUnaccounted = ({ member, online, expected }: NodeRecord): boolean =>
   member === 0 && online === 0 && expected === undefined;
 
-/** Quorum and the state of nodes. */
-export function presence(nodes: readonly NodeRecord[], isQuorate: boolean, inWords: boolean): Request[] {
+/** The requests that record quorum and node states. */
+export function presence(nodes: readonly NodeRecord[], isQuorate: boolean, useLegacyFormat: boolean): Request[] {
   // A remote node's state under the name of a cluster member would hide the member's history.
   const shadows = nodes
     .filter(({ member }) => member > 0)
@@ -59,17 +63,20 @@ export function presence(nodes: readonly NodeRecord[], isQuorate: boolean, inWor
       new Element(
         'status',
         {},
-        nodes.map((node) => nodeState(node, inWords)),
+        nodes.map((node) => nodeState(node, useLegacyFormat)),
       ),
     ),
   ];
 }
 
-/** The CIB's `expected` stays, and decides whether the node is fenced. Fails if the CIB has no state for it. */
-export const absence = (node: NodeRecord, inWords: boolean): Request => ({
+/**
+ * Records a node as absent. Keeps the CIB's `expected` attribute, which decides whether the node is fenced. The request
+ * fails if the node has no `node_state`.
+ */
+export const absence = (node: NodeRecord, useLegacyFormat: boolean): Request => ({
   operation: 'modify',
   xpath: statePath(String(node.id)),
-  input: new Element('node_state', { id: String(node.id), ...membership(node, inWords) }),
+  input: new Element('node_state', { id: String(node.id), ...membership(node, useLegacyFormat) }),
 });
 
 /** Deletes a node's transient attributes, which the attribute manager would do only later. */
@@ -78,13 +85,13 @@ export const withoutAttributes = (id: string): Request => remove(`${statePath(id
 export const fencedBoot = (id: string, boot: string): Request =>
   merge('status', new Element(FENCED_BOOT, { id, [BOOT]: boot }));
 
-/** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
+/** The requests that record a node as fenced and erase its history. @param time seconds since 1970-01-01 UTC */
 export function fenced({ id, name, kind, boot }: FencedNode, time: number): Request[] {
-  // Its `terminate` attribute would fence the node again.
+  // Erase the attributes too, or `terminate` would get the node fenced again.
   const erasure = [...removeHistory(id, false), withoutAttributes(id)];
-  // The fencing of an unseen node must not replace the record of an earlier one, whose boot may still be up.
-  const isNamed = boot !== undefined && boot !== UNSEEN_BOOT;
-  if (kind === 'cluster') return isNamed ? [fencedBoot(id, boot), ...erasure] : erasure;
+  // Fencing an unseen node must not overwrite the boot id from an earlier fencing: that boot may still be running.
+  const hasBootId = boot !== undefined && boot !== UNSEEN_BOOT;
+  if (kind === 'cluster') return hasBootId ? [fencedBoot(id, boot), ...erasure] : erasure;
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];
 }
@@ -107,8 +114,8 @@ export function configuration(properties: Readonly<Record<string, string>>, node
     .from('cib')
     .filter((old) => listed.some(({ id, name }) => id !== old.id && isSameName(name, old.name)))
     .flatMap(({ id, name }) => {
-      const which = `[@id='${id}'][@uname=${xpathLiteral(name)}]`;
-      return [remove(`/cib/configuration/nodes/node${which}`), remove(`/cib/status/node_state${which}`)];
+      const predicate = `[@id='${id}'][@uname=${xpathLiteral(name)}]`;
+      return [remove(`/cib/configuration/nodes/node${predicate}`), remove(`/cib/status/node_state${predicate}`)];
     });
   return [
     merge('crm_config', new Element('cluster_property_set', { id: OPTIONS }, pairs)),

@@ -4,7 +4,7 @@ import type { GraphAction } from '../transition/graph.js';
 import type { Interlock } from '../transition/interlock.js';
 import type { DcHost } from './host.js';
 
-/** Asks the interlock before an action is sent, and reports what it refuses. A refusal has no other effect. */
+/** Checks each action against the interlock before it is sent, and reports refusals. A refusal has no other effect. */
 export class Refusals {
   /** The refusals of the last transition, and of the running one so far. */
   notices: readonly RefusalNotice[] = [];

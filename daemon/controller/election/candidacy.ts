@@ -5,18 +5,18 @@ import type { ControllerOptions } from '../options.js';
 import type { Hello } from '../protocol/messages.js';
 import { type Candidate, groupName } from './election.js';
 
-/** Between a resignation and the election, so that a fault on all nodes causes no election storm. */
+/** Delay between a resignation and the next election, so that a fault on all nodes causes no election storm. */
 const REELECTION_DELAY_MS = 1000;
 /** How long other nodes are preferred as DC after a resignation. */
 const UNFIT_PERIOD_MS = 60_000;
 /** Three heartbeats of the DC. An election is harmless if the DC was only slow. */
-const DC_SILENCE_MS = 30_000;
+const DC_TIMEOUT_MS = 30_000;
 
 interface CandidacyHost {
   readonly emit: Emit;
   readonly now: number;
   readonly options: ControllerOptions;
-  /** This controller as a candidate, apart from its resignations. */
+  /** This controller's candidacy. `begin` also marks it as unfit after a recent resignation. */
   readonly candidate: Candidate;
 }
 
@@ -30,24 +30,24 @@ export interface ElectionResult {
 export class Candidacy {
   private members: readonly GroupMember[] = [];
   private readonly candidates = new Map<number, Candidate>();
-  /** By node, since when its candidacy is awaited. A further election does not extend its time. */
+  /** When the wait for each node's candidacy began. A new election does not reset it. */
   private readonly awaitedSince = new Map<number, number>();
-  /** `closing`: this node has proposed to go on without the missing ones. */
+  /** `closing`: this node has proposed to finish the election without the unresponsive nodes. */
   private phase: 'open' | 'closing' | 'over' = 'over';
   private own: Candidate | undefined;
   /** When this node calls an election: after it has resigned, or if the DC stays silent. */
-  private callAt: number | undefined;
+  private nextElectionAt: number | undefined;
   private unfitUntil = 0;
   /** No controller has arrived since this node last joined a DC. */
-  private isGroupUnmixed = false;
+  private hasNoNewMembers = false;
 
   constructor(private readonly host: CandidacyHost) {}
 
   get deadline(): number | undefined {
-    return earliest(this.callAt, this.timeoutAt);
+    return earliest(this.nextElectionAt, this.timeoutAt);
   }
 
-  /** Controllers in the last election. */
+  /** The number of controllers in the last election. */
   get groupSize(): number {
     return this.members.length;
   }
@@ -61,7 +61,7 @@ export class Candidacy {
     return this.members.map(({ node }) => node).filter((node) => !this.candidates.has(node));
   }
 
-  /** A controller of an older build would go on waiting, and then be fenced for not joining. */
+  /** There is no timeout if any candidate runs an older build: it would keep waiting, and be fenced for not joining. */
   private get timeoutAt(): number | undefined {
     if (this.phase !== 'open' || !this.own || !this.candidates.has(this.own.node)) return undefined;
     if (![...this.candidates.values()].every(({ hasTimeouts }) => hasTimeouts)) return undefined;
@@ -75,7 +75,7 @@ export class Candidacy {
     const { candidate, now, emit } = this.host;
     this.members = members;
     this.phase = 'open';
-    this.callAt = undefined;
+    this.nextElectionAt = undefined;
     this.candidates.clear();
     for (const { node } of members) if (!this.awaitedSince.has(node)) this.awaitedSince.set(node, now);
     this.own = { ...candidate, isUnfit: candidate.isUnfit || now < this.unfitUntil };
@@ -90,8 +90,8 @@ export class Candidacy {
       this.awaitedSince.set(from, this.host.now);
       return undefined;
     }
-    // An election that has ended without the sender is repeated, since an older build draws its own conclusion.
-    if (this.phase === 'over' && !this.candidates.has(from)) this.callAt = this.host.now;
+    // Repeat an election that ended without the sender, because a sender of an older build may have elected another DC.
+    if (this.phase === 'over' && !this.candidates.has(from)) this.nextElectionAt = this.host.now;
     if (this.phase === 'over' && (silent.length > 0 || !this.candidates.has(from))) return undefined;
     this.candidates.set(from, candidate);
     const { missing } = this;
@@ -100,30 +100,31 @@ export class Candidacy {
     return { candidates: [...this.candidates.values()], silent: missing };
   }
 
-  /** This node follows a DC that has just been elected, or has sent a heartbeat. */
+  /** Restart the DC timeout. Called when another node is elected DC or sends a heartbeat. */
   noteDcAlive(node: number): void {
-    if (this.phase === 'over' && this.candidates.get(node)?.hasTimeouts) this.callAt = this.host.now + DC_SILENCE_MS;
+    if (this.phase === 'over' && this.candidates.get(node)?.hasTimeouts)
+      this.nextElectionAt = this.host.now + DC_TIMEOUT_MS;
   }
 
-  /** @param left ids of nodes */
+  /** @param left ids of the nodes whose controllers have left */
   controllersChanged(hasArrivals: boolean, left: readonly number[]): void {
-    if (hasArrivals) this.isGroupUnmixed = false;
+    if (hasArrivals) this.hasNoNewMembers = false;
     for (const node of left) this.awaitedSince.delete(node);
   }
 
   joinedDc(): void {
-    this.isGroupUnmixed = true;
+    this.hasNoNewMembers = true;
   }
 
   resigned(): void {
-    this.isGroupUnmixed = false;
+    this.hasNoNewMembers = false;
     this.unfitUntil = this.host.now + UNFIT_PERIOD_MS;
-    this.callAt = this.host.now + REELECTION_DELAY_MS;
+    this.nextElectionAt = this.host.now + REELECTION_DELAY_MS;
   }
 
   /** The nodes whose resource history is in the CIB from the last term that this node joined. */
   continuing(candidates: readonly Candidate[], lastTerm: string | undefined): number[] {
-    return candidates.filter(({ term }) => this.isGroupUnmixed && term === lastTerm).map(({ node }) => node);
+    return candidates.filter(({ term }) => this.hasNoNewMembers && term === lastTerm).map(({ node }) => node);
   }
 
   tick(): void {
@@ -133,8 +134,8 @@ export class Candidacy {
       const group = groupName(this.members);
       emit({ kind: 'send', message: { kind: 'hello', group, candidate: this.own, silent: this.missing } });
     }
-    if (now < (this.callAt ?? Infinity)) return;
-    this.callAt = undefined;
+    if (now < (this.nextElectionAt ?? Infinity)) return;
+    this.nextElectionAt = undefined;
     emit({ kind: 'send', message: { kind: 'elect' } });
   }
 }

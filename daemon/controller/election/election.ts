@@ -9,19 +9,19 @@ export interface Candidate {
   readonly featureSet: string;
   /** Milliseconds. */
   readonly uptime: number;
-  /** The term in which it last joined a DC, or is the DC. */
+  /** The controller's own term if it is the DC, otherwise the term in which it last joined a DC. */
   readonly term?: string | undefined;
   readonly isDc: boolean;
-  /** It joined a quorate partition and has been in one since, so it has missed no fencing. */
+  /** The node has had quorum ever since it joined, so it has missed no fencing. */
   readonly isEstablished: boolean;
-  /** It may be running resources. */
+  /** The node may be running resources. */
   readonly hasServed: boolean;
   readonly isLeaving: boolean;
-  /** It is exiting, is being fenced, has just resigned as DC, or is a DC whose daemons hang. */
+  /** The controller is exiting, is being fenced, has just resigned as DC, or is a DC whose daemons hang. */
   readonly isUnfit: boolean;
-  /** The targets of the pending fencing that it knows of, which may not know it yet. Absent from older builds. */
+  /** Nodes with pending fencing, which may not know that they are targets. Older builds do not send this. */
   readonly fencingTargets?: readonly string[] | undefined;
-  /** It ends an election without silent controllers, and sends heartbeats as DC. Absent from older builds. */
+  /** The controller supports the election timeout and DC heartbeats. Older builds do not send this. */
   readonly hasTimeouts?: boolean | undefined;
 }
 
@@ -41,7 +41,7 @@ function compareVersions(a: string, b: string): number {
  */
 export function elect(candidates: readonly Candidate[]): Candidate | undefined {
   const hasFollowers = ({ term }: Candidate) => candidates.some((other) => !other.isDc && other.term === term);
-  // An older build would not count these, and elect another DC.
+  // Use fencing targets only if all candidates send them. An older build would ignore them and elect a different DC.
   const isAgreed = candidates.every(({ fencingTargets }) => fencingTargets);
   const targets = isAgreed ? candidates.flatMap(({ fencingTargets = [] }) => fencingTargets) : [];
   const preferences: readonly ((candidate: Candidate) => boolean)[] = [

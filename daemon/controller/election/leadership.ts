@@ -20,12 +20,12 @@ export interface LeadershipHost extends DcHost {
 export class Leadership {
   /** Id of the node that was elected last. */
   dcNode: number | undefined;
-  /** That node has announced that it has no action in flight. */
+  /** The DC has announced that it has no action in flight. */
   isDcIdle = false;
   /** The DC role, while this node has it. */
   dc: Dc | undefined;
 
-  /** @param newTerm takes the nodes whose history is in the CIB from the previous term */
+  /** @param newTerm creates the DC role, given the nodes whose history is in the CIB from the previous term */
   constructor(
     private readonly host: LeadershipHost,
     private readonly newTerm: (continuing: readonly number[]) => Dc,
@@ -37,7 +37,7 @@ export class Leadership {
     const winner = elect(candidates);
     if (!winner || state === 'S_STOPPING') return;
     for (const { node, hasServed } of candidates) if (hasServed) ledger.noteServing(nodes.get(node));
-    const silenced = nodes.silence(silent);
+    const silenced = nodes.markSilent(silent);
     for (const { name } of silenced)
       log('error', `Node ${name} did not answer the DC election within election-timeout`);
     if (winner.node === self.id) {

@@ -30,7 +30,7 @@ export function isStale(event: ControllerEvent, { dcNode, followedTerm, ownTerm 
   if (!('term' in message)) return false;
   // Whatever the term, the sender may run resources from now on; the DC checks term and round itself.
   if (message.kind === 'synced') return false;
-  // The end of a boot is a fact, whoever reports it.
+  // A fencing result with a boot id is valid regardless of its sender and term.
   if (message.kind === 'fenced' && message.action.boot !== undefined) return false;
   // A `sync` from the elected node is how a node learns of a term. An unjoined node still gets the heartbeats.
   const isForAll = message.kind === 'sync' || (message.kind === 'welcome' && message.nodes.length === 0);

@@ -18,14 +18,14 @@ export interface FencedNode extends NodeIdentity {
  * Every controller keeps a ledger, so that a fencing result is not lost with the DC that requested it.
  *
  * A successful fencing declares all of its target's resources stopped. The result can arrive after the target has
- * booted again, so two independent rules keep it from hitting resources that started later:
+ * booted again, so two independent rules keep it from affecting resources that started later:
  *
  * - A result counts only for the boot that it names (`isConclusive`).
  * - A node does not join while its fencing may be pending (`admit`). This also covers results that name no boot, and
  *   keeps resources off a node that a device is about to switch off.
  */
 export class FencingLedger {
-  /** False while the fencer cannot tell which actions are pending. The last known ones still count. */
+  /** False while the fencer cannot list the pending actions. The last known list stays in effect. */
   isCurrent = true;
   private pending: readonly FencingAction[] = [];
   /** Ids of the actions whose results have been accounted for. */
@@ -54,15 +54,15 @@ export class FencingLedger {
     return node && this.serving.get(node.id);
   }
 
-  /** A controller has sent its candidacy. @returns whether its boot is not the one that was known */
+  /** Record the boot id from a controller's candidacy. @returns whether the boot id has changed */
   noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): boolean {
-    const isOther = !mayBeSameBoot(boot, node.boot);
+    const hasBootChanged = !mayBeSameBoot(boot, node.boot);
     const hasRebooted = node.expected === 'member' && !mayBeSameBoot(boot, this.servingBoot(node));
     if (hasRebooted && !hasServed) node.hasStaleAttributes ??= true;
     node.boot = boot;
-    // A node that has just booted may have joined itself before its first candidacy reached this one.
+    // A node that has just booted may have joined as its own DC before its first candidacy arrived here.
     if (node.controller === 'joined') this.serving.set(node.id, boot);
-    return isOther;
+    return hasBootChanged;
   }
 
   /**
@@ -81,7 +81,7 @@ export class FencingLedger {
    * @param isOurDc false for the DC of another term, as when a booting node first joins itself
    */
   admit(node: NodeRecord, isOurDc: boolean): void {
-    // Our DC has erased them, and the next must not erase the new ones.
+    // Our DC has erased the stale attributes, and the next DC must not erase the new ones.
     if (isOurDc) node.hasStaleAttributes = undefined;
     if (node.controller !== 'joining') return;
     this.expectMember(node);
@@ -96,7 +96,10 @@ export class FencingLedger {
     this.clear(String(node.id));
   }
 
-  /** Whether a success shows that the target runs nothing. It says nothing of a later boot that has joined since. */
+  /**
+   * Whether the action's success proves that the target runs no resources. It does not if the target has rebooted and
+   * rejoined since.
+   */
   isConclusive({ target, boot }: FencingAction): boolean {
     const node = this.nodes.byName(target);
     return mayBeSameBoot(boot, this.servingBoot(node)) || boot === node?.boot;
@@ -113,8 +116,9 @@ export class FencingLedger {
   }
 
   /**
-   * A late report of this action must not hit a target that rejoins. While the target is absent the report still
-   * counts, or this node would fence it again as the next DC; its join comes with another call of this.
+   * Mark an action that the DC has processed as ended, so that a late result cannot affect a target that rejoins. While
+   * the target is absent the action stays pending: this node needs the result, or it would fence the target again as
+   * the next DC. This method is called again when the target joins.
    */
   accountedByDc(id: string): void {
     const action = this.pending.find((each) => each.id === id);
@@ -129,12 +133,12 @@ export class FencingLedger {
     return [...this.known].slice(-MAX_RECENT);
   }
 
-  /** @returns the node; undefined if the name is not one of this cluster */
+  /** @returns the node; undefined if the cluster has no node of that name */
   markFenced(name: string, boot?: string): NodeIdentity | undefined {
     const identity = this.nodes.registry.resolve(name);
     if (!identity) return undefined;
     const node = this.nodes.byName(name);
-    // A second fencing keeps the boot of the first, which the DC may not have recorded yet.
+    // If the node is fenced twice, keep the first boot id, which the DC may not have recorded yet.
     const active = node?.expected === 'down' ? this.fenced.get(identity.id)?.boot : boot;
     this.fenced.set(identity.id, { ...identity, boot: active });
     if (node) node.expected = 'down';
@@ -148,7 +152,7 @@ export class FencingLedger {
     return [...this.fenced.values()];
   }
 
-  /** A node may run resources again. */
+  /** Clear a node's fenced state, because it may run resources again. */
   clear(id: string): void {
     this.fenced.delete(id);
   }

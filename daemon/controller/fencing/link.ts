@@ -3,7 +3,7 @@ import type { Fencer, FencingAction, FencingRequest } from '../../../lib/clients
 import type { Log } from '../../../lib/os/logging/log.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
-/** Reconnection has no limit, and a request has no timeout here, so both outlast a stall of the cluster layer. */
+/** Reconnection is retried forever and requests have no timeout here, so both survive a stall of the cluster layer. */
 const RECONNECT_INTERVAL_MS = 1000;
 
 interface LinkHost {
@@ -32,7 +32,7 @@ export class FencerLink {
     this.listener.pending(undefined);
     for (;;) {
       try {
-        await this.follow(await this.host.fencer());
+        await this.watchEvents(await this.host.fencer());
         this.listener.pending(undefined);
         log('error', 'Connection to fencer closed');
         log('error', 'Lost fencer connection (will attempt to reconnect)');
@@ -47,9 +47,9 @@ export class FencerLink {
   }
 
   /** Settles when the connection closes. */
-  private async follow(fencer: Fencer): Promise<void> {
+  private async watchEvents(fencer: Fencer): Promise<void> {
     const readPending = () =>
-      // If the connection closes, the next one asks again.
+      // Ignore a closed connection: the query is repeated after reconnecting.
       fencer.pending().then(
         (actions) => this.listener.pending(actions),
         () => {},
@@ -71,8 +71,8 @@ export class FencerLink {
   }
 
   /**
-   * A request is never held back for a later connection: by then its target may have rejoined, or the term ended.
-   * @throws CibError `ENOTCONN` once the fencer is back or has stayed away too long, so that the DC decides again
+   * A request is never queued for a later connection: by then its target may have rejoined, or the term ended.
+   * @throws CibError `ENOTCONN` if disconnected, once reconnecting has succeeded or timed out; the DC then recalculates
    */
   async fence(request: FencingRequest): Promise<FencingAction> {
     if (this.fencer) return this.fencer.fence(request);

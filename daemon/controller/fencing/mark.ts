@@ -1,14 +1,14 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import type { Log } from '../../../lib/os/logging/log.js';
 
-/** A node's own record that this boot was fenced. It outlives the daemons, and needs no disk. */
+/** A local record that the node was fenced during this boot. It survives daemon restarts, and needs no disk. */
 export interface FencedMark {
   isSet(): boolean;
   set(isFenced: boolean): void;
 }
 
-/** An empty file in the run directory, which is in memory, so that even a full one can take it. */
-export function fencedMarkIn(runDirectory: string, boot: string, log: Log): FencedMark {
+/** The mark is an empty file in the in-memory run directory, so it can be created even if that file system is full. */
+export function openFencedMark(runDirectory: string, boot: string, log: Log): FencedMark {
   const path = `${runDirectory}/fenced-${boot}`;
   return {
     isSet: () => existsSync(path),

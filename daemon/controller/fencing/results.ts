@@ -8,36 +8,36 @@ export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' |
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
   readonly boot: string | undefined;
-  readonly hasServed: boolean;
+  readonly hasRunResources: boolean;
   isFenced: boolean;
   readonly followedTerm: string | undefined;
 }
 
 function fencingText({ target, action, delegate, client, origin, state, reason }: FencingAction): string {
-  const [was, how] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
+  const [was, outcome] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
   if (action === 'on')
-    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${how}`;
-  return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${how}`;
+    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${outcome}`;
+  return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${outcome}`;
 }
 
-/** A result from the local fencer. The DC's own fencer may be down, so every controller passes it on. */
-export function takeLocalResult(host: ResultHost, action: FencingAction): void {
+/** Handle a result from the local fencer. Every controller forwards it, because the DC's own fencer may be down. */
+export function handleLocalResult(host: ResultHost, action: FencingAction): void {
   const { dc, followedTerm: term = '' } = host;
   host.log('notice', fencingText(action));
-  if (takeFencingResult(host, action) && !dc && action.boot !== undefined)
+  if (handleFencingResult(host, action) && !dc && action.boot !== undefined)
     host.emit({ kind: 'send', message: { kind: 'fenced', term, action } });
 }
 
-/** A result from another controller. */
-export function takeRepeatedResult(host: ResultHost, action: FencingAction, isFromDc: boolean): void {
-  if (!host.ledger.hasEnded(action.id)) takeFencingResult(host, action);
-  // This node learned of its reboot before it joined, and the DC only afterwards.
+/** Handle a result that another controller has forwarded. */
+export function handleForwardedResult(host: ResultHost, action: FencingAction, isFromDc: boolean): void {
+  if (!host.ledger.hasEnded(action.id)) handleFencingResult(host, action);
+  // The DC received the fencing result after this node had rejoined, so join again.
   else if (isFromDc && isSameName(action.target, host.self.name))
     host.emit({ kind: 'send', message: { kind: 'rejoin' } });
 }
 
-/** Act on a result once, by whichever route it comes first. @returns whether another node now counts as fenced */
-export function takeFencingResult(host: ResultHost, action: FencingAction): boolean {
+/** Handle a fencing result, ignoring duplicates. @returns whether another node now counts as fenced */
+export function handleFencingResult(host: ResultHost, action: FencingAction): boolean {
   const { ledger, dc } = host;
   if (!ledger.end(action.id) || action.state !== 'success') return false;
   const isOwn = isSameName(action.target, host.self.name);
@@ -68,14 +68,14 @@ function markFenced(host: ResultHost, isFenced: boolean): void {
 }
 
 function reactToOwnFencing(host: ResultHost, action: FencingAction): void {
-  const { boot, hasServed, options, emit, log } = host;
-  // The result is about an earlier boot, or this one has run nothing.
-  if (!mayBeSameBoot(action.boot, boot) || (action.action === 'reboot' && !hasServed)) {
+  const { boot, hasRunResources, options, emit, log } = host;
+  // The result applies to an earlier boot, or the node has run no resources since it booted.
+  if (!mayBeSameBoot(action.boot, boot) || (action.action === 'reboot' && !hasRunResources)) {
     log('notice', 'This node has restarted since it was fenced; joining the cluster');
     emit({ kind: 'send', message: { kind: 'rejoin' } });
     return;
   }
   log('error', `We were allegedly just fenced by ${action.delegate ?? 'the cluster'} for ${action.origin}!`);
   markFenced(host, true);
-  emit({ kind: 'exit', status: options.statusOfFenced });
+  emit({ kind: 'exit', status: options.fencedExitStatus });
 }

@@ -5,7 +5,7 @@ import { touches } from '../../../lib/clients/cib/touches.js';
 import type { Membership } from '../../../lib/clients/membership/membership.js';
 import type { ConfiguredNodes } from '../effects.js';
 
-/** The new version in the root, and changes inside a node's attribute sets. */
+/** Changes that cannot affect the node list: to the root's attributes, or inside a node's attribute sets. */
 const UNRELATED = /^modify \/cib$|^\w+ \/cib\/configuration\/nodes\/node\[[^\]]*\]\/\w/;
 
 /** Whether a v2 patchset may add, remove or rename a node. A change of its attributes does not. */

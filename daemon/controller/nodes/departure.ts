@@ -2,7 +2,9 @@ import { earliest } from '../../../lib/os/machine.js';
 import type { DcHost } from '../dc/host.js';
 import type { NodeOperations } from '../operations/operations.js';
 
-/** The request is a transient attribute, which is lost if all attribute managers restart. */
+/**
+ * The shutdown request is repeated, because it is a transient attribute and is lost if all attribute managers restart.
+ */
 const REQUEST_INTERVAL_MS = 10_000;
 
 interface DepartureHost extends Pick<DcHost, 'self' | 'options' | 'emit' | 'log' | 'time' | 'now'> {
@@ -52,7 +54,7 @@ export class Departure {
   }
 
   /** Called after every event. A stopping node waits for the actions that it has begun. */
-  proceed(): void {
+  advance(): void {
     const { operations, emit, log, now } = this.host;
     if (this.isStopping && operations.isQuiet) {
       log('notice', 'Shutdown complete');

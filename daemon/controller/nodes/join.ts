@@ -6,7 +6,9 @@ import type { HostedResources } from '../operations/hosted.js';
 import type { NodeRecord } from './nodes.js';
 import type { Notices } from './notices.js';
 
-/** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
+/**
+ * How long a join waits for a former DC's stop actions, if the new DC runs an older build that does not wait for them.
+ */
 export const INHERITED_ACTION_TIMEOUT_MS = 20_000;
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 60;
@@ -27,7 +29,7 @@ interface Sync {
   readonly round: number;
   /** Number of the flush that is awaited; undefined before the history is written. */
   flush?: number | undefined;
-  /** When to write at the latest. */
+  /** The deadline for writing the history. */
   dueAt: number;
   isRetry?: boolean;
 }
@@ -79,13 +81,13 @@ export class Join {
   }
 
   /** Called after every event. */
-  proceed(): void {
+  syncIfDue(): void {
     const { sync, host } = this;
     if (!sync || sync.flush !== undefined) return;
     if (host.now < sync.dueAt && (sync.isRetry || host.resources.isBusyForOtherTerm(sync.term))) return;
     if (this.isHistoryStale) {
       const requests = [...host.resources.history(), ...host.notices.requests()];
-      // Failing disks may have lost the DC's record.
+      // The DC's record of this node's fencing may have been lost to disk failures.
       if (host.isFenced && host.boot !== undefined) requests.push(fencedBoot(String(host.self.id), host.boot));
       host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
       host.resources.remotes.failUnwritten(sync.term);

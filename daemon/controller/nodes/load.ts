@@ -51,8 +51,8 @@ export class NodeLoads {
       },
       total: (wanted) => {
         const isBusy = [...this.byName.values()].some(({ strain }) => strain === 'high');
-        const most = Math.max(1, Math.floor(this.byName.size / 2));
-        return isBusy && (wanted === 0 || wanted > most) ? most : wanted;
+        const busyLimit = Math.max(1, Math.floor(this.byName.size / 2));
+        return isBusy && (wanted === 0 || wanted > busyLimit) ? busyLimit : wanted;
       },
     };
   }

@@ -8,34 +8,37 @@ import type { ConfiguredNodes } from '../effects.js';
 export interface NodeRecord {
   readonly id: number;
   name: string;
-  /** Since when it is a member of the cluster layer; 0 if it is not. */
+  /** When the node became a member of the cluster layer; 0 if it is not a member. */
   member: number;
-  /** Since when its controller is in the process group; 0 if it is not. */
+  /** When its controller joined the process group; 0 if it is not in the group. */
   online: number;
   /**
    * `expelled`: it was fenced while joined, and is about to leave. `silent`: it has missed the election or join
    * timeout, and counts as absent until it answers.
    */
   controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting' | 'silent';
-  /** Whether it must be fenced once it is gone. Undefined if only the CIB knows. */
+  /** `member` if the node must be fenced when it is lost. Undefined if the value is only in the CIB. */
   expected: 'member' | 'down' | undefined;
-  /** The boot that its controller announced last. Undefined if unknown, or on a build that has none. */
+  /** The boot id that its controller announced last. Undefined if unknown; older builds send none. */
   boot?: string | undefined;
   /** It has rebooted without being fenced, so the CIB may still have the attributes of its last boot. */
   hasStaleAttributes?: boolean | undefined;
-  /** Until when, in monotonic milliseconds, it is not fenced for the absence of its controller. */
+  /** The end of the grace period for respawning its controller, in monotonic milliseconds. Fencing waits until then. */
   respawnBy?: number | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
 }
 
-/** A member whose controller has left, or that was fenced: `node-pending-timeout` does not wait for it again. */
+/**
+ * The `member` timestamp of a node that was fenced or whose controller has left. It is so old that
+ * `node-pending-timeout` has already expired.
+ */
 export const NO_TIME = 1;
 
 /** How long the launcher of an otherwise healthy node may take to respawn its controller. */
 const RESPAWN_TIMEOUT_MS = 5000;
 
-/** For a node that has lost its controller while it had no action in flight. */
+/** Start the respawn grace period of a node that lost its controller while it had no action in flight. */
 export function awaitRespawn(node: NodeRecord, now: number): void {
   if (node.member > 0) node.respawnBy = now + RESPAWN_TIMEOUT_MS;
 }
@@ -47,8 +50,8 @@ export class ClusterNodes {
   /** Cache of `all`, until the registry changes. */
   private sorted: readonly NodeRecord[] | undefined;
   /**
-   * In the nodelist when this controller started, and not removed since. A node that is added later cannot have run
-   * resources, so it is not subject to `startup-fencing`.
+   * Ids of the nodes that have been in the nodelist since this controller started. A node that is added later cannot
+   * have run resources, so it is not subject to `startup-fencing`.
    */
   private readonly original: Set<number>;
 
@@ -94,7 +97,7 @@ export class ClusterNodes {
     return node;
   }
 
-  /** @returns whether the CIB lists other cluster nodes than before */
+  /** @returns whether the CIB's list of cluster nodes has changed */
   configure({ nodelist, cib, remote }: ConfiguredNodes): boolean {
     const hasChanged = JSON.stringify(cib) !== JSON.stringify(this.registry.from('cib'));
     for (const name of remote) this.registry.addRemote(name);
@@ -154,8 +157,8 @@ export class ClusterNodes {
     return nodes;
   }
 
-  /** Controllers have not answered in time. They may run anything. @returns the nodes for which that is new */
-  silence(ids: readonly number[]): NodeRecord[] {
+  /** Mark controllers as unresponsive. Their nodes may be running any resource. @returns the newly marked nodes */
+  markSilent(ids: readonly number[]): NodeRecord[] {
     const nodes = ids.map((id) => this.recordOf(id)).filter(({ controller }) => controller !== 'silent');
     for (const node of nodes) {
       if (node.controller === 'joining') node.expected = 'member';

@@ -12,7 +12,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { DcHost } from '../dc/host.js';
 import { addHistory, statePath } from '../operations/cib-requests.js';
 
-/** An ordinary election or join is over long before this. */
+/** A wait is published after this delay. A normal election or join finishes much sooner. */
 const WAIT_NOTICE_DELAY_MS = 5000;
 
 /** Publishes this controller's long waits and interlock refusals in its `node_state`. */
@@ -25,7 +25,7 @@ export class Notices {
   constructor(private readonly host: Pick<DcHost, 'self' | 'now' | 'emit' | 'log'>) {}
 
   /** Called after every event. */
-  proceed(wait: PeerWait | undefined, refusals: readonly RefusalNotice[]): void {
+  publish(wait: PeerWait | undefined, refusals: readonly RefusalNotice[]): void {
     const { now, emit, log } = this.host;
     this.waitingSince = wait && (this.waitingSince ?? now);
     const dueAt = (this.waitingSince ?? Infinity) + WAIT_NOTICE_DELAY_MS;
@@ -38,7 +38,9 @@ export class Notices {
     emit({ kind: 'write', request: { operation: 'transaction', requests: this.requests() } });
   }
 
-  /** The CIB requests that publish the notices. They also replace those of an earlier controller of this node. */
+  /**
+   * The CIB requests that publish the notices. They also replace any notices left by this node's previous controller.
+   */
   requests(): Request[] {
     const { id, name } = this.host.self;
     return Object.entries(this.values).map(([attribute, value]) =>

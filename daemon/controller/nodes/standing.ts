@@ -1,12 +1,12 @@
 import type { FencingLedger } from '../fencing/ledger.js';
 
 /**
- * Whether this controller's knowledge of absent nodes can be trusted. While it was in a minority, the quorate
- * partition may have fenced them or started resources on them; after the merge only that partition's CIB knows.
- * The cluster layer and the CIB report a merge independently, in either order.
+ * Tracks whether this controller's state for absent nodes can be trusted. While it was in a minority partition, the
+ * quorate partition may have fenced those nodes or started resources on them, and only that partition's CIB records
+ * this. The cluster layer and the CIB report a merge independently, in either order.
  */
 export class Standing {
-  /** Joined with quorum, and never in a minority since. */
+  /** This node joined with quorum, and has not been in a minority partition since. */
   isEstablished = false;
   private hasForeignCib = false;
 

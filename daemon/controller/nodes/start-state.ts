@@ -31,7 +31,7 @@ export async function enterStartState(state: string | undefined, host: Host): Pr
   await isWritten;
 }
 
-/** @returns false if there is no quorum for it */
+/** @returns false if the write was refused for lack of quorum */
 async function write(request: Request, { cib, clock, membership }: Host): Promise<boolean> {
   for (;;) {
     try {

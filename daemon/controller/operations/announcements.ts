@@ -26,7 +26,7 @@ export class MigrationAnnouncements {
     if (source === undefined) return;
     if (isSameName(target, self.name))
       emit({ kind: 'send', message: { kind, resource, target, isConfirmation: true } });
-    // A build that names no boot confirms nothing, and a remote node is probed when it is connected again.
+    // Expect no confirmation from older builds (no boot id), or from remote nodes, which are probed on reconnection.
     else if (nodes.byName(target)?.boot !== undefined) this.unconfirmed.set(resource, message);
   }
 

@@ -3,9 +3,11 @@ import type { Element } from '../../../cib/xml/element.js';
 
 /** An operation that ends within this time is recorded once, with its result. */
 const PENDING_DELAY_MS = 50;
-/** The shortest time that a result waits for those of other operations that have just begun. */
+/** Minimum delay of a result, so that it can share a write with the results of operations that have just begun. */
 const RESULT_DELAY_MS = 10;
-/** No update waits longer. The pending entry of a probe or monitor may, since safety does not depend on it. */
+/**
+ * Maximum delay of any update. Pending probes and monitors may wait this long, since safety does not depend on them.
+ */
 const MAX_DELAY_MS = 500;
 
 const PENDING = String(Execution.pending);
@@ -15,11 +17,9 @@ const isMonitor = (resource: Element): boolean => resource.child('lrm_rsc_op')?.
 const keyOf = (resource: Element): string | undefined => resource.child('lrm_rsc_op')?.get('transition-key');
 
 /**
- * Collects updates of this node's resource history for one CIB write: every node pays for each write. A batch holds
- * one update per resource, so the DC sees every result, and those of a resource in order.
- *
- * The slower the CIB, the longer a result waits for others. With a fixed delay, load would shrink the batches, and
- * so add to the load.
+ * Batches updates of this node's resource history, because every node must process each CIB write. A batch holds at
+ * most one update per resource, so the DC sees all of a resource's results, in order. The delay grows with the CIB's
+ * write latency. With a fixed delay, high load would shrink the batches and so increase the load further.
  */
 export class HistoryBatch {
   /** When the batch is due, on the monotonic clock. */
@@ -52,7 +52,7 @@ export class HistoryBatch {
     return Math.min(Math.max(2 * this.lastWriteMs, RESULT_DELAY_MS), MAX_DELAY_MS);
   }
 
-  /** A write has ended. @returns whether it was one of this batch's */
+  /** Called when a CIB write completes. @returns whether this batch sent the write */
   written(id: number): boolean {
     const sentAt = this.inFlight.get(id);
     if (sentAt === undefined) return false;
@@ -63,7 +63,7 @@ export class HistoryBatch {
   }
 
   /** Called after every event. */
-  proceed(now: number): void {
+  flushIfDue(now: number): void {
     if (this.deadline !== undefined && now >= this.deadline) this.flush();
   }
 

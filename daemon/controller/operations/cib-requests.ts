@@ -16,15 +16,15 @@ export function historyPath(node: string, resource: string, entry?: string): str
 
 /**
  * XPath of a resource's last failure, with the entry of the recurring operation that reported it.
- * @param which predicates that the failure has to meet
+ * @param predicate XPath predicates that the failure has to meet
  */
-export function failurePath(node: string, resource: string, which = ''): string {
-  const failure = `lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]${which}`;
+export function failurePath(node: string, resource: string, predicate = ''): string {
+  const failure = `lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]${predicate}`;
   const isReporter = `@interval!='0' and @transition-key=../${failure}/@transition-key`;
   return `${historyPath(node, resource)}/${failure}|${historyPath(node, resource)}/lrm_rsc_op[${isReporter}]`;
 }
 
-/** XPath of the halves of a migration that have no result. */
+/** XPath of a resource's pending `migrate_to` and `migrate_from` entries. */
 export const pendingMigrationsPath = (node: string, resource: string): string =>
   `${historyPath(node, resource)}/lrm_rsc_op[@call-id='-1'][@operation='migrate_to' or @operation='migrate_from']`;
 
@@ -46,10 +46,13 @@ export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] =
   addHistory(state),
 ];
 
-/** Only the source's history says that a resource may run on the target. Without it, the target must be probed. */
+/**
+ * XPath of the resource histories on the targets of migrations from `source`. Only the source's history shows that the
+ * resource may run on the target, so when that history is erased, the target must be probed again.
+ */
 export function migrationTargetsPath(source: string, resource?: string): string {
-  const which = resource === undefined ? '' : `[@id=${xpathLiteral(resource)}]`;
-  return `/cib/status/node_state/lrm/lrm_resources/lrm_resource${which}[@${MIGRATION_SOURCE}=${xpathLiteral(source)}]`;
+  const predicate = resource === undefined ? '' : `[@id=${xpathLiteral(resource)}]`;
+  return `/cib/status/node_state/lrm/lrm_resources/lrm_resource${predicate}[@${MIGRATION_SOURCE}=${xpathLiteral(source)}]`;
 }
 
 /** Deletes a node's resource history. @param keepsLocks keep its shutdown locks */

@@ -7,7 +7,7 @@ import type { GraphAction } from '../transition/graph.js';
 export type OperationEvent =
   /** The results of these actions were lost with a previous executor or controller. */
   | { readonly kind: 'unreported'; readonly actions: readonly ResourceAction[] }
-  /** The DC asks for an action; the key pairs its result with it. */
+  /** The DC requests an action. The transition key matches the result to the request. */
   | { readonly kind: 'asked'; readonly action: GraphAction; readonly key: string }
   /** An agent's metadata; undefined if it has none. */
   | { readonly kind: 'described'; readonly agent: AgentReference; readonly metadata: string | undefined }
@@ -21,7 +21,7 @@ export type OperationEvent =
   | MigrationObsolete
   /** The executor of a remote node is lost: no more results will come. */
   | { readonly kind: 'disconnected' }
-  /** A client wants a resource probed again; the key is for the answer. */
+  /** A client requests a reprobe of a resource. The key identifies the answer. */
   | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
   /** A client cleans up a resource whose state must stay known. */
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
@@ -39,7 +39,7 @@ export interface MigrationObsolete {
   readonly target: string;
   /** Id of the node from which a new migration begins, if one does. */
   readonly source?: string | undefined;
-  /** The message only confirms that the target knows of the new migration. */
+  /** The message only acknowledges that the target has received the announcement of the new migration. */
   readonly isConfirmation?: boolean | undefined;
 }
 
@@ -62,8 +62,8 @@ export type OperationEffect =
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
   /**
-   * Add the entries of an `lrm_resource` to the CIB. `isUrgent`: without waiting for other operations. `isAwaited`:
-   * before the executor gets anything else.
+   * Add the entries of an `lrm_resource` to the CIB. With `isUrgent`, they are written without a batching delay. With
+   * `isAwaited`, further executor requests are held until the write completes.
    */
   | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean; readonly isAwaited?: boolean }
   /** Delete from the CIB, and answer the DC only afterwards: its next action may depend on the deletion. */
@@ -77,7 +77,7 @@ export type OperationEffect =
 export interface Answer {
   readonly key: string;
   readonly exitStatus: number;
-  /** Why it was not executed. */
+  /** Why the action was not executed. */
   readonly refused?: string | undefined;
   /** Not a result: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
   readonly queued?: { readonly key: string; readonly waitMs: number } | undefined;

@@ -14,7 +14,7 @@ export interface OperationResult extends Omit<ActionResult, 'status' | 'output'>
   readonly status: RecordedStatus;
 }
 
-/** The exit status counts only if the agent ran to its end. */
+/** The exit status counts only if the agent ran to completion. */
 export function hasFailed({ status, exitStatus }: OperationResult, expected: number): boolean {
   if (status === 'pending' || status === 'cancelled') return false;
   return exitStatus !== expected || !['done', 'errorHard', 'errorFatal', 'notInstalled'].includes(status);
@@ -29,18 +29,18 @@ const isMigration = (task: string): boolean => task === 'migrate_to' || task ===
 /**
  * The entries that a result adds to a resource's history (`lrm_rsc_op`), as Pacemaker writes them.
  * @param node name of the node where it ran
- * @param traits of the agent; undefined if they do not matter to this operation
+ * @param traits the agent's traits; undefined if they do not matter to this operation
  * @param origin the value of `crm-debug-origin`
  */
 export function historyEntries(
-  given: OperationResult,
+  reported: OperationResult,
   node: string,
   traits: AgentTraits | undefined,
   origin: string,
 ): Element[] {
-  const notification = given.request.action === 'notify' && given.status !== 'pending';
+  const notification = reported.request.action === 'notify' && reported.status !== 'pending';
   // A failed notification causes no recovery.
-  const result: OperationResult = notification ? { ...given, status: 'done', exitStatus: Exit.ok } : given;
+  const result: OperationResult = notification ? { ...reported, status: 'done', exitStatus: Exit.ok } : reported;
   const { request, status, exitStatus, call } = result;
   const { resource, interval } = request;
   const attributes = new Map(Object.entries(request.parameters));
@@ -75,11 +75,11 @@ export function historyEntries(
   return ids.map((id) => new Element('lrm_rsc_op', ['id', id].concat(flat)));
 }
 
-/** More than a node has operations under way. */
+/** Larger than the number of operations that a node runs concurrently. */
 const MAX_RECENT_DIGESTS = 64;
 const recentDigests = new Map<string, string>();
 
-/** The pending entry of an operation and its result have the same digests, and mostly so has the next operation. */
+/** Cached, because an operation's pending entry, its result and usually the next operation have the same digests. */
 function recentDigestOf(parameters: ReadonlyMap<string, string>): string {
   const key = JSON.stringify(Array.from(parameters));
   let digest = recentDigests.get(key);
@@ -102,15 +102,17 @@ function traitDigests(
   // The scheduler searches for a name with its surrounding spaces.
   const list = (names: readonly string[]): string => ` ${names.join(' ')} `;
   if (interval === 0 && reload !== undefined) {
-    const counting = new Map([...parameters].filter(([name]) => restart.includes(name)));
+    const restartParameters = new Map([...parameters].filter(([name]) => restart.includes(name)));
     digests.push(
       ['op-force-restart', restart.length > 0 ? list(restart) : ''],
-      ['op-restart-digest', recentDigestOf(counting)],
+      ['op-restart-digest', recentDigestOf(restartParameters)],
     );
   }
   if (secret.length > 0) {
-    const open = new Map([...parameters].filter(([name]) => !secret.includes(name) && name !== 'CRM_meta_timeout'));
-    digests.push(['op-secure-params', list(secret)], ['op-secure-digest', recentDigestOf(open)]);
+    const publicParameters = new Map(
+      [...parameters].filter(([name]) => !secret.includes(name) && name !== 'CRM_meta_timeout'),
+    );
+    digests.push(['op-secure-params', list(secret)], ['op-secure-digest', recentDigestOf(publicParameters)]);
   }
   return digests;
 }

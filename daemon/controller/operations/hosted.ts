@@ -71,12 +71,14 @@ export class HostedResources {
     return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));
   }
 
-  /** Actions that wait for agent metadata are in no history yet, so the next DC would not know of them. */
+  /**
+   * Drop the actions that wait for agent metadata. They have no history entry, so the next DC would not know of them.
+   */
   dropUnstarted(): void {
     for (const node of this.nodes) node.step({ kind: 'term-ended' });
   }
 
-  /** Controllers have left, and the CIB may no longer reach them. */
+  /** Cancel the held actions after controllers have left, because the pending entries may not reach those nodes. */
   withdrawHeld(): void {
     for (const node of this.remotes.nodes) node.withdrawHeld();
   }

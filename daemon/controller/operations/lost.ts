@@ -9,7 +9,7 @@ const UNRECORDED = new Set(['cancel', 'delete', 'notify', 'meta-data']);
 /**
  * Records an operation whose result never arrived as timed out. A hung node may still execute it, so the resource must
  * not start elsewhere until it has been stopped there or the node is fenced.
- * @param key of the action in its transition
+ * @param key the transition key of the action
  * @param now seconds since 1970-01-01 UTC
  * @returns the CIB requests; none for an action that has no history entry
  */

@@ -40,13 +40,13 @@ export class AgentMetadata {
     return this.waiting.size > 0;
   }
 
-  /** Undefined if the task does not need them. */
+  /** Undefined if the task does not need the agent's metadata. */
   traitsFor(agent: AgentReference, task: string): AgentTraits | undefined {
     return needsMetadata(agent, task) ? this.traits.get(agentName(agent)) : undefined;
   }
 
-  /** @returns whether the action has to wait; `received` then returns it */
-  holds(ordered: Ordered, { id, agent }: NonNullable<GraphAction['resource']>): boolean {
+  /** Queue the action if it must wait for metadata; `received` returns it later. @returns whether it was queued */
+  deferIfNeeded(ordered: Ordered, { id, agent }: NonNullable<GraphAction['resource']>): boolean {
     const name = agentName(agent);
     const waiting = this.waiting.get(name);
     // A stop must not overtake the start that was ordered before it.

@@ -24,12 +24,12 @@ import {
   adoptParameters,
   callOf,
   dateAfterEarlierResults,
-  followRole,
   isStopped,
   outdatesFailure,
   type ResourceHistory,
   recordSuccess,
   resourceElement,
+  trackRole,
 } from './resource-history.js';
 import type { AgentTraits } from './traits.js';
 import { activates } from './write-ahead.js';
@@ -46,13 +46,16 @@ export type NodeKind = 'cluster' | 'remote' | 'inherited';
 
 export class NodeHistory {
   private readonly resources = new Map<string, ResourceHistory>();
-  /** By entry id, the transition key of the recurring operation that `forget` has ended, until its last result. */
+  /**
+   * Transition keys of the recurring operations that `forget` has cancelled, by entry id. Each key is kept until the
+   * operation's last result arrives.
+   */
   private readonly forgotten = new Map<string, string | undefined>();
   /** Entries of recurring operations that will have no more results. */
   private readonly cancelled = new WeakSet<Element>();
   /** Clone instances that this controller has seen promoted, or has promoted. A refresh does not change that. */
   private readonly promoted = new Set<string>();
-  /** Resources may have been promoted here before this controller began to follow them. */
+  /** Resources may have been promoted here before this controller began to track them. */
   hasUnknownPast: boolean;
 
   constructor(
@@ -67,7 +70,7 @@ export class NodeHistory {
     return this.resources.size === 0;
   }
 
-  of(resource: string): Readonly<ResourceHistory> | undefined {
+  get(resource: string): Readonly<ResourceHistory> | undefined {
     return this.resources.get(resource);
   }
 
@@ -85,21 +88,21 @@ export class NodeHistory {
   }
 
   /** A change of agent begins a new history. */
-  private open({ resource, agent }: ResourceAction, action?: GraphAction): ResourceHistory {
+  private getOrCreate({ resource, agent }: ResourceAction, action?: GraphAction): ResourceHistory {
     const known = this.resources.get(resource);
     if (known && agentName(known.agent) === agentName(agent)) return known;
     const container = action?.parameters['CRM_meta_container'];
-    const made = { agent, entries: new Map(), parameters: undefined, lastCall: 0, container, lockedAt: undefined };
-    this.resources.set(resource, made);
-    return made;
+    const created = { agent, entries: new Map(), parameters: undefined, lastCall: 0, container, lockedAt: undefined };
+    this.resources.set(resource, created);
+    return created;
   }
 
   /** Drop the entries that become outdated when an operation begins. */
   begin(request: ResourceAction, action: GraphAction): void {
-    const history = this.open(request, action);
+    const history = this.getOrCreate(request, action);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
     if (outdatesFailure(request, history)) this.erase(request.resource, `${request.resource}_last_failure_0`);
-    // A probe may come before the migration has ended.
+    // A probe does not clear the migration source, because it may run before the migration has ended.
     const mayBeMarked = history.migrationSource || this.kind === 'inherited';
     if (mayBeMarked && (changesState(request) || request.interval > 0)) history.migrationSource = '';
     // A probe shows that the CIB has lost these entries, and a resync must not restore them.
@@ -117,9 +120,9 @@ export class NodeHistory {
   record(result: OperationResult, traits: AgentTraits | undefined, writesCib = true): void {
     const { request, call, status } = result;
     const { resource, action, interval, parameters } = request;
-    const history = this.open(request);
+    const history = this.getOrCreate(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
-    followRole(this.promoted, this.hasUnknownPast, result, entries);
+    trackRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
@@ -130,12 +133,14 @@ export class NodeHistory {
     }
     for (const entry of entries) history.entries.set(entry.id as string, entry);
     const isRemote = this.kind !== 'cluster';
-    // Fencing this node makes up for a lost record, unless the operation concerns another node.
+    // A lost entry is harmless once this node is fenced. That does not hold if the operation affects another node, so
+    // such entries are written at once.
     const isUrgent = isRemote || action.startsWith('migrate_') || isRemoteNode(request.agent);
     const isAwaited = isRemote && status === 'pending' && activates(request);
     if (writesCib)
       this.emit({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent, isAwaited });
-    // A result may have been lost with the former host, and its pending entry would count as the newest for ever.
+    // A migration's result may have been lost with the former connection host. Its pending entry would then always
+    // count as the newest.
     if (this.kind === 'inherited' && (action === 'start' || action === 'stop') && status !== 'pending')
       this.emit({ kind: 'erase', xpath: pendingMigrationsPath(this.node.name, resource) });
     if (action !== 'stop' || status === 'pending') return;
@@ -160,7 +165,8 @@ export class NodeHistory {
 
   /** The `node_state` with the whole history. */
   state(): Element {
-    // A migration may have started a resource here, and its source may have lost its history since.
+    // Omit resources that are migrating here, so that they are probed: the migration may have started them, and the
+    // source may have lost its history since.
     const known = [...this.resources].filter(([, { migrationSource }]) => !migrationSource);
     const resources = known.map(([id, history]) => {
       const entries = [...history.entries.values()].map((entry) => {
@@ -172,8 +178,9 @@ export class NodeHistory {
   }
 
   /**
-   * The executor reports only changes, so a monitor that still fails would look healthy from now on. Without its
-   * entry the scheduler starts it again, and it reports anew. The caller erases the failure from the CIB.
+   * Drop the last failure, and the entry of the monitor that reported it. The executor reports only changes, so a
+   * monitor that still fails would otherwise look healthy. Without the entry, the scheduler restarts the monitor, which
+   * reports its result again. The caller erases the failure from the CIB.
    */
   clearFailure(resource: string): void {
     const entries = this.resources.get(resource)?.entries;
@@ -186,8 +193,9 @@ export class NodeHistory {
   }
 
   /**
-   * While this node was away, the target may have been probed or stopped too early. It is then probed again.
-   * @param isOwn this controller began the migration, so a target that still names this node has had no operation
+   * Force a reprobe of the target, which may have been probed or stopped too early while this node was absent.
+   * @param isOwn this controller began the migration. A target whose history still names this node as the source has
+   *   then run no operation since, and needs no probe.
    */
   endLateMigration({ resource, parameters }: ResourceAction, isOwn: boolean): void {
     const target = parameters['CRM_meta_migrate_target'];
@@ -210,12 +218,12 @@ export class NodeHistory {
     for (const history of this.resources.values()) {
       if (history.migrationSource !== source) continue;
       history.entries.clear();
-      // The CIB's mark must stay until the DC has erased that history by it.
+      // Leave the attribute in the CIB, because the DC uses it to find the history to erase.
       delete history.migrationSource;
     }
   }
 
-  /** Neither half of a migration may outlive the other. */
+  /** Drop this node's entry of a migration. `migrate_to` and `migrate_from` entries must be removed together. */
   private dropMigration(resource: string, target: string): void {
     const isTarget = isSameName(target, this.node.name);
     const id = `${resource}_${isTarget ? 'migrate_from' : 'migrate_to'}_0`;
@@ -243,14 +251,14 @@ export class NodeHistory {
     this.emit({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
   }
 
-  /** The DC has cancelled a monitor. If nothing else is known of its resource, that is probed at once. */
+  /** Erase a monitor that the DC has cancelled. If it was the resource's only entry, force a reprobe. */
   eraseMonitor(resource: string, id: string, answer: Answer): void {
     const entries = this.resources.get(resource)?.entries;
     if (this.kind !== 'inherited' && entries?.size === 1 && entries.has(id)) this.forget(resource, answer);
     else this.erase(resource, id, answer);
   }
 
-  /** A result that was on its way would record a monitor that no longer runs. */
+  /** Whether `forget` has cancelled this operation. Its late result would record a monitor that no longer runs. */
   hasForgotten({ resource, action, interval, userData }: ResourceAction): boolean {
     return this.forgotten.get(`${resource}_${action}_${interval}`) === userData;
   }

@@ -19,7 +19,7 @@ import { actionLabel, logResult } from './result-log.js';
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
 const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
-/** After a change of agent, these still concern the service that the old agent started. */
+/** After a change of agent, these actions still use the old agent, which started the service. */
 const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
 /** The transition does not wait for a monitor with a longer `start-delay`. */
 const MAX_AWAITED_DELAY_MS = 5 * 60 * 1000;
@@ -37,11 +37,11 @@ export class NodeOperations {
   );
   /** Calls that have had no result yet, by transition key. */
   private readonly pending = new Map<string, ResourceAction>();
-  /** The subset that was running at the last join. */
+  /** Transition keys of the pending calls that were reported as in flight at the last join. */
   private listed = new Set<string>();
   /** The DC's cancellations, by operation key. */
   private readonly cancelling = new Map<string, Cancellation>();
-  /** By the transition key of its probe, each action whose result was lost. */
+  /** Actions whose results were lost, by the transition key of the probe that checks on them. */
   private readonly unreported = new Map<string, ResourceAction>();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
@@ -62,7 +62,7 @@ export class NodeOperations {
     this.effects = [];
     switch (event.kind) {
       case 'asked':
-        this.ask(event);
+        this.handleOrder(event);
         break;
       case 'described':
         for (const ordered of metadata.received(event.agent, event.metadata)) this.begin(ordered);
@@ -133,7 +133,10 @@ export class NodeOperations {
     for (const request of this.cancelling.values()) this.forgetOperation(request);
   }
 
-  /** The DC does not probe a resource that has been deleted, so it would never learn that one has started. */
+  /**
+   * Probe after actions whose results were lost. The DC does not probe a resource that has been deleted from the
+   * configuration, so it would never learn that the resource has started.
+   */
   private probeAfter(actions: readonly ResourceAction[]): void {
     for (const [index, action] of actions.entries()) {
       // With transition -1, the DC would count a running resource as an injected failure.
@@ -148,32 +151,32 @@ export class NodeOperations {
     }
   }
 
-  /** A probe of `probeAfter` matters only if it finds a resource of which the history has no result. */
+  /** A probe from `probeAfter` is recorded only if the resource may be active and has no result in the history. */
   private isWorthRecording({ request, status, exitStatus }: ActionResult): boolean {
     const lost = this.unreported.get(request.userData);
     if (lost?.resource !== request.resource) return true;
     this.unreported.delete(request.userData);
     if (lost.action === 'migrate_to') this.history.endLateMigration(lost, false);
-    return status !== 'cancelled' && exitStatus !== Exit.notRunning && !this.history.of(lost.resource)?.lastCall;
+    return status !== 'cancelled' && exitStatus !== Exit.notRunning && !this.history.get(lost.resource)?.lastCall;
   }
 
   private log(level: LogLevel, text: string): void {
     this.effects.push({ kind: 'log', level, text });
   }
 
-  private ask({ action, key }: Ordered): void {
+  private handleOrder({ action, key }: Ordered): void {
     invariant(action.resource, 'an action for the executor has a resource');
     const { task } = action;
     const resource = { ...action.resource, id: this.history.nameOf(action.resource) };
-    const asked = { action: { ...action, resource }, key };
-    if (task === 'cancel') this.cancel(asked);
+    const ordered = { action: { ...action, resource }, key };
+    if (task === 'cancel') this.cancel(ordered);
     else if (task === 'clear_failcount') this.history.clearFailure(resource.id);
     else if (task === 'delete') this.history.forget(resource.id, { key, exitStatus: Exit.ok });
     else if (this.isStopping && task === 'start') {
       const refused = 'Not attempting start due to shutdown in progress';
       this.log('notice', `Not requesting local execution of start operation for ${resource.id}: ${refused}`);
       this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.error, refused } });
-    } else if (!this.metadata.holds(asked, resource)) this.begin(asked);
+    } else if (!this.metadata.deferIfNeeded(ordered, resource)) this.begin(ordered);
   }
 
   private begin({ action, key }: Ordered): void {
@@ -189,7 +192,8 @@ export class NodeOperations {
         exitStatus: Exit.unknown,
         call: -1,
       } as const;
-      // Safety depends on the pending entry of whatever changes a resource's state.
+      // Ignore `record-pending=false` for actions that change a resource's state: safety depends on their pending
+      // entries.
       this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
     }
     if (!isPostponed(request)) this.pending.set(key, request);
@@ -200,7 +204,7 @@ export class NodeOperations {
     }
   }
 
-  /** A monitor expects a state that is about to change. */
+  /** Cancel a resource's recurring operations, because the state that they expect is about to change. */
   private endRecurring(resource: string): void {
     for (const operation of this.history.recurring(resource))
       this.effects.push({ kind: 'cancel', request: { resource, ...operation, key: '' }, node: this.remoteNode });
@@ -209,11 +213,11 @@ export class NodeOperations {
   private requestOf(action: GraphAction, key: string): ResourceAction {
     const { parameters, task, interval } = action;
     const { id: resource, agent: configured } = action.resource as NonNullable<GraphAction['resource']>;
-    const history = this.history.of(resource);
+    const history = this.history.get(resource);
     const agent = history && FOR_RUNNING_AGENT.has(task) ? history.agent : configured;
     const known = history?.parameters;
-    const own = task === 'stop' && known ? Object.fromEntries(withMeta(known, false)) : undefined;
-    const { CRM_meta_op_target_rc: _, ...given } = parameters;
+    const startParameters = task === 'stop' && known ? Object.fromEntries(withMeta(known, false)) : undefined;
+    const { CRM_meta_op_target_rc: _, ...requested } = parameters;
     const reload =
       task === 'reload' || task === 'reload-agent' ? this.metadata.traitsFor(agent, task)?.reload : undefined;
     const startDelay = Math.max(0, int(parameters['CRM_meta_start_delay'], 0));
@@ -225,7 +229,9 @@ export class NodeOperations {
       interval,
       timeout: Math.max(0, action.timeout - startDelay) || interval,
       startDelay,
-      parameters: own ? { ...Object.fromEntries(withMeta(given, true)), ...own } : given,
+      parameters: startParameters
+        ? { ...Object.fromEntries(withMeta(requested, true)), ...startParameters }
+        : requested,
       userData: key,
     };
   }
@@ -233,8 +239,8 @@ export class NodeOperations {
   /** A result that the controller synthesises. */
   private synthesize(request: ResourceAction, status: ActionResult['status'], exitReason: string): ActionResult {
     const now = this.time();
-    // It must count as the latest result.
-    const call = (this.history.of(request.resource)?.lastCall ?? 0) + 1;
+    // Use the next call id, so that this counts as the latest result.
+    const call = (this.history.get(request.resource)?.lastCall ?? 0) + 1;
     const times = { ranAt: now, changedAt: now, executionTime: 0, queueTime: 0 };
     return { request, call, status, exitStatus: Exit.error, exitReason, output: '', ...times };
   }
@@ -295,16 +301,17 @@ export class NodeOperations {
   }
 
   /**
-   * Unlike a virtual machine, a container ends with its remote daemon. Until its next monitor the scheduler would
-   * only restart the connection, which then blocks all recovery for its whole start timeout.
+   * Record a container as failed when its remote daemon exits: unlike a virtual machine, it stops with that daemon.
+   * Until the next monitor, the scheduler would otherwise only restart the connection, which blocks all recovery for
+   * the whole start timeout.
    */
   private failContainer(resource: string): void {
-    const agent = this.history.of(resource)?.agent;
+    const agent = this.history.get(resource)?.agent;
     if (agent && CONTAINER_AGENTS.has(agentName(agent)))
       this.fail(resource, agent, 'Container was stopped outside the cluster');
   }
 
-  /** The pending entry has replaced the resource's last result, so it has to be probed again. */
+  /** Cancel an action and force a reprobe, because its pending entry has replaced the resource's last result. */
   private withdraw({ resource, action, userData: key }: ResourceAction, reason: string): void {
     this.log('notice', `Cancelling ${action} of ${resource} on ${this.node.name}: ${reason}`);
     this.pending.delete(key);

@@ -25,18 +25,18 @@ interface RemoteHost {
 
 /** A connection that this node has, or is making. */
 interface RemoteConnection {
-  /** The action that opens it, or the probe that may find it. */
+  /** The action that opens the connection, or the probe that may find it open. */
   readonly start: GraphAction;
   /**
-   * `handed over`: another node takes it over, so its end here is not that of the remote node. `detached`: the node has
-   * left or was lost in maintenance mode, which is no failure.
+   * `handed over`: the connection is migrating to another node, so stopping it here does not take the remote node down.
+   * `detached`: the remote node has left or was lost in maintenance mode, which is not a failure.
    */
   state: 'probing' | 'opening' | 'up' | 'failed' | 'handed over' | 'detached';
   /** By interval, the last result of each running monitor, unless one has failed. */
   readonly monitors: Map<number, ActionResult>;
-  /** The task of the last order for it. */
+  /** The last task that the DC requested for the connection resource. */
   lastOrder?: string;
-  /** It was migrated here without a break, so the earlier history is only in the CIB. */
+  /** The connection was live-migrated here, so the earlier history is only in the CIB. */
   isInherited?: boolean;
   /** The remote node has asked to shut down. */
   isLeaving?: boolean;
@@ -78,13 +78,13 @@ export class RemoteNodes {
   }
 
   private operationsOn(node: string): OperationSequencer {
-    let effects = this.byName.get(node);
-    if (!effects) {
+    let sequencer = this.byName.get(node);
+    if (!sequencer) {
       const kind = this.connections.get(node)?.isInherited ? 'inherited' : 'remote';
       const operations = new NodeOperations({ id: node, name: node }, kind, this.time);
-      this.byName.set(node, (effects = new OperationSequencer(operations, this.host.emit, this.answer, this.writes)));
+      this.byName.set(node, (sequencer = new OperationSequencer(operations, this.host.emit, this.answer, this.writes)));
     }
-    return effects;
+    return sequencer;
   }
 
   get nodes(): Iterable<OperationSequencer> {
@@ -103,7 +103,10 @@ export class RemoteNodes {
     });
   }
 
-  /** `history` omits the nodes whose connections have failed, so a DC may never see their last results. */
+  /**
+   * Fail this term's actions on nodes whose connections have failed. `history` omits those nodes, so the DC might never
+   * see their last results.
+   */
   failUnwritten(term: string): void {
     for (const [node, { operations }] of this.byName) {
       if (this.connections.get(node)?.state !== 'failed') continue;
@@ -112,17 +115,17 @@ export class RemoteNodes {
     }
   }
 
-  /** A connection is a resource of this node, and its state is that of the remote node. */
+  /** Handle an event of a connection. It is a local resource whose state determines the remote node's state. */
   stepConnection(event: OperationEvent): void {
     if (event.kind === 'ended') {
       const { resource, interval } = event.result.request;
       if (interval > 0 && this.connections.get(resource)?.state === 'detached') return;
-      this.takeResult(event.result);
-    } else if (event.kind === 'asked') this.takeOrder(event.action);
+      this.handleResult(event.result);
+    } else if (event.kind === 'asked') this.handleOrder(event.action);
     this.host.local.step(event);
   }
 
-  private takeOrder(action: GraphAction): void {
+  private handleOrder(action: GraphAction): void {
     const node = action.resource?.id ?? '';
     const connection = this.connections.get(node);
     if (connection) connection.lastOrder = action.task;
@@ -134,12 +137,12 @@ export class RemoteNodes {
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
   }
 
-  private takeResult(result: ActionResult): void {
+  private handleResult(result: ActionResult): void {
     const { resource: node, action, interval } = result.request;
     const connection = this.connections.get(node);
     const succeeded = result.status === 'done' && result.exitStatus === Exit.ok;
     if (connection?.state === 'probing' && isProbe(action, interval)) {
-      this.takeProbe(node, connection, succeeded);
+      this.handleProbe(node, connection, succeeded);
       return;
     }
     if (interval > 0) {
@@ -152,37 +155,38 @@ export class RemoteNodes {
       }
     }
     if (!succeeded) return;
-    // Any other migration has found the node restarted, or without its former host and so without monitors.
+    // Without a handover, the remote node has either restarted or lost its former host, and so has no monitors.
     const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
     if (connection && isOpening(action)) Object.assign(connection, { state: 'up', isInherited });
     if (action === 'migrate_to' && connection) connection.state = 'handed over';
-    else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
+    else if (isOpening(action) && !isInherited) this.markNodeUp(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
       const container = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
       if (container) this.host.local.step({ kind: 'guest-exited', container });
-      if (connection?.state !== 'handed over') this.depart(node);
+      if (connection?.state !== 'handed over') this.markNodeDown(node);
       this.connections.delete(node);
     }
     // Another node may have hosted the connection meanwhile, so the local history is outdated.
     if (isOpening(action) || action === 'stop') this.byName.delete(node);
   }
 
-  /** A connection outlives its controller. The results that came over it meanwhile are lost. */
-  private takeProbe(node: string, connection: RemoteConnection, isFound: boolean): void {
+  /** A connection survives a controller restart, but the results that arrived over it meanwhile are lost. */
+  private handleProbe(node: string, connection: RemoteConnection, isFound: boolean): void {
     if (!isFound) {
       this.connections.delete(node);
       return;
     }
     connection.state = 'up';
     this.byName.delete(node);
-    this.arrive(node, true);
+    this.markNodeUp(node, true);
   }
 
   /**
-   * Its resources are probed and monitored anew, since anything may have happened without a connection.
-   * @param isResumed its daemon has kept running, so its attributes, such as promotion scores, still hold
+   * Record a remote node as up. Its history is erased to force probes, since its resources may have changed state while
+   * it was disconnected.
+   * @param isResumed its daemon has kept running, so its attributes, such as promotion scores, are still valid
    */
-  private arrive(node: string, isResumed: boolean): void {
+  private markNodeUp(node: string, isResumed: boolean): void {
     for (const request of removeHistory(node, this.host.options.keepsLocks)) this.host.emit({ kind: 'write', request });
     if (!isResumed) this.host.emit({ kind: 'forget-attributes', node });
     this.host.emit({ kind: 'list-unreported', node });
@@ -190,7 +194,7 @@ export class RemoteNodes {
   }
 
   /** Deletes the node's attributes: with `shutdown` set, it would never be connected again. */
-  private depart(node: string): void {
+  private markNodeDown(node: string): void {
     this.host.emit({ kind: 'forget-attributes', node });
     this.announcePresence(node, false);
   }
@@ -204,7 +208,7 @@ export class RemoteNodes {
     });
   }
 
-  /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */
+  /** Fail the actions in flight on a lost connection, unless a recurring monitor is about to report the loss. */
   lose(node: string): void {
     const connection = this.connections.get(node);
     // The DC cancels all monitors for maintenance mode, which may have begun before this controller started.
@@ -215,7 +219,7 @@ export class RemoteNodes {
     }
     if (connection?.monitors.size) return;
     this.step(node, { kind: 'disconnected' });
-    // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
+    // The connection's first monitor may be ordered after actions that now fail, so nothing else would report the loss.
     const resource = connection?.start.resource;
     if (!resource || connection.state !== 'up' || connection.lastOrder !== undefined) return;
     markFailed(connection);
@@ -230,7 +234,9 @@ export class RemoteNodes {
     this.stepConnection({ kind: 'asked', action: { ...start, task: 'stop' }, key });
   }
 
-  /** A node without power does not close its connection, and the next monitor may be a long way off. */
+  /**
+   * Fail a fenced node's connection now. A powered-off node does not close it, and the next monitor may be much later.
+   */
   fenced(node: string): void {
     const connection = this.connections.get(node);
     if (!connection) return;
@@ -241,10 +247,10 @@ export class RemoteNodes {
     this.stepConnection({ kind: 'ended', result: { ...health, ...failure, status: 'error' } });
   }
 
-  maintain(node: string, isOn: boolean): void {
+  setMaintenance(node: string, isOn: boolean): void {
     if (isOn) this.inMaintenance.add(node);
     else this.inMaintenance.delete(node);
-    // Its request may have overtaken the transition that puts it in maintenance mode.
+    // The node's shutdown request may have arrived before the transition that puts it in maintenance mode.
     if (isOn && this.connections.get(node)?.isLeaving) this.leave(node);
   }
 

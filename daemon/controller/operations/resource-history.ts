@@ -6,27 +6,29 @@ import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { OperationResult } from './entry.js';
 
-/** The same entries as in the CIB. */
+/** An in-memory copy of a resource's history in the CIB. */
 export interface ResourceHistory {
   readonly agent: AgentReference;
   readonly entries: Map<string, Element>;
   /** A resource is stopped with the parameters that it was started with. */
   parameters: Readonly<Record<string, string>> | undefined;
   lastCall: number;
-  /** Every later stop then repeats that the migration is over: its source may have been away the first time. */
+  /**
+   * If set, every stop announces again that the migration is over, in case the source missed the first announcement.
+   */
   wasMigrationTarget?: boolean;
   /** Ids of ended monitors of the promoted role. As in Pacemaker, the CIB keeps their entries. */
   endedPromotedMonitors?: Set<string>;
   /** An entry to drop at the next successful stop. */
   obsoleteMigration?: Element;
-  /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
+  /** Id of the node that is migrating the resource here; empty once a later operation has begun on this node. */
   migrationSource?: string;
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
 }
 
-/** -1 while it is pending. */
+/** An entry's call id; -1 while the operation is pending. */
 export const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
 
 /** Whether the last operation was a successful stop, or a probe that found nothing. */
@@ -55,7 +57,7 @@ export function recordSuccess(
 ): void {
   if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
   if (action === 'monitor') return;
-  // Recurring operations end with the state in which they ran.
+  // A change of the resource's state ends its recurring operations.
   for (const [id, entry] of history.entries) {
     if (entry.get('interval') === '0' || id.endsWith('_last_failure_0')) continue;
     history.entries.delete(id);
@@ -65,8 +67,9 @@ export function recordSuccess(
 }
 
 /**
- * A resource that a monitor finds running, but whose start is not known, is stopped with that monitor's parameters.
- * A probe with this result counts as failed, so `recordSuccess` does not see it, and a deleted resource would have none.
+ * If a monitor finds a resource running whose start is unknown, keep the monitor's parameters for the stop. Such a
+ * probe counts as failed, so `recordSuccess` does not see it, and a deleted resource would be stopped without
+ * parameters.
  */
 export function adoptParameters(history: ResourceHistory, { request, status, exitStatus }: OperationResult): void {
   const exit = effectiveExit(exitStatus);
@@ -80,9 +83,9 @@ const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.failedPromote
 /**
  * Tracks a clone instance's role, and marks a failed stop if the instance may still be promoted.
  * @param promoted the instances that may be promoted
- * @param hasUnknownPast a failed probe may then hide a promotion. Otherwise it is of an instance that never ran.
+ * @param hasUnknownPast if true, an instance whose probe fails may be promoted; if false, it has never run
  */
-export function followRole(
+export function trackRole(
   promoted: Set<string>,
   hasUnknownPast: boolean,
   { request, status, exitStatus }: OperationResult,
@@ -99,8 +102,9 @@ export function followRole(
 }
 
 /**
- * All results of a recurring operation have one call id, so the scheduler orders its success and its failure by whole
- * seconds. Within a second, or after the clock was set back, it would take a new failure for an old one.
+ * Make an entry's timestamp later than the operation's earlier results. All results of a recurring operation share a
+ * call id, so the scheduler orders them by timestamp, in whole seconds. Within one second, or after the clock was set
+ * back, it would mistake a new failure for an old one.
  */
 export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHistory): void {
   const timeOf = (each: Element): number => int(each.get('last-rc-change'), 0);
@@ -113,7 +117,9 @@ export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHis
       entry.set('last-rc-change', String(Math.max(timeOf(entry), timeOf(other) + 1)));
 }
 
-/** Whether the last failure has to go when an operation begins, or the scheduler would react to it again. */
+/**
+ * Whether the last failure must be erased when an operation begins, so that the scheduler does not react to it again.
+ */
 export function outdatesFailure({ resource, action, interval }: ResourceAction, { entries }: ResourceHistory): boolean {
   const failure = entries.get(`${resource}_last_failure_0`);
   const last = entries.get(`${resource}_last_0`);
@@ -121,7 +127,7 @@ export function outdatesFailure({ resource, action, interval }: ResourceAction, 
   const isRecovered = callOf(last) > callOf(failure);
   // A demotion overwrites the entry that shows the recovery.
   if (action === 'demote') return isRecovered && last?.get('operation') === 'promote';
-  // A running monitor is replaced when its failure has expired. Without a fail count, nothing else clears that.
+  // A running monitor is restarted when its failure has expired. Without a fail count, nothing else erases the failure.
   const id = `${resource}_${action}_${interval}`;
   return interval > 0 && !isRecovered && failure.get('operation_key') === id && entries.has(id);
 }

@@ -7,7 +7,7 @@ import type { Answer, OperationEvent } from './effects.js';
 import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 
-/** Numbers and times the CIB writes of one controller. */
+/** Provides ids and timestamps for one controller's CIB writes. */
 export interface WriteContext {
   nextId(): number;
   monotonic(): number;
@@ -26,13 +26,13 @@ export class OperationSequencer {
   constructor(
     readonly operations: NodeOperations,
     private readonly emit: Emit,
-    /** Takes the results that leave no history entry. */
+    /** Receives the results that leave no history entry. */
     private readonly answer: (answer: Answer) => void,
     private readonly writes: WriteContext,
   ) {}
 
   step(event: OperationEvent): void {
-    // A lost connection fails all actions, also those that were held.
+    // A lost connection fails all actions, including held ones.
     if (event.kind === 'disconnected') this.perform(this.writeAhead.clear().filter(({ kind }) => kind !== 'execute'));
     for (const effect of this.operations.step(event)) {
       if (effect.kind === 'answer') this.answer(effect.answer);

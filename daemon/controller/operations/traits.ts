@@ -36,14 +36,16 @@ export function readTraits(metadata: string): AgentTraits {
       .map((action) => action.get('name')),
   );
   const parameters = root.child('parameters')?.elements('parameter') ?? [];
-  const named = (holds: (parameter: (typeof parameters)[number]) => boolean): string[] =>
-    parameters.filter(holds).flatMap((parameter) => parameter.get('name') ?? []);
-  const secret = named((parameter) => isTrue(parameter.get('private')));
+  const namesWhere = (predicate: (parameter: (typeof parameters)[number]) => boolean): string[] =>
+    parameters.filter(predicate).flatMap((parameter) => parameter.get('name') ?? []);
+  const secret = namesWhere((parameter) => isTrue(parameter.get('private')));
   const reload = isOcf11 ? 'reload-agent' : 'reload';
   return {
     reload: actions.has(reload) ? reload : undefined,
     // Before OCF 1.1, every parameter that is not unique is reloadable.
-    restart: named((parameter) => (isOcf11 ? !isTrue(parameter.get('reloadable')) : isTrue(parameter.get('unique')))),
-    secret: secret.length > 0 ? secret : named((parameter) => DEFAULT_SECRETS.has(parameter.get('name') ?? '')),
+    restart: namesWhere((parameter) =>
+      isOcf11 ? !isTrue(parameter.get('reloadable')) : isTrue(parameter.get('unique')),
+    ),
+    secret: secret.length > 0 ? secret : namesWhere((parameter) => DEFAULT_SECRETS.has(parameter.get('name') ?? '')),
   };
 }

@@ -13,7 +13,7 @@ export const activates = ({ action, interval }: ResourceAction): boolean => inte
  * on a remote node, so an unrecorded start there would be repeated elsewhere.
  */
 export class WriteAhead {
-  /** In order; a number is the id of a write. */
+  /** Held effects, in order. A number is the id of a CIB write that blocks the effects after it. */
   private queue: (ExecutorEffect | number)[] = [];
 
   awaitWrite(id: number): void {

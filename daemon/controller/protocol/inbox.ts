@@ -1,7 +1,7 @@
 import type { ClientRequests } from '../clients/requests.js';
 import type { Dc } from '../dc/dc.js';
 import type { Leadership, LeadershipHost } from '../election/leadership.js';
-import { type ResultHost, takeRepeatedResult } from '../fencing/results.js';
+import { handleForwardedResult, type ResultHost } from '../fencing/results.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { MigrationAnnouncements } from '../operations/announcements.js';
 import type { ControllerMessage, DcOrder, Hello } from './messages.js';
@@ -43,7 +43,7 @@ export class Inbox {
         this.noteExit(sender, message.isClean);
         return;
       case 'fenced':
-        takeRepeatedResult(host, message.action, from === host.leadership.dcNode);
+        handleForwardedResult(host, message.action, from === host.leadership.dcNode);
         return;
       case 'answer':
         dc?.answer(message.answer);
@@ -63,7 +63,7 @@ export class Inbox {
         if (message.to === self.id) requests.perform(message.request, from, message.id);
         return;
       case 'response':
-        if (message.to === self.id) requests.responded(message.id, message.outcome);
+        if (message.to === self.id) requests.handleResponse(message.id, message.outcome);
         return;
       case 'load':
         host.options.loads.update(sender.name, message.load);
@@ -102,7 +102,7 @@ export class Inbox {
   private followDc(joined: readonly number[], dcNode: number): void {
     const { candidacy, nodes, ledger } = this.host;
     candidacy.noteDcAlive(dcNode);
-    // Those that joined before this node did must not be kept out if it becomes the DC.
+    // Admit the nodes that joined before this node, so that it does not block them if it becomes the DC.
     for (const node of nodes.all()) if (joined.includes(node.id)) ledger.admit(node, true);
   }
 
@@ -120,7 +120,7 @@ export class Inbox {
         for (const fencing of order.fencings) ledger.accountedByDc(fencing);
         if (!order.nodes.includes(self.id)) return;
         if (term !== join.term) resources.dropUnstarted();
-        // A rewrite lists the operations in flight.
+        // Rewrite the history if operations are in flight, because only a rewrite lists them.
         if (order.rewrite.includes(self.id) || !resources.isQuiet) join.invalidate();
         join.begin(term, order.round, order.awaitsInFlight === true);
         return;
@@ -133,7 +133,7 @@ export class Inbox {
         if (order.to === self.id) host.execute(order.action, order.key);
         return;
       case 'maintenance':
-        resources.remotes.maintain(order.node, order.isOn);
+        resources.remotes.setMaintenance(order.node, order.isOn);
         return;
       case 'stop':
         if (order.node === self.id) host.stop(true);

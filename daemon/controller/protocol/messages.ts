@@ -20,8 +20,8 @@ export type DcOrder =
       readonly awaitsInFlight?: boolean | undefined;
     }
   /**
-   * Join acknowledgement: the CIB lists these nodes as members. Without nodes it is the DC's heartbeat, or with
-   * `isIdle` a change of its activity, which older builds take for a heartbeat.
+   * Join acknowledgement: the CIB lists these nodes as members. With an empty list it is the DC's heartbeat. With
+   * `isIdle` it announces that the DC became idle or busy; older builds treat that as a heartbeat.
    */
   | { readonly kind: 'welcome'; readonly nodes: readonly number[]; readonly isIdle?: boolean | undefined }
   /** Execute an action; the key pairs the result with it. */
@@ -31,13 +31,13 @@ export type DcOrder =
   /** The node's resources have stopped: it may shut down. */
   | { readonly kind: 'stop'; readonly node: number };
 
-/** Sent by all when an election begins. */
+/** Sent by every controller when an election begins. */
 export interface Hello {
   readonly kind: 'hello';
   /** Identifies the group's membership (`groupName`). */
   readonly group: string;
   readonly candidate: Candidate;
-  /** In a repetition after `election-timeout`: the election ends without these nodes. */
+  /** Set when the message is resent after `election-timeout`: the election ends without these nodes. */
   readonly silent?: readonly number[] | undefined;
 }
 
@@ -45,13 +45,13 @@ export interface Hello {
 export type ControllerMessage =
   | (DcOrder & { readonly term: string })
   | Hello
-  /** The DC has resigned, is being fenced, or is silent. */
+  /** Calls an election, because the DC has resigned, is being fenced, or does not respond. */
   | { readonly kind: 'elect' }
   /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
   | { readonly kind: 'synced'; readonly term: string; readonly round: number }
   /**
-   * A node was fenced; repeated for controllers whose own fencer did not report it. A result that names no boot, and
-   * in protocol 1 any, is taken only from the DC.
+   * A fencing result, forwarded for controllers whose own fencer did not report it. A result without a boot id is
+   * accepted only from the DC. In protocol 1, that applies to all results.
    */
   | { readonly kind: 'fenced'; readonly term: string; readonly action: FencingAction }
   /** The sender's history in the CIB may be incomplete: it asks for a `sync`. */
@@ -60,17 +60,17 @@ export type ControllerMessage =
   | { readonly kind: 'answer'; readonly answer: Answer }
   /** The sender exits. `isClean`: it leaves no managed resource running. */
   | { readonly kind: 'exiting'; readonly isClean: boolean }
-  /** From the node that hosts the connection. */
+  /** A remote node's state, sent by the node that hosts its connection. */
   | {
       readonly kind: 'remote-state';
       readonly node: string;
       readonly state: 'connecting' | 'member' | 'lost';
-      /** Its daemon is new, so no operation of an earlier connection is still running. */
+      /** The remote daemon has restarted, so no operation of an earlier connection is still running. */
       readonly hasRestarted?: boolean | undefined;
     }
   /** Drops the history entries of a resource's finished migrations to `target`. */
   | MigrationObsolete
-  /** A client of the sender asks another node's controller. */
+  /** A client request, forwarded to another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
   | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
   /** Release 0.3.0 sends these until it has our candidacy. They are ignored. */

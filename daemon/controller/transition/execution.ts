@@ -10,9 +10,9 @@ export type CompletionAction = (typeof COMPLETION_ACTIONS)[number];
 
 /** Limits on concurrent actions. */
 export interface LoadLimits {
-  /** On one node, by its name. */
+  /** The limit for the named node. */
   perNode(node: string): number;
-  /** In the whole cluster, given the transition's `batch-limit`; 0 for no limit. */
+  /** The cluster-wide limit, given the transition's `batch-limit`; 0 for no limit. */
   total(wanted: number): number;
 }
 
@@ -31,11 +31,11 @@ type State = 'waiting' | 'running' | 'confirmed' | 'lost';
 interface Job {
   readonly index: number;
   readonly synapse: Synapse;
-  /** Names of the nodes against whose limits it counts. */
+  /** Names of the nodes whose action limits apply to this job. */
   readonly nodes: readonly string[];
   state: State;
   hasFailed: boolean;
-  /** Inputs that are not confirmed. */
+  /** The number of unconfirmed inputs. */
   missing: number;
   /** On the monotonic clock; only while it runs. */
   deadline: number | undefined;
@@ -83,7 +83,7 @@ export class TransitionExecution {
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
   private running = 0;
-  /** On the monotonic clock. */
+  /** When a recurring monitor first yielded to other actions, on the monotonic clock. */
   private yieldingSince: number | undefined;
   /** The running jobs that have a deadline. */
   private readonly timed = new Set<Job>();
@@ -143,12 +143,12 @@ export class TransitionExecution {
     if (action.kind === 'pseudo') return true;
     if (this.abortReason !== undefined && !isUnconditional) return false;
     if (disconnects(action) && this.carriesActions(action)) return false;
-    return nodes.every((node) => this.hasRoom(node, action));
+    return nodes.every((node) => this.hasCapacity(node, action));
   };
 
   /**
-   * A recurring monitor restores no service, so it lets other actions take the free slots first. That ends one of its
-   * intervals after the first monitor yielded, which bounds the extra time that a resource goes unmonitored.
+   * A recurring monitor restores no service, so other actions get the free slots first. A monitor yields for at most
+   * its own interval, counted from `yieldingSince`. This bounds the extra time that a resource goes unmonitored.
    */
   private yields({ synapse: { action } }: Job, now: number): boolean {
     const interval = recurrenceOf(action);
@@ -157,14 +157,17 @@ export class TransitionExecution {
     return now < this.yieldingSince + interval;
   }
 
-  /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */
+  /**
+   * Whether actions are still running over a remote connection. Its stop must wait for them, because the scheduler does
+   * not order notifications before that stop.
+   */
   private carriesActions({ resource, node }: GraphAction): boolean {
     return [...this.timed].some(
       ({ synapse: { action } }) => action.node?.name === resource?.id && action.router === node?.name,
     );
   }
 
-  private hasRoom(node: string, action: GraphAction): boolean {
+  private hasCapacity(node: string, action: GraphAction): boolean {
     const { jobs, migrations } = this.load.get(node) ?? { jobs: 0, migrations: 0 };
     const { migrationLimit } = this.graph;
     if (jobs >= this.limits.perNode(node)) return false;
@@ -274,7 +277,7 @@ export class TransitionExecution {
     return lost.map(({ synapse }) => synapse.action);
   }
 
-  /** An action cannot begin on its node yet, so its result may take longer. */
+  /** Extend the deadline of an action that is queued on its node. */
   postpone(id: number, waitMs: number): void {
     const job = this.byId.get(id);
     if (job?.deadline !== undefined) job.deadline += waitMs;
@@ -293,7 +296,9 @@ export class TransitionExecution {
     return next;
   }
 
-  /** An action that was begun, has not failed, and takes this node down: its fencing, if that is one of several. */
+  /**
+   * The action that takes this node down, if it has begun and not failed. Fencing is preferred if there are several.
+   */
   takesDown(node: string): GraphAction | undefined {
     const begun = this.downing
       .filter(({ state, hasFailed }) => state !== 'waiting' && !hasFailed)
@@ -324,7 +329,7 @@ export class TransitionExecution {
     return this.isComplete && incomplete > 0 && this.abortReason === undefined;
   }
 
-  /** Whether it has changed the resource history, so that the scheduler would not repeat it. */
+  /** Whether the transition has changed the resource history, so that the next transition will differ. */
   get hasProgressed(): boolean {
     return this.jobs.some(
       ({ state, hasFailed, synapse: { action } }) =>
@@ -336,7 +341,7 @@ export class TransitionExecution {
     );
   }
 
-  /** Free a complete transition's actions, except those that late changes of the CIB are matched with. */
+  /** Free a completed transition's actions, except those needed to recognise late CIB changes. */
   release(): void {
     invariant(this.isComplete, 'only a complete transition is released');
     this.graph = { ...this.graph, synapses: [], holdings: [] };
@@ -350,7 +355,7 @@ export class TransitionExecution {
   describe(source: string): string {
     const { complete, pending, skipped, incomplete } = this.counts;
     const counts = `Complete=${complete}, Pending=${pending}, Fired=0, Skipped=${skipped}, Incomplete=${incomplete}`;
-    const how = this.isStuck ? 'Terminated' : skipped > 0 ? 'Stopped' : 'Complete';
-    return `Transition ${this.graph.id} (${counts}, Source=${source}): ${how}`;
+    const outcome = this.isStuck ? 'Terminated' : skipped > 0 ? 'Stopped' : 'Complete';
+    return `Transition ${this.graph.id} (${counts}, Source=${source}): ${outcome}`;
   }
 }

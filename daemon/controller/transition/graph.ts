@@ -38,7 +38,7 @@ export interface Holding {
 
 /** An action and its prerequisites. */
 export interface Synapse {
-  /** It also runs after a failed input and in an aborted transition, as post-notifications do. */
+  /** The action runs even after a failed input or in an aborted transition, as post-notifications do. */
   readonly isUnconditional: boolean;
   readonly action: GraphAction;
   /** Ids of actions. */
@@ -50,7 +50,7 @@ export interface GraphNode {
   readonly name: string;
 }
 
-/** The resource of an action, by the names that its history may have. */
+/** The resource of an action. Its history may be recorded under either id. */
 export interface GraphResource {
   readonly id: string;
   readonly longId?: string | undefined;
@@ -78,15 +78,15 @@ export interface GraphAction {
   readonly resource?: GraphResource | undefined;
   /** Parameters, and meta attributes with `CRM_meta_` before their names. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** Ids of nodes that it takes down. */
+  /** Ids of the nodes that the action takes down. */
   readonly downed: readonly string[];
-  /** Remote nodes that enter or leave maintenance by it. */
+  /** Remote nodes that the action puts into or takes out of maintenance mode. */
   readonly maintenance?: readonly { readonly node: string; readonly isOn: boolean }[] | undefined;
   /** When the resource was locked to its node, in seconds since 1970-01-01 UTC. */
   readonly lockedAt: number;
   /** The DC deletes the history directly from the CIB, without the node's controller. */
   readonly inCib: boolean;
-  /** How many nodes may hold the role that it enters; the interlock enforces this. */
+  /** The maximum number of nodes that may run the resource in the resulting role. The interlock enforces this. */
   readonly limit?: number | undefined;
 }
 

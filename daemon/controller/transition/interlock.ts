@@ -9,8 +9,8 @@ const isNamed = ({ id, longId }: GraphResource, { resource }: Holding): boolean 
   resource === id || resource === longId;
 
 /**
- * Counts the copies of each resource during one transition, and refuses one beyond the limit. It starts from the CIB's
- * holdings and keeps nothing afterwards, so whatever erases a history also releases its holding.
+ * Counts the active instances of each resource during one transition, and refuses actions that would exceed the limit.
+ * It is rebuilt from the CIB for each transition, so an instance whose history was erased no longer counts.
  */
 export class Interlock {
   private readonly families = new Map<string, readonly Holding[]>();
@@ -34,9 +34,9 @@ export class Interlock {
   }
 
   /**
-   * An action is about to be sent. Its node holds the role from then on, whatever the result.
-   * @param source id of the node from which the resource migrates, which does not count
-   * @returns the ids of the nodes that leave no room for it; none if it may run
+   * Check an action before it is sent. If it is allowed, its node holds the role from then on, whatever the result.
+   * @param source id of the migration source, which does not count towards the limit
+   * @returns the ids of the nodes with conflicting instances; empty if the action may run
    */
   admit(action: GraphAction, source?: string): string[] {
     const { kind, task, node, resource, limit = Number.POSITIVE_INFINITY } = action;
@@ -45,16 +45,16 @@ export class Interlock {
     // Only an anonymous clone's actions have a long id. A unique clone's instances share nothing but `promoted-max`.
     const competes = (holding: Holding): boolean =>
       isPromotion ? holding.isPromoted : resource.longId !== undefined || holding.resource === resource.id;
-    const rivals = (this.families.get(withoutInstance(resource.id)) ?? []).filter(
+    const conflicts = (this.families.get(withoutInstance(resource.id)) ?? []).filter(
       (holding) =>
         competes(holding) && holding.node !== source && !(holding.node === node?.id && isNamed(resource, holding)),
     );
-    if (rivals.length >= limit) return [...new Set(rivals.map((holding) => holding.node))];
+    if (conflicts.length >= limit) return [...new Set(conflicts.map((holding) => holding.node))];
     this.set(action, isPromotion);
     return [];
   }
 
-  /** @param hasSucceeded as the transition counts it, so also with `on-fail=ignore` */
+  /** @param hasSucceeded also true for a failure with `on-fail=ignore` */
   ended(action: GraphAction, hasSucceeded: boolean, exit: number): void {
     const { task } = action;
     if (task === 'stop' && hasSucceeded) this.set(action, undefined);

@@ -2,9 +2,9 @@ import type { Element } from '../../../cib/xml/element.js';
 
 /** A change of the CIB, classified for the DC. */
 export type Observation =
-  /** It aborts the transition. */
+  /** A change that aborts the transition. */
   | { readonly kind: 'changed'; readonly reason: string; readonly path: string }
-  /** It aborts the transition, unless that transition is taking the node down. */
+  /** A removal of node state. It aborts the transition, unless that transition is taking the node down. */
   | { readonly kind: 'removed'; readonly reason: string; readonly path: string; readonly node: string }
   /** An entry of a resource's history. */
   | { readonly kind: 'result'; readonly entry: Element; readonly node: string }

@@ -1,8 +1,8 @@
 import { Heap } from '../../../lib/os/heap.js';
 
 /**
- * Jobs whose inputs are confirmed, in graph order. Jobs that the same limits hold back share a lane, so that finding
- * the next one costs a look at each lane instead of each job.
+ * Jobs whose inputs are confirmed, in graph order. Jobs that are subject to the same limits share a lane, so finding
+ * the next job takes one check per lane instead of one per job.
  */
 export class ReadyQueue<Job extends { readonly index: number }> {
   private readonly lanes = new Map<string, Heap<Job>>();

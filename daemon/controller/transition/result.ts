@@ -9,7 +9,7 @@ import { readKey } from './key.js';
 
 /** The DC's interpretation of a history entry. */
 export interface ResultVerdict {
-  /** The action of the current transition that it ends. */
+  /** The action of the current transition that this result completes. */
   readonly ends?: { readonly action: GraphAction; readonly succeeded: boolean } | undefined;
   /** Why the transition is aborted. */
   readonly abort?: string | undefined;
@@ -33,7 +33,7 @@ export interface Failure {
 /**
  * Interprets a result in the CIB (Pacemaker's process_graph_event). Undefined if the operation is pending, or has been
  * confirmed already.
- * @param term of this DC
+ * @param term the term of this DC
  */
 export function judgeResult(
   entry: Element,
@@ -68,11 +68,11 @@ export function judgeResult(
   const action = execution.action(key.action);
   if (!action) return foreign('Unknown event', 'unknown');
   if (execution.isConfirmed(key.action)) {
-    // A recurring operation keeps the key that it began with
+    // Later results of a recurring operation carry its original transition key.
     const isNewFailure = intervalOf(entry) > 0 && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
     return isNewFailure ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
   }
-  // The rest of the transition relies on the state that a probe expects.
+  // `on-fail=ignore` does not apply to probes: the rest of the transition relies on their expected results.
   const isProbe = action.task === 'monitor' && action.interval === 0;
   const isIgnored = !isProbe && action.parameters['CRM_meta_on_fail']?.toLowerCase() === 'ignore';
   const succeeded = exit === expected || isIgnored;
@@ -82,7 +82,7 @@ export function judgeResult(
 
 /** The failure to count, if any. A probe that finds a resource running does not count. */
 function failureOf(entry: Element, exit: number, expected: number, always: boolean): Failure | undefined {
-  // The history that a node writes at its join was counted when it happened.
+  // Failures in the history that a node rewrites at its join were already counted.
   if (exit === expected || entry.get('crm-debug-origin') === 'build_active_RAs') return undefined;
   const interval = intervalOf(entry);
   const task = entry.get('operation') ?? '';

@@ -79,7 +79,7 @@ export class Conversation {
   /** The next line with its terminator; undefined at the end of the stream. */
   async line(): Promise<string | undefined> {
     let end = this.received.indexOf('\n');
-    while (end < 0 && (await this.more())) end = this.received.indexOf('\n');
+    while (end < 0 && (await this.waitForData())) end = this.received.indexOf('\n');
     if (end < 0 && this.received.length === 0) return undefined;
     return this.take(end < 0 ? this.received.length : end + 1).toString();
   }
@@ -87,16 +87,16 @@ export class Conversation {
   /** @throws if the connection closes before `length` bytes have arrived */
   async bytes(length: number): Promise<Buffer> {
     while (this.received.length < length)
-      if (!(await this.more())) throw new Error('connection closed during the response');
+      if (!(await this.waitForData())) throw new Error('connection closed during the response');
     return this.take(length);
   }
 
   /** Read a line that must match a pattern. @throws with the line if it does not */
-  async expect(begin: RegExp): Promise<string> {
+  async expect(pattern: RegExp): Promise<string> {
     const rawLine = await this.line();
     if (rawLine === undefined) throw new Error('connection closed without a response');
     const line = withoutTerminator(rawLine);
-    if (!begin.test(line)) throw new Error(line);
+    if (!pattern.test(line)) throw new Error(line);
     return line;
   }
 
@@ -107,7 +107,7 @@ export class Conversation {
   }
 
   /** Wait for more data. @returns false at the end of the stream */
-  private async more(): Promise<boolean> {
+  private async waitForData(): Promise<boolean> {
     const before = this.received.length;
     while (this.received.length === before) {
       if (this.failure) throw this.failure;

@@ -9,7 +9,7 @@ import { sipRequest } from './lines.js';
 /** Send one datagram and return the first response. */
 export async function exchange(
   { address, port }: Check,
-  make: (from: { readonly address: string; readonly port: number }) => Buffer,
+  buildRequest: (from: { readonly address: string; readonly port: number }) => Buffer,
   signal: AbortSignal,
 ): Promise<Buffer> {
   const socket = createSocket(isIP(address) === 6 ? 'udp6' : 'udp4');
@@ -18,7 +18,7 @@ export async function exchange(
       signal.addEventListener('abort', () => reject(new Error('timed out')), { once: true });
       socket.on('error', reject);
       socket.on('message', resolve);
-      socket.on('connect', () => socket.send(make(socket.address())));
+      socket.on('connect', () => socket.send(buildRequest(socket.address())));
       // Only a connected socket receives ICMP errors. Without a callback, a failure to connect is an `error` event.
       socket.connect(port, address);
     });

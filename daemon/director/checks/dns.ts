@@ -55,7 +55,7 @@ function reverseLabels(address: string): string[] | undefined {
 /** The data of the A and PTR records. @throws RangeError if the message is truncated */
 function readAnswers(message: Buffer): string[] {
   const found: string[] = [];
-  // The question ends with its type and class; a record has those, a lifetime and a length before its data
+  // Skip the question's type and class. Each record has a type, class, TTL and length before its data.
   let at = readName(message, HEADER_LENGTH).end + 4;
   for (let left = message.readUInt16BE(6); left > 0; left--) {
     const { end } = readName(message, at);

@@ -68,7 +68,7 @@ function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise<Incom
   });
 }
 
-/** As in the Perl program, a body may be shorter than its Content-Length, which scripts often get wrong. */
+/** As in the Perl ldirectord, a body may be shorter than its Content-Length, which scripts often get wrong. */
 function readBody(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;

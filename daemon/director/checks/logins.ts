@@ -10,14 +10,14 @@ import type { Protocol } from '../configuration/directives.js';
 import { patternOf } from '../configuration/pattern.js';
 import { openSocket } from './conversation.js';
 
-/** Turns a connected socket into the one that the library uses. */
+/** Wraps a connected socket, for example in TLS, before the client library gets it. */
 type Upgrade = (socket: Socket) => Promise<Socket>;
 
 /** @throws if the login or the query fails */
 type Login = (check: Check, open: (upgrade?: Upgrade) => Promise<Socket>) => Promise<void>;
 
 const NO_ROWS = 'query returned no rows';
-/** The pending call fails with the same error; an event without a listener would end the process. */
+/** An `error` event without a listener would crash the process. The pending call reports the same error. */
 const ignore = (): void => {};
 
 const mysql: Login = async ({ login: user, password, database, request }, open) => {
@@ -41,7 +41,9 @@ const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 /** The SQLSTATE with which pg_hba.conf refuses a connection. */
 const NOT_AUTHORIZED = '28000';
 
-/** As libpq's default, `sslmode=prefer`: TLS if the server offers it, then without if that is refused. */
+/**
+ * Like libpq's default, `sslmode=prefer`: use TLS if the server offers it, and retry without TLS if that is refused.
+ */
 const pgsql: Login = async (check, open) => {
   let isOffered = false;
   const startTls: Upgrade = async (socket) => {
@@ -68,12 +70,12 @@ const pgsql: Login = async (check, open) => {
 
 async function queryPostgres({ login: user, password, database, request }: Check, socket: Socket): Promise<void> {
   const { Client } = await import('pg');
-  // pg connects its stream itself.
+  // pg calls `connect` on its stream, but this socket is already connected.
   socket.connect = () => {
     queueMicrotask(() => socket.emit('connect'));
     return socket;
   };
-  // As a function, an empty password is not looked up in the environment or ~/.pgpass.
+  // Pass the password as a function, so that pg does not replace an empty one from the environment or ~/.pgpass.
   const client = new Client({
     stream: () => socket,
     user,
@@ -83,7 +85,7 @@ async function queryPostgres({ login: user, password, database, request }: Check
   });
   client.on('error', ignore);
   await client.connect();
-  // Several statements have a result each.
+  // A query with several statements returns an array of results.
   const results = [await client.query(request)].flat();
   await client.end();
   if (results.every(({ rows }) => rows.length === 0)) throw new Error(NO_ROWS);
@@ -120,7 +122,7 @@ export async function checkLogin(login: Login, check: Check, signal: AbortSignal
         sockets.push(connected);
         const socket = upgrade ? await upgrade(connected) : connected;
         sockets.push(socket);
-        contain(socket, reject);
+        catchListenerErrors(socket, reject);
         return socket;
       };
       login(check, open).then(resolve, reject);
@@ -131,8 +133,11 @@ export async function checkLogin(login: Login, check: Check, signal: AbortSignal
   }
 }
 
-/** The libraries parse in the socket's listeners and trust the server: a broken one must fail only its own check. */
-function contain(socket: Socket, fail: (error: unknown) => void): void {
+/**
+ * Catch exceptions from the socket's listeners, where the client libraries parse responses without validating them. A
+ * broken server must fail only its own check.
+ */
+function catchListenerErrors(socket: Socket, fail: (error: unknown) => void): void {
   const emit = socket.emit.bind(socket);
   socket.emit = (event: string | symbol, ...args: unknown[]): boolean => {
     try {

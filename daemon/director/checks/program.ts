@@ -3,8 +3,8 @@ import { type ProgramEnd, startProgram } from '../../../lib/os/processes/program
 import type { Check } from '../configuration/check.js';
 
 /** @throws unless the program exits with status 0 */
-async function run(file: string, words: readonly string[], timeout: number, env: Environment): Promise<string> {
-  const end = await startProgram(file, words, { env, timeout }).ended;
+async function run(file: string, args: readonly string[], timeout: number, env: Environment): Promise<string> {
+  const end = await startProgram(file, args, { env, timeout }).ended;
   if (end.kind === 'exited' && end.status === 0) return 'Success';
   throw new Error(`${file}: ${describeExit(end)}`);
 }
@@ -17,21 +17,21 @@ const describeExit = (end: ProgramEnd): string => {
 
 /** Run `checkcommand` with the virtual and the real server as arguments. */
 export function checkExternal(
-  { type, command, connectTime, arguments: given }: Check,
+  { type, command, connectTime, arguments: serverArgs }: Check,
   env: Environment,
 ): Promise<string> {
-  const [file = '', ...words] = command.split(/\s+/);
-  if (type === 'external') return run(file, [...words, ...given], connectTime, env);
-  return run('perl', [file, ...words, ...given], connectTime, env);
+  const [file = '', ...args] = command.split(/\s+/);
+  if (type === 'external') return run(file, [...args, ...serverArgs], connectTime, env);
+  return run('perl', [file, ...args, ...serverArgs], connectTime, env);
 }
 
 export function ping({ address, connectTime, attempts }: Check, env: Environment): Promise<string> {
   const seconds = String(Math.ceil(connectTime / 1000));
   // Exits at the first reply
-  const words = ['-n', '-q', '-c', '1', '-W', seconds, address];
+  const args = ['-n', '-q', '-c', '1', '-W', seconds, address];
   const attempt = async (left: number): Promise<string> => {
     try {
-      return await run('ping', words, connectTime + 1000, env);
+      return await run('ping', args, connectTime + 1000, env);
     } catch (error) {
       if (left <= 1) throw error;
       return attempt(left - 1);

@@ -75,6 +75,6 @@ function typeOf({
   return (service === 'tcp' || service === 'udp') && !request && !receive ? 'connect' : type;
 }
 
-/** The data of a plain TCP or UDP check. The Perl program's `simpletcp` drops a leading slash. */
+/** The data of a plain TCP or UDP check. The Perl ldirectord's `simpletcp` drops a leading slash. */
 export const payloadOf = ({ service, request }: Check): string =>
   (service === 'simpletcp' ? request.replace(/^\//, '') : request).replaceAll('\\n', '\n');

@@ -12,7 +12,7 @@ import {
 } from '../../../lib/ipvs/table.js';
 import type { Check } from './check.js';
 import { checkOf } from './check.js';
-import { type Given, GLOBAL, OBSOLETE, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
+import { GLOBAL, OBSOLETE, type ParsedValues, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
 import { type Line, readSections, type Section } from './lines.js';
 import { patternOf } from './pattern.js';
 import { readFallback, readRealServers, readVirtual } from './servers.js';
@@ -35,7 +35,7 @@ export interface Alerts {
 }
 
 export interface ServiceConfiguration {
-  /** Without its servers. */
+  /** The virtual server, with an empty list of real servers. */
   readonly virtual: VirtualServer;
   /** `servicename`, shown in alerts. */
   readonly title: string | undefined;
@@ -78,9 +78,9 @@ const DEFAULT = {
   ...{ log: '/var/log/ldirectord.log', scheduler: 'wrr', command: '/bin/true' },
 } as const;
 
-type Shared = Given<typeof SHARED>;
-type Global = Given<typeof GLOBAL> & Shared;
-type PerService = Given<typeof VIRTUAL> & Shared;
+type Shared = ParsedValues<typeof SHARED>;
+type Global = ParsedValues<typeof GLOBAL> & Shared;
+type PerService = ParsedValues<typeof VIRTUAL> & Shared;
 
 /** Collects all errors of a file. */
 class Problems {
@@ -153,7 +153,7 @@ async function readValues<Readers extends Readonly<Record<string, (given: string
   lines: readonly Line[],
   readers: Readers,
   problems: Problems,
-): Promise<Given<Readers>> {
+): Promise<ParsedValues<Readers>> {
   const values: Record<string, unknown> = {};
   for (const line of lines) {
     const { name, value } = line;
@@ -162,7 +162,7 @@ async function readValues<Readers extends Readonly<Record<string, (given: string
     const read = await problems.at(line, () => (reader ?? fail(reasonFor(name)))(value));
     if (read !== undefined) values[name] = read;
   }
-  return values as Given<Readers>;
+  return values as ParsedValues<Readers>;
 }
 
 function reasonFor(name: string): string {
@@ -202,18 +202,18 @@ async function readService(
   const chosen = lines.findLast(({ name }) => FALLBACK.test(name));
   const inherited = fallbacks.findLast(({ name }) => name.endsWith('6') === (id.family === 6));
   const line = chosen ?? inherited;
-  const either = <Name extends keyof Shared>(name: Name): Shared[Name] => own[name] ?? global[name];
+  const setting = <Name extends keyof Shared>(name: Name): Shared[Name] => own[name] ?? global[name];
   return {
     virtual: service,
     title: own.servicename,
     comment: own.comment,
     servers,
     fallback: line && (await problems.at(line, () => readFallback(line, id, names))),
-    fallbackCommand: either('fallbackcommand'),
-    interval: (either('checkinterval') ?? DEFAULT.interval) * SECOND,
-    failures: either('failurecount') ?? DEFAULT.failures,
-    quiescent: either('quiescent') ?? false,
-    cleanStop: either('cleanstop') ?? true,
+    fallbackCommand: setting('fallbackcommand'),
+    interval: (setting('checkinterval') ?? DEFAULT.interval) * SECOND,
+    failures: setting('failurecount') ?? DEFAULT.failures,
+    quiescent: setting('quiescent') ?? false,
+    cleanStop: setting('cleanstop') ?? true,
     alerts: alertsOf(own, global),
     monitorFile: own.monitorfile,
   };

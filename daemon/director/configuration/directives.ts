@@ -19,49 +19,49 @@ export type Phase = (typeof PHASES)[number];
 
 const invalid = (message: string): CibError => new CibError('EINVAL', message);
 
-const text = (given: string): string => {
-  const [, quoted] = /^"(.*)"$/.exec(given) ?? [];
-  const value = quoted ?? given;
+const text = (input: string): string => {
+  const [, quoted] = /^"(.*)"$/.exec(input) ?? [];
+  const value = quoted ?? input;
   if (value === '') throw invalid('a value is missing');
   return value;
 };
 
 const oneOf =
   <const Word extends string>(...words: readonly Word[]) =>
-  (given: string): Word => {
-    const found = words.find((word) => word === text(given).toLowerCase());
-    if (found === undefined) throw invalid(`invalid value '${given}': expected one of ${words.join(', ')}`);
+  (input: string): Word => {
+    const found = words.find((word) => word === text(input).toLowerCase());
+    if (found === undefined) throw invalid(`invalid value '${input}': expected one of ${words.join(', ')}`);
     return found;
   };
 
-const yesNo = (given: string): boolean => oneOf('yes', 'no')(given) === 'yes';
+const yesNo = (input: string): boolean => oneOf('yes', 'no')(input) === 'yes';
 
 const integer =
-  (least: number, most = Number.MAX_SAFE_INTEGER) =>
-  (given: string): number => {
+  (min: number, max = Number.MAX_SAFE_INTEGER) =>
+  (input: string): number => {
     // Also accept a unit, as in 10s
-    const [, digits] = /^(\d+)s?$/.exec(given) ?? [];
+    const [, digits] = /^(\d+)s?$/.exec(input) ?? [];
     const value = Number(digits ?? Number.NaN);
-    if (value >= least && value <= most) return value;
+    if (value >= min && value <= max) return value;
     throw invalid(
-      `invalid value '${given}': expected an integer ` +
-        `${most === 65535 ? `from ${least} to ${most}` : `of at least ${least}`}`,
+      `invalid value '${input}': expected an integer ` +
+        `${max === 65535 ? `from ${min} to ${max}` : `of at least ${min}`}`,
     );
   };
 
 const matching =
   (pattern: RegExp, expected: string) =>
-  (given: string): string => {
-    if (pattern.test(given)) return given;
-    throw invalid(`'${given}' is not ${expected}`);
+  (input: string): string => {
+    if (pattern.test(input)) return input;
+    throw invalid(`'${input}' is not ${expected}`);
   };
 
-function checkType(given: string): CheckType | number {
-  return /^\d+$/.test(given) ? Number(given) : oneOf(...CHECK_TYPES)(given);
+function checkType(input: string): CheckType | number {
+  return /^\d+$/.test(input) ? Number(input) : oneOf(...CHECK_TYPES)(input);
 }
 
-function phases(given: string): readonly Phase[] {
-  const words = given.split(',').map((word) => oneOf('all', 'none', ...PHASES)(word.trim()));
+function phases(input: string): readonly Phase[] {
+  const words = input.split(',').map((word) => oneOf('all', 'none', ...PHASES)(word.trim()));
   if (words.includes('none')) {
     if (words.length > 1) throw invalid("'none' cannot be combined with other values");
     return [];
@@ -122,9 +122,9 @@ export const VIRTUAL = {
   comment: text,
 };
 
-type Readers = Readonly<Record<string, (given: string) => unknown>>;
+type Readers = Readonly<Record<string, (input: string) => unknown>>;
 /** The parsed values of a group of directives. */
-export type Given<Group extends Readers> = { -readonly [Name in keyof Group]?: ReturnType<Group[Name]> };
+export type ParsedValues<Group extends Readers> = { -readonly [Name in keyof Group]?: ReturnType<Group[Name]> };
 
 /** Obsolete directives and their replacements. */
 export const OBSOLETE: Readonly<Record<string, string>> = {

@@ -22,8 +22,8 @@ const START = /^virtual6?$/;
 const ONLY_VIRTUAL = (name: string): boolean => name in VIRTUAL || /^real6?$/.test(name);
 
 /**
- * Indented lines belong to the preceding virtual server. Many guides have lost their indentation, so a section without
- * any gets all directives that are valid in it.
+ * Indented lines belong to the preceding virtual server. Examples in many guides have lost their indentation, so an
+ * unindented section also gets the following directives that are valid in a virtual server.
  */
 export function readSections(text: string): Sections {
   const lines = text.split('\n').flatMap(readLine);

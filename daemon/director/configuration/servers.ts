@@ -51,7 +51,7 @@ function portNumber(text: string, names: Names): number {
   return port;
 }
 
-/** @param protocol as given, if any */
+/** @param protocol the value of the `protocol` directive, if any */
 export async function readVirtual(
   line: Line,
   protocol: 'tcp' | 'udp' | 'fwm' | undefined,
@@ -118,7 +118,7 @@ export async function readFallback(line: Line, service: ServiceId, names: Names)
   const [, host, port, forwarding = 'gate'] = FALLBACK.exec(line.value.replace(/^"(.*)"$/, '$1')) ?? [];
   if (host === undefined) throw invalid(`'${line.value}' is not ADDRESS[:PORT] [gate|masq|ipip]`);
   const address = await addressOf(host, family, names);
-  const written = port === undefined ? 0 : portNumber(port, names);
-  const way = forwarding as Forwarding;
-  return { address, port: portOf(service, way, written), forwarding: way, weight: 1, upper: 0, lower: 0 };
+  const configuredPort = port === undefined ? 0 : portNumber(port, names);
+  const method = forwarding as Forwarding;
+  return { address, port: portOf(service, method, configuredPort), forwarding: method, weight: 1, upper: 0, lower: 0 };
 }

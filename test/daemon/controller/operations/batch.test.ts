@@ -20,7 +20,7 @@ function batching() {
       'op-status': result === 'pending' ? '-1' : '0',
     };
     batch.add(new Element('lrm_resource', { id, text }, [new Element('lrm_rsc_op', entry)]));
-    batch.proceed(now);
+    batch.flushIfDue(now);
   };
   const finishWrite = (now: number) => {
     time = now;
@@ -43,7 +43,7 @@ t.test('a slow operation is recorded as pending, and hardly delays the results o
   t.equal(batch.deadline, 50);
   add('b start ok', 8);
   t.equal(batch.deadline, 18);
-  batch.proceed(18);
+  batch.flushIfDue(18);
   finishWrite(20);
   add('a start ok', 900);
   t.same(writes, ['a start pending, b start ok', 'a start ok']);

@@ -43,7 +43,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: undefined, isFenced: false };
   const join = new Join({ ...node, emit, log() {}, now: 0, resources, notices: { requests: () => [] } });
   join.begin(term, 1, true);
-  join.proceed();
+  join.syncIfDue();
   return answers;
 }
 

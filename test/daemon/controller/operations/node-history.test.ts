@@ -31,9 +31,9 @@ t.test('a migration ends with the fencing of its source, or its next loss would 
   history.begin(request as ResourceAction, { parameters: {}, lockedAt: 0 } as GraphAction);
   history.supersedeMigration({ kind: 'migration-obsolete', resource: 'vm', target: 'n2', source: '1' });
   history.endMigrationsFrom('3');
-  t.equal(history.of('vm')?.migrationSource, '1');
+  t.equal(history.get('vm')?.migrationSource, '1');
   history.endMigrationsFrom('1');
-  t.equal(history.of('vm')?.migrationSource, undefined);
+  t.equal(history.get('vm')?.migrationSource, undefined);
 });
 
 t.test('a resource is probed again when its only entry is a monitor that was cancelled', async (t) => {
@@ -75,7 +75,7 @@ t.test('a failed stop says whether its instance may still be promoted', async (t
         undefined,
       );
     }
-    return history.of('db')?.entries.get('db_last_0')?.get('may-be-promoted') === 'true';
+    return history.get('db')?.entries.get('db_last_0')?.get('may-be-promoted') === 'true';
   };
   t.notOk(isMarkedAfter(['monitor', 1]), 'a failed probe of an instance that never ran');
   t.ok(isMarkedAfter(['promote', 0], ['monitor', 1]), 'a failed probe of a primary');
@@ -96,7 +96,7 @@ t.test('a resource that a probe finds running is stopped with the parameters of 
     history.begin(request as unknown as ResourceAction, { parameters: {}, lockedAt: 0 } as GraphAction);
     const result = { request, call: 1, status: 'done', exitStatus, exitReason: '' };
     history.record(result as unknown as OperationResult, undefined);
-    return history.of('db')?.parameters;
+    return history.get('db')?.parameters;
   };
   t.same(rememberedAfter(0), parameters, 'running');
   t.same(rememberedAfter(8), parameters, 'promoted');

@@ -23,7 +23,7 @@ t.test('an unmanaged remote node may shut down, whichever is learned first', asy
     );
     remotes.stepConnection({ kind: 'asked', action: START, key: '' });
     if (isLeavingFirst) remotes.leave('far');
-    remotes.maintain('far', true);
+    remotes.setMaintenance('far', true);
     if (!isLeavingFirst) remotes.leave('far');
     t.same(
       events.map((event) => event.kind === 'asked' && event.action.task),

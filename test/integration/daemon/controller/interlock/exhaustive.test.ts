@@ -128,7 +128,7 @@ class World {
   get key(): string {
     const holdings = inspect(this.interlock, { depth: 5, breakLength: Infinity });
     const hosts = this.hosts.map(({ id, role, isInDoubt, running, operations }) => {
-      const last = operations.history.of('db')?.entries.get('db_last_0');
+      const last = operations.history.get('db')?.entries.get('db_last_0');
       const held = new RegExp(`node: '${id}'[^}]*`).exec(holdings)?.[0].slice(9);
       return [role, isInDoubt, running?.isInherited, last?.get('operation'), last?.get('rc-code'), held].join();
     });
