@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
-import { setForModify, withoutScheduled } from '../editing/settings/assign.js';
+import { setForModify, withoutRuleBased } from '../editing/settings/assign.js';
 import { overridesIn, overridesOf } from '../editing/settings/overrides.js';
 import { definitionsOf } from '../editing/settings/precedence.js';
 import {
@@ -49,7 +49,7 @@ export async function updateAttribute(
   const kind = setElement(place);
   const matches = await findElements(client, attributesPath(place, pair));
   const owner = pair.id === undefined && place.setId === undefined ? await readOwner(client, place) : undefined;
-  const found = withoutScheduled(owner, matches);
+  const found = withoutRuleBased(owner, matches);
   if (found.length > 1) {
     noteMatches(found, pair, log);
     throw new CibError('ENOTUNIQ');
@@ -85,7 +85,7 @@ export async function preferUnconditional(
   log: Log,
 ): Promise<Element[]> {
   const owner = matches.length > 1 ? await readOwner(client, place) : undefined;
-  const [pair, ...others] = withoutScheduled(owner, matches);
+  const [pair, ...others] = withoutRuleBased(owner, matches);
   if (!owner || !pair || others.length > 0) return matches;
   const setting = { owner, kind: setElement(place), name: pair.get('name') ?? '', value: pair.get('value') };
   for (const text of overridesOf(setting)) log.error(`warning: ${text}`);
@@ -115,7 +115,7 @@ export async function deleteAttribute(
   let { id } = selection;
   if (id === undefined) {
     const matches = await findAttributes(client, place, selection);
-    const found = matches.length > 1 ? withoutScheduled(await readOwner(client, place), matches) : matches;
+    const found = matches.length > 1 ? withoutRuleBased(await readOwner(client, place), matches) : matches;
     if (found.length > 1) return noteMatches(found, selection, log);
     id = found[0]?.id;
   }

@@ -21,9 +21,9 @@ export interface Context extends Daemons {
   now(): Date;
   /** Default: sleep in real time. */
   sleep?: Sleep;
-  /** Sends a request to pcsd; over HTTPS, if this is absent. */
+  /** Overrides the transport for pcsd requests. Default: HTTPS. */
   readonly requestPcsd?: typeof requestPcsd | undefined;
-  /** This host as pcsd's handlers see it; the real one, if this is absent. */
+  /** Overrides the host that pcsd's handlers act on. Default: the real host. */
   readonly pcsdHost?: PcsdHost | undefined;
   /** Replaces the progress line; an empty text erases it. Absent unless standard error is a terminal. */
   readonly progress?: ((text: string) => void) | undefined;

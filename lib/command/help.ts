@@ -60,18 +60,18 @@ function section(title: string, options: readonly [string, OptionSpec][]): strin
  */
 export function helpText(command: Command, which: string): string {
   const table = Object.entries(allOptions(command)).filter(([, spec]) => !spec.hidden);
-  const of = (group: string | undefined) => table.filter(([, spec]) => spec.group === group);
+  const optionsInGroup = (group: string | undefined) => table.filter(([, spec]) => spec.group === group);
   const lines = [`Usage:`, `  ${command.name} [OPTION?]${command.usage ? ` ${command.usage}` : ''}`, ''];
   if (which === 'main' || which === 'all') {
     lines.push(`${command.name} - ${command.summary}`, '');
     if (command.description) lines.push(command.description, '');
-    lines.push(...section('Help Options:', of('help')));
+    lines.push(...section('Help Options:', optionsInGroup('help')));
   }
   for (const group of groupsOf(command)) {
-    if (which === 'all' || which === group.id) lines.push(...section(group.title, of(group.id)));
+    if (which === 'all' || which === group.id) lines.push(...section(group.title, optionsInGroup(group.id)));
   }
   if (which === 'main' || which === 'all') {
-    lines.push(...section('Application Options:', of(undefined)));
+    lines.push(...section('Application Options:', optionsInGroup(undefined)));
     if (command.examples?.length) {
       lines.push('Examples:', '');
       for (const example of command.examples) lines.push(`${example.text}:`, '', `\t${example.command}`, '');

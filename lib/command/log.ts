@@ -17,14 +17,14 @@ const TRACES = ['PCMK_trace_files', 'PCMK_trace_formats', 'PCMK_trace_functions'
  */
 export function logPolicy(env: Environment, program: string, verbosity: number, least: LogLevel = 'error'): LogPolicy {
   const enabled = isEnabled(env['PCMK_stderr'], program);
-  const raised = Math.max(0, enabled ? verbosity : verbosity - 1);
+  const extraLevels = Math.max(0, enabled ? verbosity : verbosity - 1);
   const base = LOG_LEVELS.indexOf(isEnabled(env['PCMK_debug'], program) ? 'debug' : least);
   const traced = env['PCMK_trace_functions']?.split(',') ?? [];
-  const place = TRACES.some((name) => env[name] !== undefined) ? `@${program}.c:1` : '';
+  const location = TRACES.some((name) => env[name] !== undefined) ? `@${program}.c:1` : '';
   return {
     shows: (level, source) =>
-      (enabled || verbosity > 0) && (LOG_LEVELS.indexOf(level) <= base + raised || traced.includes(source)),
-    line: (level, source, text) => `(${source}${place}) \t${level}: ${text}\n`,
+      (enabled || verbosity > 0) && (LOG_LEVELS.indexOf(level) <= base + extraLevels || traced.includes(source)),
+    line: (level, source, text) => `(${source}${location}) \t${level}: ${text}\n`,
   };
 }
 

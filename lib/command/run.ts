@@ -37,7 +37,7 @@ export async function runCommand(
   command: Command,
   program: string,
   argv: readonly string[],
-  make: MakeContext,
+  makeContext: MakeContext,
   streams: Streams,
   receiver?: ResultReceiver,
 ): Promise<number> {
@@ -45,7 +45,7 @@ export async function runCommand(
   try {
     args = parseArgs(allOptions(command), argv, {
       attached: (option, value) => {
-        if (!command.script) streams.stderr(attachedText(option, value));
+        if (!command.script) streams.stderr(attachedValueWarning(option, value));
       },
     });
   } catch (error) {
@@ -64,7 +64,7 @@ export async function runCommand(
     streams.stderr(`${program}: Error creating output format ${format}: Unknown output format\n`);
     return EXIT.ERROR.number;
   }
-  const context = make({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
+  const context = makeContext({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
   // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
   if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
     const open = context.cib.bind(context);
@@ -109,7 +109,7 @@ async function noteUseOfCopy(
   if (notice !== undefined) warn(`warning: ${notice}\n`);
 }
 
-const attachedText = (option: string, value: string): string =>
+const attachedValueWarning = (option: string, value: string): string =>
   `Deprecated argument format '${option}${value}' used.\nPlease use '${option} ${value}' instead.  Support will be removed in a future release.\n`;
 
 /** The wording of getopt(1), which Pacemaker's shell scripts use. */

@@ -21,7 +21,7 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   return best;
 }
 
-/** The same for names such as `ocf:heartbeat:IPaddr2`, where a long shared prefix must not make any two look alike. */
+/** Like `nearest`, for names such as `ocf:heartbeat:IPaddr2`. The shared prefix does not count as similarity. */
 export function nearestQualified(word: string, candidates: readonly string[]): string | undefined {
   const prefix = word.slice(0, word.lastIndexOf(':') + 1);
   const names = candidates.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));

@@ -10,11 +10,11 @@ const PROLOGUE = /^(?:\s|<!--[\s\S]*?-->|<\?[\s\S]*?\?>)*/;
  */
 export function logXmlError(context: Pick<Context, 'log'>, error: CibError, text: string): void {
   const { message, line, column } = describeError(error, text);
-  const shown = text.split('\n')[line - 1] ?? '';
+  const sourceLine = text.split('\n')[line - 1] ?? '';
   const log = (part: string): void => context.log('error', 'pcmk__log_xmllib_err', `XML Error: ${part}`);
   log(`Entity: line ${line}: parser error : ${message}`);
-  log(shown);
-  log(`${shown.slice(0, column).replace(/[^\t]/g, ' ')}^`);
+  log(sourceLine);
+  log(`${sourceLine.slice(0, column).replace(/[^\t]/g, ' ')}^`);
 }
 
 function describeError(error: CibError, text: string): { message: string; line: number; column: number } {

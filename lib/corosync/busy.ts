@@ -1,4 +1,4 @@
-/** Together they outlast the 30 seconds that a quorum device may take to vote. */
+/** The total retry time exceeds the 30 seconds that a quorum device may take to vote. */
 const [RETRY_INTERVAL_MS, MAX_ATTEMPTS] = [500, 80];
 
 /**

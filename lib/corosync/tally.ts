@@ -21,7 +21,7 @@ export interface Tally {
   readonly tieBreaker: number | undefined;
 }
 
-/** As one node reports it. */
+/** The quorum state that one node reports. */
 export interface QuorumView extends Tally {
   readonly self: number;
   readonly isQuorate: boolean;
@@ -57,7 +57,7 @@ export function withConfiguration(tally: Tally, root: Section): Tally {
 /** With these, the expected votes depend on the cluster's history. */
 const DYNAMIC_OPTIONS = ['last_man_standing', 'allow_downscale', 'expected_votes_tracking'];
 
-/** Whether the running votes are those of a corosync.conf. */
+/** Whether the running vote settings match a corosync.conf. */
 export function matchesConfiguration(tally: Tally, root: Section): boolean {
   if (DYNAMIC_OPTIONS.some((name) => quorumOption(root, name) === '1')) return true;
   const { expected, deviceVotes, isTwoNode } = withConfiguration(tally, root);

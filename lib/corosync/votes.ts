@@ -17,7 +17,7 @@ export interface QuorumVotes {
   readonly waitForAll: boolean;
   /** With `auto_tie_breaker`: the node whose half of the cluster has quorum. */
   readonly tieBreaker?: string | undefined;
-  /** Whenever the members have a majority, the first of these among them becomes the tie breaker. */
+  /** Candidates in order of preference. In a majority partition, the first that is a member becomes the tie breaker. */
   readonly tieBreakers?: readonly string[] | undefined;
   readonly lastManStanding?: boolean | undefined;
 }
@@ -33,7 +33,7 @@ export const defaultVotes = (names: readonly string[]): QuorumVotes => ({
 
 export const totalVotes = (nodes: QuorumVotes['nodes']): number => nodes.reduce((sum, { votes }) => sum + votes, 0);
 
-/** The other nodes are down, so they do not compete for the quorum device. */
+/** Whether `members` have quorum. Assumes that the other nodes are down and do not compete for the quorum device. */
 export function hasQuorum(
   { nodes, expected, device, twoNode, tieBreaker }: QuorumVotes,
   members: readonly string[],
@@ -84,7 +84,7 @@ export const votersIn = (root: Section): { id: number; name: string; votes: numb
 
 /**
  * The votes of a node that has just started with a corosync.conf.
- * @param hasTieBreaker for a running node, since a reload does not change `auto_tie_breaker`
+ * @param hasTieBreaker overrides the file for a running node, since a reload does not change `auto_tie_breaker`
  */
 export function votesIn(root: Section, hasTieBreaker = quorumOption(root, 'auto_tie_breaker') === '1'): QuorumVotes {
   const nodes = votersIn(root);

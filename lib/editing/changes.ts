@@ -12,7 +12,7 @@ export interface ObjectChange extends ConfiguredObject {
   readonly earlier?: ConfiguredObject;
 }
 
-/** Which elements of two CIBs are the same, by the rules of the merge. The later CIB is `mine`. */
+/** Matches the elements of two CIBs as the merge does. `after` is the side `mine`. */
 export const alignmentOf = (before: Element, after: Element): Alignment => {
   const base = configurationOf(before);
   return new Alignment({ base, mine: configurationOf(after), theirs: base });

@@ -57,7 +57,7 @@ export function configuredLogins(env: Environment): string[] {
   return splitLogins(ifValid(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
 }
 
-/** The names that the default, the system's file or the user's file declares secret, and those of `extra`. */
+/** Matches secret attribute names: the defaults, the patterns in the system and user files, and `extra`. */
 export function configuredSecrets(env: Environment = process.env, extra = ''): RegExp {
   const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
   return secretNamesWith([...patterns, ...splitPatterns(extra)].map(glob));

@@ -29,7 +29,7 @@ const WITHOUT_ID = new Set([
 const REFERENCES = new Set(['resource_ref', 'obj_ref', REFERENCE]);
 
 /** Attributes in which an element must agree with the one it replaces. */
-const DISTINCTIVE: Readonly<Record<string, readonly string[]>> = {
+const KEY_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
   node: ['uname'],
   nvpair: ['name'],
   op: ['name', 'interval'],
@@ -91,10 +91,10 @@ export function assignIds(draft: Element, old: Element | undefined, used: TakenI
       const id = (element.get('id') || known || element.get('uname')) ?? makeId(element, prefix, used, suffixes);
       element.set('id', id);
       used.add(id);
-      if (match && known === id) counterparts.take(match);
+      if (match && known === id) counterparts.claim(match);
     }
-    const below = (element.name === 'node' && element.get('uname')) || element.get('id') || prefix;
-    for (const child of element.children) if (child.kind === 'element') visit(child, match ?? oldParent, below);
+    const childPrefix = (element.name === 'node' && element.get('uname')) || element.get('id') || prefix;
+    for (const child of element.children) if (child.kind === 'element') visit(child, match ?? oldParent, childPrefix);
   };
   visit(draft, old, PREFIX[draft.name] ?? '');
 }
@@ -110,7 +110,7 @@ export function reserveIds(draft: Element, used: TakenIds, given = new Set<strin
   return given;
 }
 
-/** A set with a rule that is put before the plain one must not get its id, which others may refer to. */
+/** A new set with a rule must not take the id of the old set without a rule, because id-refs may point to it. */
 const belongsToSibling = (old: Element, set: Element): boolean =>
   ATTRIBUTE_SETS.has(set.name) &&
   !set.has('id') &&
@@ -124,16 +124,16 @@ const needsId = (element: Element): boolean =>
 /** The number of linear searches of an element's children before they are indexed. */
 const MAX_SCANS = 8;
 
-/** Finds the old element that a new one replaces: the first that agrees with it and is not taken. */
+/** Finds the old element that a new element replaces: the first unclaimed match. */
 class Counterparts {
   private readonly taken = new Set<Element>();
   private readonly scans = new Map<Element, number>();
-  /** By parent and key, last first. */
+  /** Old elements by parent and key, in reverse document order. */
   private readonly indexes = new Map<Element, Map<string, Element[]>>();
 
   private reserved: ReadonlySet<string | undefined> | undefined;
 
-  /** Old elements with these ids correspond only to the new ones that name them. */
+  /** Old elements with these ids match only new elements that give the id explicitly. */
   reserve(ids: ReadonlySet<string>): void {
     this.reserved = ids;
   }
@@ -145,7 +145,7 @@ class Counterparts {
     );
   }
 
-  take(element: Element): void {
+  claim(element: Element): void {
     this.taken.add(element);
   }
 
@@ -155,7 +155,7 @@ class Counterparts {
       this.scans.set(oldParent, scans + 1);
       return oldParent
         .elements(element.name)
-        .find((candidate) => !this.isTaken(candidate, element) && agrees(element, candidate));
+        .find((candidate) => !this.isTaken(candidate, element) && matches(element, candidate));
     }
     const candidates = this.indexOf(oldParent).get(keyOf(element, element.id || undefined)) ?? [];
     while (this.isTaken(candidates.at(-1), element)) candidates.pop();
@@ -174,14 +174,14 @@ class Counterparts {
   }
 }
 
-const distinctiveOf = ({ name }: Element): readonly string[] => DISTINCTIVE[name] ?? [];
+const keyAttributesOf = ({ name }: Element): readonly string[] => KEY_ATTRIBUTES[name] ?? [];
 
-const agrees = (element: Element, candidate: Element): boolean =>
+const matches = (element: Element, candidate: Element): boolean =>
   (!element.id || candidate.id === element.id) &&
-  distinctiveOf(element).every((name) => candidate.get(name) === element.get(name));
+  keyAttributesOf(element).every((name) => candidate.get(name) === element.get(name));
 
 const keyOf = (element: Element, id: string | undefined): string =>
-  JSON.stringify([element.name, id, ...distinctiveOf(element).map((name) => element.get(name))]);
+  JSON.stringify([element.name, id, ...keyAttributesOf(element).map((name) => element.get(name))]);
 
 /**
  * Generate an id that is not in `used`, from the id of the enclosing element.

@@ -3,7 +3,7 @@ import { parseInterval } from '../../cib/time/interval.js';
 
 /** Intervals and timeouts of operations, which can be written in many ways. */
 
-function millisecondsIn(text: string): number | undefined {
+function tryParseInterval(text: string): number | undefined {
   try {
     return parseInterval(text);
   } catch (error) {
@@ -12,10 +12,10 @@ function millisecondsIn(text: string): number | undefined {
   }
 }
 
-export const isInterval = (text: string): boolean => millisecondsIn(text) !== undefined;
+export const isInterval = (text: string): boolean => tryParseInterval(text) !== undefined;
 
 /** `10`, `10s` and `10000ms` are the same. */
 export function sameInterval(a: string, b: string): boolean {
-  const [left, right] = [millisecondsIn(a), millisecondsIn(b)];
+  const [left, right] = [tryParseInterval(a), tryParseInterval(b)];
   return left === undefined || right === undefined ? a === b : left === right;
 }

@@ -21,7 +21,7 @@ import { SECRET } from '../agents/secrets.js';
 import { UNFENCING_TASK } from '../scheduler/actions/fence.js';
 import { ownerOf } from './workspace/hidden.js';
 
-/** Older snapshots masked the whole of such a value. */
+/** Values with embedded passwords, which older snapshots masked entirely. */
 const FORMERLY_MASKED = /passw\w*\s*=|:\/\/[^\s/:@]*:[^\s/@]+@/i;
 
 /** @param names of the parameters whose whole value is a secret */
@@ -51,8 +51,8 @@ export async function maskedCib(
 }
 
 /**
- * A digest of the real parameters would read as a change, and would allow guessing a password. One that was out of date
- * stays so.
+ * Recalculates digests from the masked parameters. The original digests would look like a parameter change,
+ * and would allow password guessing. Outdated digests remain outdated.
  * @param clusters before and after the masking
  */
 function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
@@ -91,7 +91,8 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
 
 /** Apply a snapshot's masks to objects from a file, so that their real passwords do not count as changes. */
 export function keepMasks(snapshot: Element, objects: readonly Element[]): void {
-  const keysOf = (holds: (name: string, value: string) => boolean) => new Set(fieldsOf(snapshot, holds).map(keyOf));
+  const keysOf = (predicate: (name: string, value: string) => boolean) =>
+    new Set(fieldsOf(snapshot, predicate).map(keyOf));
   const [whole, partial] = [keysOf((_, value) => value === HIDDEN), keysOf(hasMaskedPart)];
   for (const field of objects.flatMap((object) => fieldsOf(object, (_, value) => value !== ''))) {
     const { name, value, set } = field;
@@ -101,7 +102,7 @@ export function keepMasks(snapshot: Element, objects: readonly Element[]): void 
   }
 }
 
-/** The same for an object in a CIB and in a file, which need not have the IDs of its parts. */
+/** A key that matches a field between a CIB and a file, even if the file omits the IDs of nested elements. */
 function keyOf({ element, attribute, name }: Field): string {
   const owner = ownerOf(element);
   return `${owner.get('uname') ?? owner.id} ${element.name} ${attribute} ${name}`;

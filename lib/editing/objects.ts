@@ -26,14 +26,14 @@ export interface DraftObject {
 /** A draft with its line number in the source text. */
 export interface PlacedDraft extends DraftObject {
   readonly line: number;
-  /** Whether its text is the one that the configured object has. Unknown for XML. */
+  /** Whether the draft's text equals the configured object's text. Undefined for XML. */
   readonly isUnchanged?: boolean;
 }
 
 /** The placeholder element in a container's draft for a separately defined member. */
 export const REFERENCE = 'crmsh-ref';
 
-/** Nothing in these is an object. */
+/** Elements that contain no objects. */
 const LEAVES = new Set(['status', 'meta_attributes', 'instance_attributes', 'utilization', 'operations']);
 const DEFAULTS = new Set(
   OBJECT_KINDS.filter(({ element }) => element === 'meta_attributes').map(({ section }) => section),
@@ -94,7 +94,8 @@ export function defaultAttributesOf(element: Element): Defaults | undefined {
   const { name, parent } = element;
   // Without a type, `lt`, `gt`, `lte` and `gte` compare numbers.
   if (name === 'expression' && /^[lg]t/i.test(element.get('operation') ?? '')) return undefined;
-  // With an explicit `sequential`, only the ends of two sets are ordered. That implies the rest only if it is mandatory.
+  // With an explicit `sequential`, only the adjacent ends of two sets are ordered. This orders the other members too
+  // only in a mandatory constraint, so other constraints must keep the attribute.
   if (name === 'resource_set' && parent?.name === 'rsc_order' && !isMandatory(parent)) {
     const hasOtherSet = parent.children.some((child) => child !== element && child.kind === 'element');
     if (hasOtherSet && element.children.length > 1) return [['require-all', 'true']];
@@ -113,9 +114,9 @@ export function normalized(element: Element): Element {
   const own = childrenInOrder(element);
   let inner: Node[] | undefined = own === children ? undefined : [];
   for (const [at, child] of own.entries()) {
-    const made = child.kind === 'element' ? normalized(child) : child;
-    if (made !== child && !inner) inner = own.slice(0, at);
-    inner?.push(made);
+    const normalizedChild = child.kind === 'element' ? normalized(child) : child;
+    if (normalizedChild !== child && !inner) inner = own.slice(0, at);
+    inner?.push(normalizedChild);
   }
   const redundant = defaults?.some(([name, value]) => element.get(name) === value) === true;
   if (!redundant && !inner) return element;

@@ -19,14 +19,14 @@ function isSecretName(word: string, secret: RegExp): boolean {
 }
 
 /**
- * Drops all that can be the value of a secret. Recorded commands have lost their quotes, so the end of a value is
+ * Masks any text that may be a secret value. Recorded commands have lost their quotes, so the end of a value is
  * unknown. In XML and in the options of Pacemaker's tools, the value can also come before the name.
  */
 export function maskedLine(original: string, secret: RegExp | undefined): string {
   if (!secret) return original;
   // Corosync's token is a timeout.
-  const others = original.replace(/(\btotem\b.*)\btoken[ =]\d+\b/, '$1');
-  if (others !== original && maskedLine(others, secret) === others) return original;
+  const withoutTotemToken = original.replace(/(\btotem\b.*)\btoken[ =]\d+\b/, '$1');
+  if (withoutTotemToken !== original && maskedLine(withoutTotemToken, secret) === withoutTotemToken) return original;
   const line = maskedValue(/\b\w+_options\b/.exec(original)?.[0] ?? '', original, secret);
   const found = [...line.matchAll(/[\w.-]+/g)].find(([word]) => isSecretName(word, secret));
   if (!found) return line;

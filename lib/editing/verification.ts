@@ -20,7 +20,7 @@ export interface Listener {
   log(entry: LogEntry): void;
 }
 
-/** Follows the errors of an unusable configuration, whatever their kind, as in Pacemaker. */
+/** Printed after the errors of any unusable configuration, even if they are not schema errors, as in Pacemaker. */
 export const FAILED_VALIDATION = 'CIB did not pass schema validation';
 
 /** The overall result. Only errors make a configuration unusable. */
@@ -49,20 +49,20 @@ export async function verifyCib(cib: Element, now: number, listener: Listener): 
  */
 export async function clusterFindings(cib: Element, now: number): Promise<CheckFinding[]> {
   const findings: CheckFinding[] = [];
-  const nothing = (): void => {};
+  const noop = (): void => {};
   const verifier = new Verifier({
-    invalid: nothing,
+    invalid: noop,
     fault: (finding) => findings.push(finding),
-    remark: nothing,
-    notice: nothing,
-    log: nothing,
+    remark: noop,
+    notice: noop,
+    log: noop,
   });
   const root = await verifier.upgrade(cib);
   const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
     import('../scheduler/actions/recurring.js'),
     import('../../cib/cluster/kinds/status.js'),
   ]);
-  // crm_verify finds these while it schedules actions, which needs a status.
+  // Check recurring operations explicitly: crm_verify does so while scheduling actions, which needs a status.
   const checkOperations = ({ resources }: Cluster): void => {
     const primitives = resources.flatMap((resource) => [...primitivesIn(resource)]);
     new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);

@@ -27,21 +27,21 @@ const fileOf = (agent: string, env: Environment): string | undefined =>
 /** Fence agents of this host. */
 export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
-  const copy = CopyStore.of(env);
+  const labCopy = CopyStore.of(env);
   return {
     async run(run: AgentRun): Promise<DeviceResult> {
-      if (copy) return runFenceStandIn(copy, env['METRONOME_NODE'] ?? '', run);
+      if (labCopy) return runFenceStandIn(labCopy, env['METRONOME_NODE'] ?? '', run);
       const { device, agent, action, parameters, timeout } = run;
       const file = fileOf(agent, env);
       if (file === undefined || !existsSync(file)) {
         return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };
       }
-      const known = new Map(Object.entries(parameters));
-      const unreadable = revealSecrets(known, device, parameters['action'] ?? '', env);
+      const values = new Map(Object.entries(parameters));
+      const unreadable = revealSecrets(values, device, parameters['action'] ?? '', env);
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
-      if (!agent.startsWith('fence_')) known.set('plugin', agent);
+      if (!agent.startsWith('fence_')) values.set('plugin', agent);
       // Parameters go to standard input, so that `ps` does not show passwords.
-      const options = { env: agentEnvironment, timeout, input: fenceInput(known), limits: agentLimits(env) };
+      const options = { env: agentEnvironment, timeout, input: fenceInput(values), limits: agentLimits(env) };
       let removeRecord: (() => void) | undefined;
       const onSpawn = (pid: number): void => {
         // An interrupted `on` would leave its target off.
@@ -54,7 +54,7 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       const output = ended.stdout;
       switch (ended.kind) {
         case 'exited':
-          return { status: 'done', exitStatus: ended.status, reason: reasonIn(ended.stderr), output };
+          return { status: 'done', exitStatus: ended.status, reason: parseExitReason(ended.stderr), output };
         case 'timeout':
           return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time', output };
         case 'signalled':
@@ -84,4 +84,4 @@ const LEGACY_TRAITS: AgentTraits = {
 };
 
 /** The exit reason: the last line of the agent's stderr. */
-const reasonIn = (stderr: string): string => stderr.trim().split('\n').at(-1)?.trim().slice(0, 200) ?? '';
+const parseExitReason = (stderr: string): string => stderr.trim().split('\n').at(-1)?.trim().slice(0, 200) ?? '';

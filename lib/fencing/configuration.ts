@@ -56,11 +56,11 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
   const seconds = fencingWatchdogSeconds(cluster.options.text.get('fencing-watchdog-timeout') ?? '0', watchdogSeconds);
   const devices = cluster.resources.flatMap((resource) => devicesIn(cluster, resource, localNode));
   const listed = watchdogNodes(configuration?.child('resources'));
-  const hasPromised = (name: string) => remoteSelfFences(configuration?.child('nodes'), name, seconds ?? 0);
+  const isSelfFencingRemote = (name: string) => remoteSelfFences(configuration?.child('nodes'), name, seconds ?? 0);
   const unwatched = unwatchedNodes(cib);
   const nodes = cluster.nodes
     .filter(({ kind, name }) =>
-      kind === 'cluster' ? !unwatched.includes(name) : kind === 'remote' && hasPromised(name),
+      kind === 'cluster' ? !unwatched.includes(name) : kind === 'remote' && isSelfFencingRemote(name),
     )
     .filter(({ name }) => selfFences(listed, name))
     .map(({ name }) => name);
@@ -71,7 +71,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
       ...devices.filter(({ id, agent }) => id !== WATCHDOG_ID && agent !== WATCHDOG_AGENT),
       ...(hasLocalWatchdog ? [self] : []),
     ],
-    levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(levelOf),
+    levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(parseLevel),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };
@@ -104,14 +104,14 @@ function devicesIn(cluster: Cluster, resource: Resource, node: string): FencingD
   ];
 }
 
-function levelOf(level: Element): FencingLevel[] {
-  const target = targetOf(level);
+function parseLevel(level: Element): FencingLevel[] {
+  const target = parseTarget(level);
   const index = Number(level.get('index'));
   const devices = (level.get('devices') ?? '').split(',').filter(Boolean);
   return target && Number.isInteger(index) && index > 0 ? [{ target, index, devices }] : [];
 }
 
-function targetOf(level: Element): LevelTarget | undefined {
+function parseTarget(level: Element): LevelTarget | undefined {
   const [name, pattern] = [level.get('target'), level.get('target-pattern')];
   const [attribute, value] = [level.get('target-attribute'), level.get('target-value')];
   if (name !== undefined) return { kind: 'name', name };

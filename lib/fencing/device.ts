@@ -82,7 +82,7 @@ export const includesName = (names: readonly string[], name: string): boolean =>
 
 export const supports = ({ traits }: Device, action: string): boolean => traits.actions.includes(action);
 
-/** Only metadata can show that an agent has no `reboot`; without any, the action is run as requested. */
+/** Whether the agent's metadata lacks `reboot`. False without metadata, so that the action runs as requested. */
 export const lacksReboot = (device: Device): boolean => device.traits !== UNKNOWN_AGENT && !supports(device, 'reboot');
 
 /** Whether `pcmk_host_map` has a port for the target, but the parameter that takes it is unknown. */
@@ -215,7 +215,7 @@ export interface AgentRun {
   readonly run: number;
   readonly device: string;
   readonly agent: string;
-  /** As requested. `parameters` has the agent's name for it. */
+  /** The requested action. `parameters.action` holds the agent's name for it. */
   readonly action: string;
   readonly target?: string | undefined;
   readonly parameters: Readonly<Record<string, string>>;

@@ -46,7 +46,7 @@ export class Topology {
     else this.entries.get(key)?.levels.delete(index);
   }
 
-  /** Applies the CIB's levels. Levels that clients have registered are kept until those change. */
+  /** Applies the CIB's levels. Levels registered by clients are kept until the CIB's levels change. */
   configure(levels: readonly FencingLevel[]): void {
     const configured = JSON.stringify(levels);
     if (configured === this.configured) return;

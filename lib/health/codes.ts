@@ -26,7 +26,7 @@ export const CODES = {
   'quorum-at-risk': ['quorum', 'error'],
   'qdevice-no-vote': ['quorum', 'warning'],
   'link-disconnected': ['quorum', 'warning'],
-  // No warning: a bonded link is as good as two, and many hosts cannot have another.
+  // Not a warning: the link may be bonded, and many hosts cannot have a second link.
   'single-link': ['quorum', 'ok'],
 
   'agent-missing': ['takeover', 'error'],

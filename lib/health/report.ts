@@ -47,7 +47,7 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
     const unchecked = finding('not-checked', `cannot check failover readiness: ${reason}`);
     // A filtered CIB fails verification although the real one is valid.
     if (skipReason === RESTRICTED && request.cibOnly) return [unchecked];
-    return [...(await basics(context, request, [], [])), unchecked];
+    return [...(await runBasicChecks(context, request, [], [])), unchecked];
   }
   if (request.cibOnly) skipReason ??= 'only the CIB was read';
   const facts = skipReason === undefined ? await collect(context, cluster, request) : [];
@@ -60,7 +60,7 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
   const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
   return [
-    ...(await basics(context, request, members, facts)),
+    ...(await runBasicChecks(context, request, members, facts)),
     ...skipped.map((text) => finding('not-checked', text, { requested: skipReason !== RESTRICTED })),
     ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
     ...advice.map(({ code, text, ...details }) => finding(code, text, details)),
@@ -84,7 +84,7 @@ async function collectLocally(
 ): Promise<NodeFacts> {
   const facts = await localFacts(context, cluster, node);
   if (!isDrill) return facts;
-  // For another user, agents would fail on files that the cluster can read.
+  // Without root, agents would fail on files that the cluster can read.
   if (process.getuid?.() === 0 || isLab(context.env))
     return { ...facts, drill: await drill(cluster, node, context.env) };
   return { ...facts, drill: [], gaps: [...facts.gaps, { subject: 'resources', reason: 'the drill needs root' }] };
@@ -98,7 +98,7 @@ export async function localSurvey(context: SetupContext, cib: Element): Promise<
   return survey(cib, facts, now);
 }
 
-/** Facts describe the live cluster, and reveal more than ACLs may allow. */
+/** Node facts are skipped for an offline CIB, and for ACL-restricted users, to whom they could reveal too much. */
 async function reasonToSkipFacts(context: SetupContext): Promise<string | undefined> {
   if ((await context.cib()).backend !== 'live') return 'the CIB is a file or a shadow copy';
   return (await isRestricted(context.env)) ? RESTRICTED : undefined;
@@ -128,7 +128,7 @@ async function collect(context: SetupContext, cluster: Cluster, request: HealthR
   return facts;
 }
 
-async function basics(
+async function runBasicChecks(
   context: SetupContext,
   { local, cibOnly, fix }: HealthRequest,
   members: readonly string[],

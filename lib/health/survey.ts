@@ -28,7 +28,7 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
   const membership = nodes.find((each) => each.membership)?.membership;
   const reported = nodes.find((each) => each.membership?.votes)?.membership;
   // An older build reports only this flag.
-  const pair = membership?.twoNode ? defaultVotes(membersOf(cluster).map(({ name }) => name)) : undefined;
+  const twoNodeVotes = membership?.twoNode ? defaultVotes(membersOf(cluster).map(({ name }) => name)) : undefined;
   return {
     cluster,
     facts,
@@ -37,7 +37,7 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
     rehearsals: new Map(nodes.flatMap(({ node, rehearsal }) => (rehearsal ? [[node, rehearsal] as const] : []))),
     sbd,
     running: new Set(facts.keys()),
-    votes: reported?.votes ?? savedVotes(cib) ?? pair,
+    votes: reported?.votes ?? savedVotes(cib) ?? twoNodeVotes,
     configuredVotes: nodes.find((each) => each.membership?.configuredVotes)?.membership?.configuredVotes,
     deviceSyncTimeout: (membership?.qdevice?.syncTimeout ?? 0) / 1000,
     durations: new Durations(cluster, nodes),

@@ -9,7 +9,7 @@ import { openAdministration } from '../clients/membership/open.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import { withStatus } from '../editing/impact/edits.js';
 import { heldCopy } from '../editing/live/held.js';
-import { needingStop } from '../editing/live/removed.js';
+import { resourcesToStop } from '../editing/live/removed.js';
 import { removedIds } from '../editing/workspace/removed-ids.js';
 import type { SetupContext } from '../hosts/context.js';
 import { membersOf } from '../protection/protection.js';
@@ -55,7 +55,7 @@ export async function asIfStarted(context: SetupContext, cib: Element): Promise<
 /** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
 export async function baselineAfterCommit(context: SetupContext, base: Element, cib: Element): Promise<Outcome> {
   const removed = removedIds({ base, cib });
-  const ids = removed.length > 0 ? await needingStop(removed, base, cib, context.now().getTime()) : [];
+  const ids = removed.length > 0 ? await resourcesToStop(removed, base, cib, context.now().getTime()) : [];
   if (ids.length === 0) return baselineFor(context, cib);
   const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root);
   const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')));

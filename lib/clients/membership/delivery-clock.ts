@@ -1,6 +1,6 @@
 import { earliest } from '../../os/machine.js';
 
-/** Between two echoes. An echo that takes longer than this shows a stall. */
+/** The interval between echoes. An echo that takes longer than this indicates a stall. */
 const ECHO_INTERVAL_MS = 1000;
 /** An unanswered echo is repeated, so that the loss of one cannot stop the clock for good. */
 const ECHO_RETRY_MS = 5000;

@@ -18,11 +18,11 @@ const CALLS: readonly AdministrativeCall[] = [
 
 /** A proxy that forwards each `Administration` call to the embedded engine. */
 export async function administerEmbedded(connection: Connection): Promise<Administration> {
-  const ask = (call: AdministrativeCall | 'self', args: readonly unknown[] = []) =>
+  const forward = (call: AdministrativeCall | 'self', args: readonly unknown[] = []) =>
     connection.request<unknown>({ kind: 'administer', call, args } satisfies AdministrativeRequest);
   // JSON has no undefined.
-  const calls = CALLS.map((call) => [call, async (...args: unknown[]) => (await ask(call, args)) ?? undefined]);
-  const self = await ask('self');
+  const calls = CALLS.map((call) => [call, async (...args: unknown[]) => (await forward(call, args)) ?? undefined]);
+  const self = await forward('self');
   return { ...Object.fromEntries(calls), self, close: () => connection.close() } as Administration;
 }
 

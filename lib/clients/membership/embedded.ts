@@ -42,7 +42,7 @@ export function encodeSender({ node, pid }: GroupMember): Buffer {
   return bytes;
 }
 
-interface Joined {
+interface JoinedGroup {
   readonly listener: GroupListener;
   /** The bytes that this process has sent, and that have not been delivered yet. */
   waiting: number;
@@ -53,8 +53,8 @@ interface Joined {
  * @param pid this process's ID, as the engine sees it
  */
 export async function embeddedMembership(connection: Connection, pid: number): Promise<Membership> {
-  const ask = <Reply>(request: MembershipRequest) => connection.request<Reply>(request);
-  const groups = new Map<number, Joined>();
+  const sendRequest = <Reply>(request: MembershipRequest) => connection.request<Reply>(request);
+  const groups = new Map<number, JoinedGroup>();
   const viewListeners: ((view: MembershipView) => void)[] = [];
   let lastChannel = 0;
   let current: MembershipView | undefined;
@@ -75,7 +75,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
     if (from.node === self.id && from.pid === pid) group.waiting -= data.length - SENDER_BYTES;
     group.listener.received(Buffer.from(data.subarray(SENDER_BYTES)), from);
   });
-  const { self, view } = await ask<ConnectReply>({ kind: 'connect' });
+  const { self, view } = await sendRequest<ConnectReply>({ kind: 'connect' });
 
   return {
     self,
@@ -84,19 +84,19 @@ export async function embeddedMembership(connection: Connection, pid: number): P
     },
     onView: (listener) => void viewListeners.push(listener),
     onClosed: (listener) => connection.onClosed(listener),
-    value: async (key) => (await ask<string | null>({ kind: 'value', key })) ?? undefined,
-    nodes: () => ask({ kind: 'nodes' }),
+    value: async (key) => (await sendRequest<string | null>({ kind: 'value', key })) ?? undefined,
+    nodes: () => sendRequest({ kind: 'nodes' }),
     close: () => connection.close(),
     async vetoShutdown() {
-      await ask({ kind: 'veto-shutdown' });
+      await sendRequest({ kind: 'veto-shutdown' });
       return async () => (await administerEmbedded(connection)).shutDown(true);
     },
     async join(group, listener) {
       const channel = ++lastChannel;
-      const joined: Joined = { listener, waiting: 0 };
+      const joined: JoinedGroup = { listener, waiting: 0 };
       groups.set(channel, joined);
       try {
-        await ask({ kind: 'join', group, channel });
+        await sendRequest({ kind: 'join', group, channel });
       } catch (error) {
         groups.delete(channel);
         throw error;
@@ -112,7 +112,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
         leave() {
           groups.delete(channel);
           // If the engine has exited, there is no group to leave.
-          ask({ kind: 'leave', channel }).catch((error) => {
+          sendRequest({ kind: 'leave', channel }).catch((error) => {
             if (!(error instanceof CibError)) throw error;
           });
         },

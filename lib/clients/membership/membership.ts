@@ -7,7 +7,7 @@ export interface Member {
 
 /** The members and quorum state, which are the same on every member of a configuration. */
 export interface MembershipView {
-  /** Rises with every configuration that this node sees. */
+  /** Increases with every membership change that this node sees. */
   readonly sequence: number;
   /** Sorted by ID. */
   readonly members: readonly Member[];

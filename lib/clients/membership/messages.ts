@@ -20,11 +20,11 @@ export interface Agreement {
 }
 
 export interface MessageListener<Message> extends Pick<GroupListener, 'changed'> {
-  /** @param version the sender's `version` at the time; it decides what the message does, on every member */
+  /** @param version the sender's protocol version, by which every member interprets the message */
   received(message: Message, from: GroupMember, version: number): void;
   /** Whether a message can be dropped undecoded, because it is addressed to another member. */
   skips?(body: Buffer): boolean;
-  /** The versions of all current members are known. Members that do not speak the agreed one have to leave. */
+  /** Called once all members' versions are known. Members that do not support the agreed version must leave. */
   agreed?(agreement: Agreement): void;
   /** An `echo` of this member has been delivered. */
   echoed?(): void;
@@ -32,9 +32,9 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
 
 /** The fields of a header that has no body. */
 interface Notice {
-  /** In a greeting: the members that the sender has just seen return. */
+  /** Sent after a join: the members that the sender has just seen rejoin. */
   readonly returned?: AbsenceCounts | undefined;
-  /** All members go through this merge now. */
+  /** A partition that some members missed. All members replay its merge on delivery. */
   readonly split?: Split | undefined;
 }
 
@@ -63,10 +63,10 @@ const HEADER: Schema<Header> = {
   },
 };
 const NEWLINE = 0x0a;
-/** Per membership, so that a broken peer cannot fill the log. */
+/** The limit between two membership changes, so that a broken peer cannot fill the log. */
 const MAX_LOGGED_DROPS = 10;
 
-function readHeader(line: string): Header | undefined {
+function parseHeader(line: string): Header | undefined {
   try {
     const header = JSON.parse(line);
     return findMismatch(header, HEADER) === undefined ? header : undefined;
@@ -77,11 +77,11 @@ function readHeader(line: string): Header | undefined {
 
 /** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */
 export class MessageGroup<Message> {
-  /** The version to send in: the agreed one, or the lowest of this build while a member's versions are unknown. */
+  /** The version of outgoing messages: the agreed version, or our lowest until all members have announced theirs. */
   version: number;
   private group: Group | undefined;
-  /** The group may report its members before it can be sent to. */
-  private readonly early: Buffer[] = [];
+  /** Messages queued until `join` returns: the first membership callback can come earlier. */
+  private readonly queuedBeforeJoin: Buffer[] = [];
   private members: readonly GroupMember[] = [];
   private readonly offers = new Map<string, Offer>();
   /** The last header of each member, which hardly ever changes. */
@@ -115,7 +115,7 @@ export class MessageGroup<Message> {
       },
       received: (data, from) => this.receive(data, from, listener),
     });
-    for (const data of this.early.splice(0)) this.group.send(data);
+    for (const data of this.queuedBeforeJoin.splice(0)) this.group.send(data);
   }
 
   send(message: Message): void {
@@ -140,7 +140,7 @@ export class MessageGroup<Message> {
     const header: Header = { kind: 'protocol', ...this.offer, version: this.version, ...notice };
     const data = Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]);
     if (this.group) this.group.send(data);
-    else this.early.push(data);
+    else this.queuedBeforeJoin.push(data);
   }
 
   private negotiate(listener: MessageListener<Message>): void {
@@ -185,7 +185,7 @@ export class MessageGroup<Message> {
   private headerOf(sender: string, line: string): KnownHeader {
     let known = this.headers.get(sender);
     if (known?.line === line) return known;
-    const header = readHeader(line);
+    const header = parseHeader(line);
     known = { line, header, isCompatible: header !== undefined && commonVersion([header, this.offer]) !== undefined };
     this.headers.set(sender, known);
     return known;

@@ -23,7 +23,7 @@ export const NODE_PATHS = {
 
 export type NodeUnit = Unit | 'sbd_remote';
 
-/** Each method throws CibError if it fails. A missing file or directory is no failure. */
+/** Each method throws CibError if it fails. A missing file or directory is not an error. */
 export interface NodeAccess {
   read(path: string): Promise<Buffer | undefined>;
   write(path: string, content: string | Uint8Array, mode?: number, owner?: string): Promise<void>;
@@ -39,6 +39,6 @@ export interface NodeAccess {
   disable(unit: Unit): Promise<unknown>;
 }
 
-/** A lab's node has its files below its own directory. */
+/** Creates a directory with mode 700. On a lab node, the path is relative to `METRONOME_DIR`. */
 export const makePrivateDirectory = (node: NodeAccess, path: string): Promise<unknown> =>
   node.script('mkdir -p -m 700 "$METRONOME_DIR$1"', ['private-directory', path]);

@@ -6,7 +6,7 @@ import { makePrivateDirectory, type NodeAccess, NODE_PATHS as PATHS } from './ac
 export interface SharedFile {
   readonly path: string;
   readonly content: Buffer;
-  /** For the files of a directory, which keep their modes. */
+  /** Set for files from a shared directory, whose modes are preserved. */
   readonly mode?: number | undefined;
 }
 
@@ -28,23 +28,23 @@ export const isSharedPath = (path: string): boolean =>
   MODES.has(path) ||
   (path === normalize(path) && !path.includes('\0') && DIRECTORIES.some((each) => path.startsWith(`${each}/`)));
 
-/** @param placeOf where the member has one of `SHARED_PATHS` */
-export async function readSharedFiles(member: NodeAccess, placeOf = (path: string) => path): Promise<SharedFile[]> {
+/** @param resolvePath maps an entry of `SHARED_PATHS` to its location on the member */
+export async function readSharedFiles(member: NodeAccess, resolvePath = (path: string) => path): Promise<SharedFile[]> {
   const files: SharedFile[] = [];
   const add = async (root: string, name = '', mode?: number): Promise<void> => {
-    const content = await member.read(placeOf(root) + name);
+    const content = await member.read(resolvePath(root) + name);
     if (content) files.push({ path: root + name, content, mode });
   };
   for (const path of MODES.keys()) await add(path);
   for (const root of DIRECTORIES) {
-    const listing = await member.script(LIST_FILES, ['list-files', placeOf(root)]);
+    const listing = await member.script(LIST_FILES, ['list-files', resolvePath(root)]);
     for (const [, mode, name] of listing.matchAll(/(\d+) ([^\0]+)\0/g))
       await add(root, `/${name}`, Number(`0o${mode}`));
   }
   return files;
 }
 
-/** The node keeps the pcsd tokens that only it has. */
+/** Writes the files. `known-hosts` is merged, so that the node keeps its pcsd tokens for other hosts. */
 export async function installSharedFiles(node: NodeAccess, files: readonly SharedFile[]): Promise<void> {
   for (const { path, content, mode = 0o600 } of files) {
     if (path.startsWith(PATHS.secrets))

@@ -10,15 +10,15 @@ export const isSampleConfiguration = (text = ''): boolean =>
   /^\s*cluster_name: debian$/m.test(text) &&
   valuesAt(parseLeniently(text), 'nodelist.node.ring0_addr').join() === '127.0.0.1';
 
-const pathsIn = async (node: NodeAccess, directory: string, isWanted = (_name: string) => true): Promise<string[]> =>
+const listPaths = async (node: NodeAccess, directory: string, isWanted = (_name: string) => true): Promise<string[]> =>
   (await node.list(directory)).filter(isWanted).map((name) => join(directory, name));
 
-const storedCib = (node: NodeAccess): Promise<string[]> =>
-  pathsIn(node, PATHS.state, (name) => /^cib[-.]/.test(name) || continuesCibFile(name));
+const listCibFiles = (node: NodeAccess): Promise<string[]> =>
+  listPaths(node, PATHS.state, (name) => /^cib[-.]/.test(name) || continuesCibFile(name));
 
 async function copyInto(node: NodeAccess, directory: string, paths: readonly string[]): Promise<void> {
   for (const path of paths) {
-    if (path.endsWith('/')) await copyInto(node, directory, await pathsIn(node, path));
+    if (path.endsWith('/')) await copyInto(node, directory, await listPaths(node, path));
     else {
       const content = await node.read(path);
       if (content) await node.write(directory + path, content, 0o600);
@@ -26,9 +26,12 @@ async function copyInto(node: NodeAccess, directory: string, paths: readonly str
   }
 }
 
-/** Copies the CIB with its history, corosync.conf and the keys. @returns where to, if there was a configuration */
-export async function keepCopy(node: NodeAccess, now: number): Promise<string | undefined> {
-  const stored = await storedCib(node);
+/**
+ * Copies the CIB with its history, corosync.conf and the keys.
+ * @returns the backup directory, or undefined if the node has no configuration
+ */
+export async function backUp(node: NodeAccess, now: number): Promise<string | undefined> {
+  const stored = await listCibFiles(node);
   const text = (await node.read(PATHS.corosync))?.toString('utf8');
   if (stored.length === 0 && (!text || isSampleConfiguration(text))) return undefined;
   const directory = `${PATHS.backups}/${new Date(now).toISOString().replaceAll(':', '')}`;
@@ -36,26 +39,29 @@ export async function keepCopy(node: NodeAccess, now: number): Promise<string | 
   try {
     await copyInto(node, directory, [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, ...stored]);
   } catch (error) {
-    // A partial copy would pass for a whole one, and the rollback may need its space.
+    // A partial backup could be mistaken for a complete one, and the rollback may need the disk space.
     await node.remove([directory]);
     throw error;
   }
   return directory;
 }
 
-export const eraseCib = async (node: NodeAccess): Promise<unknown> => node.remove(await storedCib(node));
+export const eraseCib = async (node: NodeAccess): Promise<unknown> => node.remove(await listCibFiles(node));
 
 /** `join` prepares a host for a new cluster. `leave` also erases scheduler inputs and unfinished operations. */
 export type WipeReason = 'join' | 'leave';
 
-/** corosync.conf goes last, since a second run finds the other nodes in it. @returns for `join`, as `keepCopy` */
+/**
+ * Removes corosync.conf last, because a retry reads the node list from it.
+ * @returns for `join`, the backup directory, if any
+ */
 export async function wipe(node: NodeAccess, reason: WipeReason, now: number): Promise<string | undefined> {
-  const copy = reason === 'join' ? await keepCopy(node, now) : undefined;
+  const copy = reason === 'join' ? await backUp(node, now) : undefined;
   // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured.
   for (const unit of UNITS.toReversed()) await node.disable(unit);
   const history = reason === 'leave' ? ['/var/lib/pacemaker/pengine', '/var/lib/corosync', PATHS.records] : [];
   await eraseCib(node);
-  for (const directory of history) await node.remove(await pathsIn(node, directory));
+  for (const directory of history) await node.remove(await listPaths(node, directory));
   await node.remove([PATHS.qdevice, PATHS.recovery, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.corosync]);
   return copy;
 }

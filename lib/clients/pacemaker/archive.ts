@@ -14,13 +14,13 @@ import type { HistoryRange, JournalEntry } from '../cib/client.js';
 
 interface Revision {
   readonly version: Version;
-  /** Parses the file: most requests need few of them. */
+  /** Parses the file on demand, because most requests need only a few revisions. */
   load(): Element;
 }
 
 const compare = (a: Version, b: Version): number => a.adminEpoch - b.adminEpoch || a.epoch - b.epoch;
 
-const versionIn = (root: Element): Version => ({
+const readVersion = (root: Element): Version => ({
   adminEpoch: Number(root.get('admin_epoch') ?? 0),
   epoch: Number(root.get('epoch') ?? 0),
   numUpdates: 0,
@@ -36,7 +36,7 @@ function readRevision(file: string): Revision[] {
     throw error;
   }
   const tag = /<cib [^>]*>/.exec(text)?.[0];
-  return tag ? [{ version: versionIn(parseXml(`${tag}</cib>`)), load: () => parseXml(text) }] : [];
+  return tag ? [{ version: readVersion(parseXml(`${tag}</cib>`)), load: () => parseXml(text) }] : [];
 }
 
 function readArchive(): Revision[] {
@@ -51,10 +51,10 @@ function readArchive(): Revision[] {
 /** @throws CibError `EACCES` for a user whom ACLs may restrict */
 export function archivedChanges(current: Element, range: HistoryRange, user: string | undefined): JournalEntry[] {
   if (!isPrivileged(user)) throw new CibError('EACCES');
-  const newest = { version: versionIn(current), load: () => current };
+  const newest = { version: readVersion(current), load: () => current };
   const older = readArchive().filter(({ version }) => compare(version, newest.version) < 0);
-  const distinct = new Map(older.map((each) => [`${each.version.adminEpoch}.${each.version.epoch}`, each]));
-  const revisions = [...distinct.values(), newest].sort((a, b) => compare(a.version, b.version));
+  const byVersion = new Map(older.map((each) => [`${each.version.adminEpoch}.${each.version.epoch}`, each]));
+  const revisions = [...byVersion.values(), newest].sort((a, b) => compare(a.version, b.version));
   const [adminEpoch = 0, epoch = 0] = range.since?.split('.').map(Number) ?? [];
   const next = revisions.findIndex(({ version }) => compare(version, { adminEpoch, epoch, numUpdates: 0 }) > 0);
   if (next < 0) return [];
@@ -64,16 +64,16 @@ export function archivedChanges(current: Element, range: HistoryRange, user: str
 }
 
 function patchBetween(before: Element, after: Element): string {
-  const bare = (cib: Element): Element => {
+  const configurationOnly = (cib: Element): Element => {
     const root = new Element('cib');
     root.children.push(...cib.elements('configuration'));
     return root;
   };
-  return serialize(writePatchset(diff(bare(before), bare(after), { exact: true })));
+  return serialize(writePatchset(diff(configurationOnly(before), configurationOnly(after), { exact: true })));
 }
 
 function entryOf(before: Element, after: Element): JournalEntry {
-  const [from, to] = [versionIn(before), versionIn(after)];
+  const [from, to] = [readVersion(before), readVersion(after)];
   const missing = from.adminEpoch === to.adminEpoch ? to.epoch - from.epoch - 1 : 0;
   const node = after.get('update-origin');
   return {

@@ -38,7 +38,7 @@ export class PacemakerCib implements LiveClient {
   readonly readsWholeCib = true;
   private last: { readonly text: string; readonly root: Element } | undefined;
   private readonly listeners = new Set<(change: Notification) => void>();
-  private readonly ends: (() => void)[] = [];
+  private readonly closeListeners: (() => void)[] = [];
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly commands: Commands) {}
@@ -79,7 +79,7 @@ export class PacemakerCib implements LiveClient {
   }
 
   onClosed(listener: () => void): void {
-    this.ends.push(listener);
+    this.closeListeners.push(listener);
   }
 
   async close(): Promise<void> {
@@ -92,7 +92,7 @@ export class PacemakerCib implements LiveClient {
     const text = await this.commands.run('cibadmin', ['--query']).catch(async (error: unknown) => {
       // Subscribers would miss changes, and after a migration the next connection is to our own daemon.
       await this.close();
-      for (const listener of this.ends.splice(0)) listener();
+      for (const listener of this.closeListeners.splice(0)) listener();
       throw error;
     });
     if (text === this.last?.text) return this.last.root;
@@ -127,7 +127,7 @@ export class PacemakerCib implements LiveClient {
       return async () => {
         if (!patch) return { version: request.options?.dryRun ? version : from };
         await this.send(patch);
-        // A transaction raises our copy's epoch for each of its parts, a patch raises Pacemaker's once.
+        // Our copy's epoch increases for each request of a transaction, but Pacemaker's only once per patch.
         return { version: { ...version, epoch: Math.min(version.epoch, from.epoch + 1) } };
       };
     });
@@ -170,7 +170,7 @@ function checkChangeable(snapshot: Element): void {
   throw new CibError('EACCES', `Permission denied: cannot read the CIB's version; ${remedy}; nothing was changed`);
 }
 
-/** Without Pacemaker's refusal, the patch may have reached the other nodes. */
+/** Adds the outcome to an error. Unless Pacemaker rejected the patch, it may have reached the other nodes. */
 function withOutcome({ code, message, details }: CibError): CibError {
   const isRefusal = ['EACCES', 'EINVAL', 'ENOENT', 'old_data', 'schema_validation'].includes(code);
   const outcome = isRefusal ? 'nothing was changed' : "the change may have been applied: see 'crm cib log'";

@@ -25,12 +25,15 @@ const DIRECTORIES = ['/usr/sbin', '/usr/local/sbin'];
 const TIMEOUT_MS = 120_000;
 const MAX_OUTPUT_BYTES = 512 * 1024 * 1024;
 
-/** Whether /proc/net/unix lists Pacemaker's CIB manager and executor. Our launcher serves sbd under the former's name. */
+/**
+ * Whether /proc/net/unix lists Pacemaker's CIB manager and executor. The socket `cib_rw` alone proves nothing, because
+ * our launcher also opens it for sbd.
+ */
 export const listsPacemaker = (sockets: string): boolean =>
   ['cib_rw', 'lrmd'].every((name) => new RegExp(` @${name}@*$`, 'm').test(sockets));
 
 /** Our commands, and those that a migration has redirected, are links to a file of another name. */
-const isPacemakers = (file: string): boolean => existsSync(file) && basename(realpathSync(file)) === basename(file);
+const isUpstreamBinary = (file: string): boolean => existsSync(file) && basename(realpathSync(file)) === basename(file);
 
 /** Undefined unless Pacemaker runs on this host, and the environment selects no lab or socket. */
 export function findPacemaker(env: ClientEnvironment): Commands | undefined {
@@ -42,7 +45,7 @@ export function findPacemaker(env: ClientEnvironment): Commands | undefined {
 
 /** Pacemaker's commands in the first of the directories that has them, whether it runs or not. */
 export function installedPacemaker(directories = DIRECTORIES, user?: string): Commands | undefined {
-  const directory = directories.find((each) => isPacemakers(join(each, 'cibadmin')));
+  const directory = directories.find((each) => isUpstreamBinary(join(each, 'cibadmin')));
   if (!directory) return undefined;
   return { user, run: (name, args, options = {}) => run(join(directory, name), args, user, options) };
 }
@@ -59,7 +62,7 @@ const CODES: ReadonlyMap<unknown, ErrorCode> = new Map([
 ] as const);
 
 function run(file: string, args: readonly string[], user: string | undefined, options: RunOptions): Promise<string> {
-  if (!isPacemakers(file)) return Promise.reject(new CibError('ENOENT', `Pacemaker's ${file} is not installed`));
+  if (!isUpstreamBinary(file)) return Promise.reject(new CibError('ENOENT', `Pacemaker's ${file} is not installed`));
   // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
   const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', CIB_user: user, ...options.env };
   const settings = { env, timeout: options.timeoutMs ?? TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };
@@ -67,8 +70,8 @@ function run(file: string, args: readonly string[], user: string | undefined, op
     const child = execFile(file, args, settings, (error, stdout, stderr) => {
       if (!error || error.code === (options.answerStatus ?? 0)) return resolve(stdout);
       const code = error.killed ? 'ETIME' : (CODES.get(error.code) ?? 'EIO');
-      const silent = code === 'EIO' ? `exit status ${error.code ?? error.signal}` : new CibError(code).message;
-      const [reason = silent, ...details] = stderr.split('\n').filter(Boolean);
+      const defaultReason = code === 'EIO' ? `exit status ${error.code ?? error.signal}` : new CibError(code).message;
+      const [reason = defaultReason, ...details] = stderr.split('\n').filter(Boolean);
       reject(new CibError(code, `Pacemaker's ${basename(file)} failed: ${reason}`, {}, details));
     });
     child.stdin?.on('error', () => {}).end(options.input ?? '');

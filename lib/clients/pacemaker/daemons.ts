@@ -1,4 +1,4 @@
-/** The clients of the attribute manager, the controller and the fencer, on Pacemaker's commands. */
+/** Clients of the attribute manager, the controller and the fencer that run Pacemaker's commands. */
 
 import { EXIT } from '../../../cib/result/codes.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -19,17 +19,17 @@ const unsupported = (what: string, command: string) => async (): Promise<never> 
   throw new CibError('ENOTSUP', `cannot ${what} while Pacemaker runs: use its ${command}`);
 };
 
-async function report(commands: Commands, name: string, args: readonly string[], tag: string): Promise<Element[]> {
+async function queryXml(commands: Commands, name: string, args: readonly string[], tag: string): Promise<Element[]> {
   const root = parseXml(await commands.run(name, [...args, '--output-as=xml']));
   return [...root.walk()].filter((element) => element.name === tag);
 }
 
 function updateArguments(update: AttributeUpdate): string[] {
   const { name, pattern, value, node, dampening, changes = 'value', set } = update;
-  const ofValue = value === undefined ? '--delete' : `--update=${value}`;
+  const valueOption = value === undefined ? '--delete' : `--update=${value}`;
   return [
     ...option(pattern ? 'pattern' : 'name', name),
-    { value: ofValue, dampening: '--update-delay', both: `--update-both=${value}` }[changes],
+    { value: valueOption, dampening: '--update-delay', both: `--update-both=${value}` }[changes],
     ...option('node', node),
     ...option('delay', dampening === undefined ? undefined : `${dampening}ms`),
     ...option('set', set?.id),
@@ -44,9 +44,9 @@ export const pacemakerAttributes = (commands: Commands): Attributes => ({
   },
   async clearFailures({ resource, node, operation, interval }) {
     const scope = [...option('resource', resource), ...option('node', node), ...option('operation', operation)];
-    const every = option('interval', interval === undefined ? undefined : `${interval}ms`);
+    const intervalOption = option('interval', interval === undefined ? undefined : `${interval}ms`);
     // --force keeps it from cleaning up the resource's whole group or clone.
-    await commands.run('crm_resource', ['--cleanup', '--force', ...scope, ...every]);
+    await commands.run('crm_resource', ['--cleanup', '--force', ...scope, ...intervalOption]);
   },
   query: unsupported('query the attribute manager', 'attrd_updater'),
   forgetNode: unsupported('remove a node', 'crm_node'),
@@ -59,16 +59,16 @@ export const pacemakerController = (commands: Commands): ControllerClient => ({
   async status(given) {
     const node = given ?? (await commands.run('crm_node', ['--name'])).trim();
     const [[controller], [dc]] = await Promise.all([
-      report(commands, 'crmadmin', [`--status=${node}`], 'crmd'),
-      report(commands, 'crmadmin', ['--dc_lookup'], 'dc'),
+      queryXml(commands, 'crmadmin', [`--status=${node}`], 'crmd'),
+      queryXml(commands, 'crmadmin', ['--dc_lookup'], 'dc'),
     ]);
     return { node, state: controller?.get('state') ?? '', dc: dc?.get('node_name') || undefined };
   },
   async nodes() {
     // Up to Pacemaker 2.1.6, `--quorum` also gives its answer as the exit status.
     const options = { answerStatus: EXIT.QUORUM.number };
-    const ask = async (flag: string): Promise<string> => (await commands.run('crm_node', [flag], options)).trim();
-    const [list, own, quorum] = await Promise.all([ask('--list'), ask('--name'), ask('--quorum')]);
+    const crmNode = async (flag: string): Promise<string> => (await commands.run('crm_node', [flag], options)).trim();
+    const [list, own, quorum] = await Promise.all([crmNode('--list'), crmNode('--name'), crmNode('--quorum')]);
     const nodes = list.split('\n').map((line) => {
       const [id, name = '', state] = line.split(' ');
       return { id: Number(id), name, isMember: state === 'member' };
@@ -92,7 +92,7 @@ export const pacemakerController = (commands: Commands): ControllerClient => ({
   close() {},
 });
 
-function actionOf(event: Element, at: number): FencingAction {
+function parseFenceEvent(event: Element, at: number): FencingAction {
   const status = event.get('status');
   const completed = event.get('completed');
   return {
@@ -112,8 +112,10 @@ const FENCING_OPTIONS: Readonly<Record<FencingActionName, string>> = { reboot: '
 
 export function pacemakerFencer(commands: Commands): Fencer {
   const history = async (target = '*'): Promise<FencingAction[]> =>
-    (await report(commands, 'stonith_admin', [`--history=${target}`, '--verbose'], 'fence_event')).map(actionOf);
-  const done = (target: string, action: FencingActionName): FencingAction => ({
+    (await queryXml(commands, 'stonith_admin', [`--history=${target}`, '--verbose'], 'fence_event')).map(
+      parseFenceEvent,
+    );
+  const completedAction = (target: string, action: FencingActionName): FencingAction => ({
     ...{ id: '', target, action, state: 'success', origin: '', client: 'stonith_admin' },
     completedAt: Date.now(),
   });
@@ -124,11 +126,11 @@ export function pacemakerFencer(commands: Commands): Fencer {
       const times = Object.entries({ timeout, tolerance, delay }).flatMap(([name, ms]) => option(name, seconds(ms)));
       const args = [...option(FENCING_OPTIONS[action], target), ...times];
       await commands.run('stonith_admin', args, { timeoutMs: timeout + FENCING_GRACE_MS });
-      return done(target, action);
+      return completedAction(target, action);
     },
     async confirm(target) {
       await commands.run('stonith_admin', [`--confirm=${target}`]);
-      return done(target, 'off');
+      return completedAction(target, 'off');
     },
     history,
     pending: async () => (await history()).filter(({ state }) => state === 'pending'),

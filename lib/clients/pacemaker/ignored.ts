@@ -6,7 +6,7 @@ import { MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** It introduced the new names of all cluster options that have two, such as `fencing-enabled`. */
+/** The Pacemaker release that introduced the new cluster option names, such as `fencing-enabled`. */
 const RENAMING_RELEASE = '3.0.2';
 
 interface Setting {
@@ -14,7 +14,7 @@ interface Setting {
   readonly name: string;
   /** Only this value is new. */
   readonly value?: string;
-  /** The first release that has it; then that of a later major version which began without it. */
+  /** The first release with the setting, followed by the first in each later major series that initially lacked it. */
   readonly since: readonly [string, ...string[]];
   readonly instead?: string;
 }
@@ -38,7 +38,7 @@ export interface IgnoredSetting {
   readonly replacement?: readonly [attribute: 'name' | 'value', text: string];
 }
 
-function ifIgnored(pair: Element, version: string | undefined): IgnoredSetting | undefined {
+function asIgnoredSetting(pair: Element, version: string | undefined): IgnoredSetting | undefined {
   const [set, name, value] = [pair.parent?.name, pair.get('name'), pair.get('value')?.toLowerCase()];
   const isOurs = name === (set === 'cluster_property_set' ? 'start-interlock' : MAX_FAIL_IGNORE);
   if (isOurs) return { pair, reason: `${name} needs metronome's daemons` };
@@ -54,10 +54,10 @@ function ifIgnored(pair: Element, version: string | undefined): IgnoredSetting |
 
 export const ignoredSettings = (cib: Element, version: string | undefined): IgnoredSetting[] =>
   [...(cib.child('configuration')?.walk() ?? [])].flatMap(
-    (each) => (each.name === 'nvpair' && ifIgnored(each, version)) || [],
+    (each) => (each.name === 'nvpair' && asIgnoredSetting(each, version)) || [],
   );
 
-/** @throws CibError `ENOTSUP` if a change adds such a setting, or gives it another value */
+/** @throws CibError `ENOTSUP` if a change adds or modifies a setting that Pacemaker would ignore */
 export function refuseIgnoredSettings(before: Element, after: Element): void {
   const version = dcVersionOf(before);
   const ignoredIn = (cib: Element): Map<string, string> =>

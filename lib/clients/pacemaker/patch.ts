@@ -17,7 +17,7 @@ function acceptsEpochsAlone(cib: Element): boolean {
   const [status, own] = [cib.child('status'), cib.get('crm_feature_set')];
   if (own === undefined) return false;
   const pairs = [...(status?.walk() ?? [])].filter((each) => each.get('name') === '#feature-set');
-  // Otherwise ACLs hide the attribute.
+  // No `#feature-set` is visible: either the release predates it, or ACLs hide it and the versions are unknown.
   if (pairs.length === 0) return isOlder(own, FIRST_PUBLISHED_FEATURE_SET) && status?.child('node_state') !== undefined;
   const isLenient = (set: string | undefined): boolean => set !== undefined && !isOlder(LAST_LENIENT_FEATURE_SET, set);
   return [own, ...pairs.map((each) => each.get('value'))].every(isLenient);

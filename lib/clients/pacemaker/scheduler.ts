@@ -13,15 +13,15 @@ export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
     const file = join(directory, 'cib.xml');
     try {
       writeFileSync(file, serialize(cib), { mode: 0o600 });
-      // With --xml-file or --xml-pipe, it assumes masked secrets and misses the restart after a change of password.
+      // With --xml-file or --xml-pipe, crm_simulate assumes masked secrets and misses restarts for password changes.
       const source = isSanitized ? `--xml-file=${file}` : '--live-check';
-      // It writes a working copy to the shadow directory, which by default is the one of the cluster's CIB.
+      // crm_simulate writes a working copy to the shadow directory, which defaults to the live CIB's directory.
       const env = { CIB_file: file, CIB_shadow_dir: directory, CIB_user: undefined };
       return await commands.run('crm_simulate', [source, ...args], { env });
     } catch (error) {
       const version = await commands.run('crm_simulate', ['--version']).catch(() => '');
       requireSupported(/\d+(?:\.\d+)+/.exec(version)?.[0], 'compare plans');
-      // Its own message follows those of the XML library, of which there can be hundreds.
+      // crm_simulate prints its own error last, after possibly hundreds of libxml2 messages.
       const last = error instanceof CibError && error.details.at(-1);
       throw last
         ? new CibError(error.code, `Pacemaker's crm_simulate failed: ${last.replace(/^crm_simulate: /, '')}`)

@@ -2,11 +2,11 @@
 
 /** The settings of one sbd daemon. */
 export interface SbdSetup {
-  /** The option `-n`: the slot that the daemon reads. By default that of the host name. */
+  /** The option `-n`: the slot that the daemon reads. Defaults to the host name. */
   readonly name: string | undefined;
   /** Empty for diskless SBD. */
   readonly disks: readonly string[];
-  /** With disks, the daemon takes it from their headers when it starts. */
+  /** The watchdog timeout. Disk-based sbd reads it from the disk headers at startup. */
   readonly watchdog: number;
   /** How often `-Z` is given. */
   readonly debugLevel: number;
@@ -27,6 +27,6 @@ export interface NodeSbd {
   readonly running: SbdSetup | undefined;
   /** The headers of the configured and running disks that the node can read. */
   readonly headers: readonly SbdDisk[];
-  /** In lower case, as sbd uses it. Older builds and the pcsd of pcs do not report it. */
+  /** In lower case, as sbd uses it. Older builds and upstream pcsd do not report it. */
   readonly hostName?: string | undefined;
 }

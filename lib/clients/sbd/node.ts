@@ -24,7 +24,10 @@ const HOST_NAME_FILE = '/proc/sys/kernel/hostname';
 const PID_FILE = '/run/sbd.pid';
 /** sbd erases its arguments and environment, so they are saved before the settings change. */
 const STARTED_FILE = '/run/sbd-started.json';
-/** After an edit by another tool, pacemakerd still has the former settings: its unit reads the same file. */
+/**
+ * Prints the running settings if another tool has edited the file since sbd started. They come from pacemakerd's
+ * environment, because its unit reads the same file.
+ */
 const FORMER_SETTINGS = `[ "$1" -nt ${PID_FILE} ] && tr '\\0' '\\n' < /proc/$(pidof -s pacemakerd)/environ | grep ^SBD_`;
 const SYSTEMD_START_SECONDS = 90;
 
@@ -53,10 +56,10 @@ async function savedSetup(host: NodeAccess): Promise<SbdSetup | undefined> {
   return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved.setup : undefined;
 }
 
-/** @param more further disks whose headers to read */
+/** @param extraDisks further disks whose headers to read */
 export async function readSbd(
   host: NodeAccess,
-  more: readonly string[] = [],
+  extraDisks: readonly string[] = [],
   unit: NodeUnit = 'sbd',
 ): Promise<SbdReport> {
   const { running, enabled } = await host.state(unit);
@@ -64,7 +67,9 @@ export async function readSbd(
   const saved = running ? await savedSetup(host) : undefined;
   const former = (running && !saved && (await host.run('sh', '-c', FORMER_SETTINGS, 'sbd-settings', path))) || text;
   const used = running || enabled ? [setupIn(text), saved ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
-  const headers = (await Promise.all([...new Set([...used, ...more])].map((disk) => readHeader(host, disk)))).flat();
+  const headers = (
+    await Promise.all([...new Set([...used, ...extraDisks])].map((disk) => readHeader(host, disk)))
+  ).flat();
   const configured = enabled ? setupIn(text, headers) : undefined;
   const started = running ? (saved ?? setupIn(former, headers)) : undefined;
   const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
@@ -82,19 +87,19 @@ export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   const { running: setup, headers } = await readSbd(host, devicesOf({ text }));
   if (setup) await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup }));
   const seconds = withMargin(startDelayIn(text, headers));
-  if (seconds > SYSTEMD_START_SECONDS) await dropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
+  if (seconds > SYSTEMD_START_SECONDS) await writeDropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
   const { exists, path } = await settingsOn(host);
   await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);
 }
 
-/** The delay is for a fenced node that boots, so a start by command skips it until the next boot. */
+/** The start delay is meant for a node that boots after fencing, so a manual start disables it until reboot. */
 export async function skipStartDelay(host: NodeAccess): Promise<void> {
   if (startDelayIn((await settingsOn(host)).text) > 1)
-    await dropIn(host, '/run', 'sbd_delay_start_disabled', 'UnsetEnvironment=SBD_DELAY_START');
+    await writeDropIn(host, '/run', 'sbd_delay_start_disabled', 'UnsetEnvironment=SBD_DELAY_START');
 }
 
-/** The files have the names that crmsh uses. */
-async function dropIn(host: NodeAccess, root: string, name: string, line: string): Promise<void> {
+/** Writes a systemd drop-in for sbd.service. The file names match crmsh's. */
+async function writeDropIn(host: NodeAccess, root: string, name: string, line: string): Promise<void> {
   await host.write(`${root}/systemd/system/sbd.service.d/${name}.conf`, `[Service]\n${line}\n`);
   await host.run('systemctl', 'daemon-reload');
 }

@@ -36,18 +36,18 @@ export function settingOf({ text }: Pick<Settings, 'text'>, name: string): strin
 
 /** Changes settings in place, and appends new ones. An empty value removes a setting. */
 export function withSettings(text: string, changes: Readonly<Record<string, string | undefined>>): string {
-  const left = new Map(Object.entries(changes));
+  const pending = new Map(Object.entries(changes));
   const lines = text
     .replace(/\n$/, '')
     .split('\n')
     .flatMap((line) => {
       const name = LINE.exec(line)?.[1];
       if (name === undefined || !(name in changes)) return [line];
-      const value = left.get(name);
-      left.delete(name);
+      const value = pending.get(name);
+      pending.delete(name);
       return value ? [assignment(name, value)] : [];
     });
-  for (const [name, value] of left) if (value) lines.push(assignment(name, value));
+  for (const [name, value] of pending) if (value) lines.push(assignment(name, value));
   return `${lines.join('\n').replace(/^\n+/, '')}\n`;
 }
 
@@ -90,11 +90,12 @@ export const crashdumpSeconds = (settings: Pick<Settings, 'text'>): number =>
  * @param seconds 0 to turn crash dumps off
  */
 export function crashdumpSettings(settings: Pick<Settings, 'text'>, seconds: number): Record<string, string> {
-  const others = (settingOf(settings, 'SBD_OPTS') ?? '').replace(/(?:^|\s+)-(?:C\s*\d+|Z+)(?!\S)/g, '');
+  const otherOptions = (settingOf(settings, 'SBD_OPTS') ?? '').replace(/(?:^|\s+)-(?:C\s*\d+|Z+)(?!\S)/g, '');
   const action = settingOf(settings, 'SBD_TIMEOUT_ACTION') ?? '';
-  if (seconds === 0) return { SBD_OPTS: others.trim(), SBD_TIMEOUT_ACTION: action.replace('crashdump', 'reboot') };
+  if (seconds === 0)
+    return { SBD_OPTS: otherOptions.trim(), SBD_TIMEOUT_ACTION: action.replace('crashdump', 'reboot') };
   return {
-    SBD_OPTS: `${others} -C ${seconds}${devicesOf(settings).length === 0 ? ' -Z' : ''}`.trim(),
+    SBD_OPTS: `${otherOptions} -C ${seconds}${devicesOf(settings).length === 0 ? ' -Z' : ''}`.trim(),
     SBD_TIMEOUT_ACTION: `${action.includes('noflush') ? 'noflush' : 'flush'},crashdump`,
   };
 }

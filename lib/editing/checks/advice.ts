@@ -35,7 +35,7 @@ export interface Advice {
     | 'clones-not-interleaved'
     | 'ping-unused';
   readonly resource: string;
-  /** The mistake and its consequence, and the remedy if no command can know it. */
+  /** The mistake and its consequence. Includes the remedy if no `fix` command can be generated. */
   readonly text: string;
   readonly fix?: string;
 }
@@ -116,12 +116,12 @@ const isColocated = (resource: Resource, other: Resource): boolean =>
     ({ dependent, primary, score }) => dependent === resource && primary === other && score >= INFINITY_SCORE,
   );
 
-/** Whether no constraint keeps a resource from a node where the other may run. Otherwise a fix could stop one of them. */
+/** Whether `resource` may run on every node where `other` may. If not, the suggested fix could stop a resource. */
 function canFollow(resource: Resource, other: Resource): boolean {
   const isBound = resource.cluster.colocations.some(({ dependent, primary, score }) => {
-    const [own, its] = [topResource(dependent), topResource(primary)];
-    if (score <= -INFINITY_SCORE) return own === resource || its === resource;
-    return score >= INFINITY_SCORE && own === resource && its !== resource && its !== other;
+    const [topDependent, topPrimary] = [topResource(dependent), topResource(primary)];
+    if (score <= -INFINITY_SCORE) return topDependent === resource || topPrimary === resource;
+    return score >= INFINITY_SCORE && topDependent === resource && topPrimary !== resource && topPrimary !== other;
   });
   const allowed = allowedNodes(resource);
   return !isBound && allowedNodes(other).every((node) => allowed.includes(node));
@@ -179,7 +179,7 @@ function followsRole({ colocations, cib }: Cluster, start: Resource, clone: Reso
   return locations.some((location) => location.get('rsc') === start.id && location.some(isAgentsRule));
 }
 
-/** An explicit `interleave=false` is a decision, and a clone that waits for a promotion needs the primary wherever it is. */
+/** Skips clones that set `interleave` explicitly, and orderings after a promotion, which apply across nodes. */
 function* uninterleavedClones(cluster: Cluster): Iterable<Advice> {
   const constraints = cluster.cib.child('configuration')?.child('constraints');
   for (const { constraint, firstResource: first, firstTask, thenResource: then } of startOrders(cluster)) {
@@ -193,7 +193,7 @@ function* uninterleavedClones(cluster: Cluster): Iterable<Advice> {
     const order = constraints?.child('rsc_order', constraint);
     const isMandatory =
       (order?.get('kind') ?? (order?.get('score') === '0' ? 'Optional' : 'Mandatory')) === 'Mandatory';
-    // Interleaving would stop an instance of the second that has none of the first beside it.
+    // Interleaving would stop an instance of `then` on a node that has no instance of `first`.
     const isEverywhere =
       isColocated(then, first) || (first.cloneMax >= allowedNodes(first).length && canFollow(first, then));
     if (!isMandatory || !isEverywhere || !isTrue(order?.get('symmetrical') ?? 'true')) continue;

@@ -62,7 +62,7 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
   return { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
 }
 
-/** The installed agent with the most similar type; among equals, that of the same class and provider. */
+/** The installed agent with the most similar type. Ties prefer the same class and provider. */
 function nearestAgent(agent: AgentName, env: Environment): string | undefined {
   const installed = installedAgents(env);
   const similarity = ({ standard, provider }: AgentName): number =>
@@ -107,7 +107,7 @@ export async function checkUnique(
     const resource = kind.name === 'primitive' ? withTemplate(workspace, element) : undefined;
     const agent = resource && agentText(agentOf(resource));
     if (!agent) continue;
-    const unique = uniqueBy.get(agent) ?? (await uniqueOf(resource, env));
+    const unique = uniqueBy.get(agent) ?? (await uniqueParameterNames(resource, env));
     uniqueBy.set(agent, unique);
     setsUnique ||= parametersOf(resource).some((pair) => unique.has(pair.get('name') ?? ''));
   }
@@ -135,7 +135,7 @@ export async function checkUnique(
 }
 
 /** Names of the parameters that an agent declares unique. */
-async function uniqueOf(resource: Element, env: Environment): Promise<ReadonlySet<string>> {
+async function uniqueParameterNames(resource: Element, env: Environment): Promise<ReadonlySet<string>> {
   const metadata = await metadataOf(agentOf(resource), env);
   return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
 }

@@ -10,7 +10,7 @@ export function otherNameOf(name: string): string | undefined {
   return option?.name === name ? option.alias : option?.name;
 }
 
-/** Warn of each old name in a set of properties whose value is overridden under the new name. */
+/** Warn about properties set under an old name and overridden under the new name. */
 export function checkAliases({ element: set, id }: ConfiguredObject): CheckFinding[] {
   if (set.name !== 'cluster_property_set') return [];
   const all = (set.parent?.elements(set.name) ?? []).flatMap((each) => (each.child('rule') ? [] : each.elements()));

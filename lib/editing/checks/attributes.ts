@@ -35,9 +35,9 @@ const MAIN_SET = 'cib-bootstrap-options';
 
 /** Report unknown cluster options and meta-attributes. */
 export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
-  if (element.name === 'cluster_property_set') return id === MAIN_SET ? unknown(id, element, OPTIONS) : [];
+  if (element.name === 'cluster_property_set') return id === MAIN_SET ? checkUnknownNames(id, element, OPTIONS) : [];
   const known = META[element.name];
-  return known ? [...element.elements('meta_attributes')].flatMap((set) => unknown(id, set, known)) : [];
+  return known ? [...element.elements('meta_attributes')].flatMap((set) => checkUnknownNames(id, set, known)) : [];
 }
 
 const DURATIONS = ['interval', 'timeout', 'start-delay'];
@@ -55,10 +55,10 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
   );
 }
 
-const unknown = (id: string, set: Element, known: ReadonlySet<string>): CheckFinding[] =>
+const checkUnknownNames = (id: string, set: Element, known: ReadonlySet<string>): CheckFinding[] =>
   [...set.elements('nvpair')].flatMap((pair) => {
     const name = pair.get('name');
-    // The validation reports what the schema refuses.
+    // Schema validation already reports the names that the schema rejects.
     if (name === undefined || known.has(name) || isRefused(pair)) return [];
     return [{ ...warning(`${id}: unknown attribute '${name}'`), hint: hintFor(pair, name, known) }];
   });

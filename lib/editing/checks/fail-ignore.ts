@@ -1,4 +1,4 @@
-/** A misplaced or invalid `max-fail-ignore` would silently ignore nothing. */
+/** Reports a misplaced or invalid `max-fail-ignore`, which would silently have no effect. */
 import { isFailIgnoreLimit, MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
 import { type ConfiguredObject, enclosingObject } from '../objects.js';
 import { type CheckFinding, error, warning } from './finding.js';

@@ -1,4 +1,4 @@
-/** Names the fence devices that would report success and fence nothing. */
+/** Warns about fence devices that would report success without fencing the target. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';

@@ -1,10 +1,10 @@
 import type { ObjectChange } from '../changes.js';
 import type { CheckFinding } from './finding.js';
 
-/** The problems that a configuration had before some changes, under the names that the changes give its objects. */
+/** The problems that existed before a change. Renamed objects are recorded under their new ids. */
 export class KnownProblems {
   private readonly newIds: ReadonlyMap<string, string>;
-  /** Some texts name no object, so a second one of the same text is a new problem. */
+  /** Occurrences per message. Some messages name no object, so an additional occurrence is a new problem. */
   private readonly counts = new Map<string, number>();
   private readonly groups: ReadonlySet<string>[] = [];
 
@@ -23,7 +23,7 @@ export class KnownProblems {
     }
   }
 
-  /** @returns whether a finding is one of them. Each is matched once. */
+  /** @returns whether the finding existed before the change. Each recorded message matches only once. */
   match({ text, resources }: CheckFinding): boolean {
     if (resources) return this.groups.some((group) => resources.every((id) => group.has(id)));
     const count = this.counts.get(text) ?? 0;

@@ -36,18 +36,18 @@ const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[
 
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];
-  const mention = (node: string | undefined) => {
+  const checkNode = (node: string | undefined) => {
     if (node && !workspace.isNode(node))
       findings.push(missing(`${id}: referenced node ${node}`, node, workspace.allNodes));
   };
-  mention(location.get('node'));
+  checkNode(location.get('node'));
   const pattern = location.get('rsc-pattern');
   if (pattern && !posixPattern(pattern.replace(/^!/, ''))) {
     findings.push(warning(`${id}: '${pattern}' may not be a valid regular expression`));
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {
-      if (nodeAttributeOf(expression)) mention(expression.get('value'));
+      if (nodeAttributeOf(expression)) checkNode(expression.get('value'));
     }
   }
   return findings;

@@ -11,7 +11,7 @@ import { type ConfiguredObject, enclosingObject } from '../objects.js';
 import { type CheckFinding, didYouMean, error } from './finding.js';
 import { isRefused } from './retired.js';
 
-/** Values that the lists of options leave out, but that the cluster takes. */
+/** Values that the cluster accepts although the option metadata omits them. */
 const LEGACY_VALUES = ['#default', 'default', 'master', 'slave', 'poweroff'];
 
 export function checkTypos({ id, element }: ConfiguredObject): CheckFinding[] {

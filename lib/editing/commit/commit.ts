@@ -37,7 +37,7 @@ export function commitReviewed(client: CibClient, edits: Edits, request: CommitR
   });
 }
 
-/** The same without a review, for a command that verifies its own edits. */
+/** Like `commitReviewed` without the review, for a command that verifies its own edits. */
 export function commitInOrder(
   client: CibClient,
   edits: Edits,

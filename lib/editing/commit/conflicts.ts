@@ -43,11 +43,11 @@ export interface ConflictPolicy {
   readonly problem?: string | undefined;
   /** Its last line: how to resolve the conflicts. */
   readonly advice?: string | undefined;
-  /** Takes the edits once the user has resolved conflicts in an editor, so that a failed commit does not lose that. */
+  /** Saves the edits after the user resolves conflicts in an editor, so that a failed commit does not lose them. */
   readonly keep?: ((resolved: Edits) => void) | undefined;
 }
 
-/** Merges edits with the current configuration, as often as that changes, and asks about each conflict once. */
+/** Merges edits with the current configuration, again after each concurrent change. Prompts once per conflict. */
 export class Reconciler {
   /** The user's choices, by conflict including its values: a choice does not cover a later change. */
   private readonly choices = new Map<string, Side>();
@@ -88,7 +88,7 @@ export class Reconciler {
     return new Conflicting(this.policy.problem ?? CONFLICT_MESSAGE);
   }
 
-  /** An object that the user will edit starts from my version, if I have one. */
+  /** An object that the user will edit starts from the version in `mine`, if it exists there. */
   private choiceOn(conflict: Conflict): Side | undefined {
     if (this.edited.has(ownerName(conflict))) return conflict.owners.mine ? 'mine' : 'theirs';
     return this.choices.get(keyOf(conflict));

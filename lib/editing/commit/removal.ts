@@ -18,12 +18,12 @@ export interface RemovalPolicy {
   readonly waiter: Waiter;
   /** Write the change even if a resource does not stop. */
   readonly force?: boolean;
-  /** Stop them even under `stop-removed-resources=false`. */
+  /** Stop the removed resources even with `stop-removed-resources=false`. */
   readonly leavesNoOrphan?: boolean;
   stopping?(ids: readonly string[]): void;
 }
 
-/** The CIB daemon rolls a commit back by itself, in one step. */
+/** Warns about renamed resources: the CIB daemon rolls a commit back in one step, without stopping them first. */
 export function rollbackWarnings(edits: Edits): string[] {
   const removed = new Set<string | undefined>(removedIds(edits));
   return (edits.renames ?? [])
@@ -31,8 +31,8 @@ export function rollbackWarnings(edits: Edits): string[] {
     .map(([from, to]) => `a rollback may start ${from} before ${to} has stopped`);
 }
 
-interface Survey {
-  /** With its status. */
+interface StopPlan {
+  /** The CIB, including the status section. */
   readonly cib: Element;
   readonly epoch: number;
   /** The removed resources that have to stop first. */
@@ -41,25 +41,25 @@ interface Survey {
   readonly isBusy: boolean;
 }
 
-async function survey(client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<Survey | undefined> {
+async function planStops(client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<StopPlan | undefined> {
   const removed = client.backend === 'live' ? removedIds(edits) : [];
   if (removed.length === 0) return undefined;
-  const { busyResources, needingStop } = await import('../live/removed.js');
+  const { busyResources, resourcesToStop } = await import('../live/removed.js');
   const now = policy.waiter.now().getTime();
   const { output, version } = await client.call({ operation: 'query' });
   const cib = output as Element;
   const busy = await busyResources(removed, cib, now);
-  const ids = await needingStop(removed, cib, policy.leavesNoOrphan ? undefined : edits.cib, now, busy);
+  const ids = await resourcesToStop(removed, cib, policy.leavesNoOrphan ? undefined : edits.cib, now, busy);
   return { cib, epoch: version.epoch, ids, isBusy: busy.length > 0 };
 }
 
 /** Whether edits remove a resource that has to stop first. */
 export const needsStop = async (client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<boolean> =>
-  ((await survey(client, edits, policy))?.ids.length ?? 0) > 0;
+  ((await planStops(client, edits, policy))?.ids.length ?? 0) > 0;
 
 export class OrderedRemoval {
   private readonly hold: Hold;
-  /** These did not stop, and are removed by force. */
+  /** Resources that did not stop, and are removed by force. */
   private readonly abandoned = new Set<string>();
   /** The edits without the holds that the removal takes over. */
   readonly edits: Edits;
@@ -90,29 +90,29 @@ export class OrderedRemoval {
   }
 
   /**
-   * A configuration without the holds on the removed resources, by this command or another: they are not edits.
+   * Strips every command's holds from the removed resources, so that the holds do not count as edits.
    * @param source a version that still has those resources
    */
   unheld(cib: Element, source = cib): Element {
     if (this.client.backend !== 'live' || holdsIn(source).length === 0) return cib;
     const keyOf = (pair: Element): string | undefined => tokenOf(pair) ?? pair.id;
     const ownerOf = (pair: Element): string | undefined => pair.parent?.parent?.id;
-    const taken = new Set(holdersIn(source, removedIds(this.original)).flatMap(holdsIn));
-    // A token survives a rename, but the other resources of the same command have it too.
-    const keys = new Set([...taken].map(keyOf));
-    const others = new Set(holdsIn(source).flatMap((pair) => (taken.has(pair) ? [] : [ownerOf(pair)])));
-    return withoutHolds(this.hold.without(cib), (pair) => keys.has(keyOf(pair)) && !others.has(ownerOf(pair)));
+    const removedHolds = new Set(holdersIn(source, removedIds(this.original)).flatMap(holdsIn));
+    // Match holds by token, which survives a rename. Exclude other resources that are held with the same token.
+    const keys = new Set([...removedHolds].map(keyOf));
+    const otherOwners = new Set(holdsIn(source).flatMap((pair) => (removedHolds.has(pair) ? [] : [ownerOf(pair)])));
+    return withoutHolds(this.hold.without(cib), (pair) => keys.has(keyOf(pair)) && !otherOwners.has(ownerOf(pair)));
   }
 
   /**
    * Stop the running resources that edits remove.
-   * @param dryRun tries the write, so that nothing stops for one that an ACL or the schema refuses
-   * @returns false if none had to stop. Only then may the caller write, over a configuration that it read earlier.
+   * @param dryRun tests the write first, so that no resource is stopped for a change that ACLs or the schema reject
+   * @returns false if no resource had to stop. After true, the caller must reread the configuration before writing.
    * @throws CibError if one of them would not or did not stop, or another command has started it
    */
   async stopFor(edits: Edits, dryRun: () => Promise<unknown>): Promise<boolean> {
     const { client, policy, hold } = this;
-    const found = await survey(client, edits, policy);
+    const found = await planStops(client, edits, policy);
     if (!found) return false;
     this.checkHold(found.cib);
     const ids = found.ids.filter((id) => !this.abandoned.has(id));
@@ -130,21 +130,23 @@ export class OrderedRemoval {
       const active = activeResources(cluster);
       return ids.filter((id) => active.has(id));
     };
-    const leftIn = (cluster: Cluster): string[] => [...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)])];
+    const notStoppedIn = (cluster: Cluster): string[] => [
+      ...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)]),
+    ];
     const { cluster: foreseen } = await foresee(client, heldCopy(found.cib, ids), policy.waiter.now().getTime());
-    this.refuse(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
+    this.throwUnlessForced(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
     policy.stopping?.(ids);
-    // Otherwise a start may be in flight, which only the DC knows.
+    // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
     const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;
     const orUntil = (now: Cluster): boolean =>
-      hold.isReleased || !hold.isInForce(now.cib) || (wasSteady && leftIn(now).length === 0);
+      hold.isReleased || !hold.isInForce(now.cib) || (wasSteady && notStoppedIn(now).length === 0);
     const cluster = await waitForIdle(client, policy.waiter, { needsDc: true, orUntil }).catch((error: unknown) => {
       if (!(error instanceof CibError)) throw error;
-      this.refuse(ids, `did not stop (${error.message})`);
+      this.throwUnlessForced(ids, `did not stop (${error.message})`);
     });
     this.checkHold(cluster?.cib);
-    const left = cluster ? leftIn(cluster) : ids;
-    this.refuse(left, 'did not stop');
+    const left = cluster ? notStoppedIn(cluster) : ids;
+    this.throwUnlessForced(left, 'did not stop');
     for (const id of left) this.abandoned.add(id);
     return true;
   }
@@ -157,7 +159,7 @@ export class OrderedRemoval {
     throw new CibError('ECANCELED', `${problem}; nothing was deleted or renamed`);
   }
 
-  private refuse(ids: readonly string[], problem: string): void {
+  private throwUnlessForced(ids: readonly string[], problem: string): void {
     if (ids.length === 0 || this.policy.force) return;
     throw new CibError('EBUSY', `${ids.join(', ')} ${problem}; the configuration is unchanged (force overrides this)`);
   }

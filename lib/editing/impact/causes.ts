@@ -21,7 +21,7 @@ export interface Evidence {
   effectsOf(cluster: Cluster): readonly Effect[];
 }
 
-/** A plan may take this many scheduler runs, times the number of resources. Later actions then have no cause. */
+/** The limit on scheduler runs multiplied by resources. Once it is spent, the remaining actions get no cause. */
 const REPLAY_BUDGET = 10_000;
 const MIN_REPLAYS = 4;
 const MAX_REPLAYS = 300;
@@ -40,7 +40,7 @@ export class Causes {
   /** @returns undefined if nothing can be added to the scheduler's reason */
   async of(effect: Effect): Promise<string | undefined> {
     const resource = this.evidence.cluster.resourcesById.get(effect.subject);
-    const existence = resource && (await this.existenceOf(withoutInstance(resource.xml.id ?? '')));
+    const existence = resource && (await this.lifecycleCause(withoutInstance(resource.xml.id ?? '')));
     if (existence !== undefined) return existence;
     this.search ??= this.newSearch();
     const edits = this.search.causesOf(decisionOf(effect)).flat();
@@ -63,7 +63,7 @@ export class Causes {
   }
 
   /** The start of a new resource, and the stop of a deleted one, need no replay. */
-  private async existenceOf(id: string): Promise<string | undefined> {
+  private async lifecycleCause(id: string): Promise<string | undefined> {
     const { primitives, cibs } = this.evidence;
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;

@@ -14,7 +14,7 @@ interface CachedImpact {
   readonly at: number;
 }
 
-/** By the revision of a workspace, or by a CIB that does not change. */
+/** Keyed by a workspace revision, or by an immutable CIB. */
 const cache = new WeakMap<object, CachedImpact>();
 
 /** Gives the current status section. */
@@ -24,13 +24,13 @@ const queryStatus = (client: CibClient): Promise<Reply> => client.call({ operati
 
 /** Request the status now, so that the daemon serialises it while the caller does other work. */
 export function prefetchStatus(client: CibClient): StatusReader {
-  const early = queryStatus(client).catch(() => undefined);
+  const prefetched = queryStatus(client).catch(() => undefined);
   return async () => {
     const [reply, { version }] = await Promise.all([
-      early,
+      prefetched,
       client.call({ operation: 'query', options: { noChildren: true } }),
     ]);
-    return reply && isSame(reply.version, version) ? reply : queryStatus(client);
+    return reply && isSameVersion(reply.version, version) ? reply : queryStatus(client);
   };
 }
 
@@ -47,8 +47,8 @@ export async function impactOfEdits(
 ): Promise<Impact> {
   const { predict } = await import('./predict.js');
   const { output: status, version } = await readStatus();
-  const known = cache.get(revision);
-  if (known && at - known.at < CACHE_TTL_MS && isSame(known.version, version)) return known.impact;
+  const cached = cache.get(revision);
+  if (cached && at - cached.at < CACHE_TTL_MS && isSameVersion(cached.version, version)) return cached.impact;
   const installed = await client.installedScheduler?.();
   const [before, after] = [withStatus(base, status), withStatus(cib, status)];
   let impact = await predict(before, after, at, installed, findExposures);
@@ -59,7 +59,7 @@ export async function impactOfEdits(
   return impact;
 }
 
-const isSame = (a: Version, b: Version): boolean =>
+const isSameVersion = (a: Version, b: Version): boolean =>
   a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
 
 /** A read-only view of a configuration with a status. Both are shared, and keep their parents. */

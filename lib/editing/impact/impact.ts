@@ -11,14 +11,14 @@ export interface Impact {
   readonly unknown?: string;
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
-  /** The effects are those of the installed Pacemaker's scheduler, which disagrees with ours. */
+  /** The effects come from the installed Pacemaker's scheduler, because it disagrees with ours. */
   readonly byPacemaker?: true;
   /** The effects that follow when maintenance mode ends, or when unmanaged resources are managed again. */
   readonly deferred?: readonly Effect[];
   readonly exposures?: readonly Exposure[];
 }
 
-/** After the change, but not before it, the loss of this node would be a lasting outage. */
+/** A new single point of failure: after the change, losing this node would cause a lasting outage. */
 export interface Exposure {
   readonly node: string;
   readonly resources: readonly string[];
@@ -32,7 +32,7 @@ export interface ScheduledChange {
   readonly after: Cluster;
 }
 
-/** A front end provides it, since it knows how to reach the membership layer. */
+/** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;
 
 export interface Effect {
@@ -42,7 +42,7 @@ export interface Effect {
   readonly subject: string;
   readonly from?: string;
   readonly to?: string;
-  /** As `crm_simulate` gives it. */
+  /** The scheduler's reason, as `crm_simulate` prints it. */
   readonly reason?: string;
   /** The edits that cause it. */
   readonly cause?: string;
@@ -80,7 +80,7 @@ function plannedText({ effects, unknown, stalled, byPacemaker }: Impact, isShado
   return `${when}${source}:\n${lines.join('')}${countText(effects)}\n`;
 }
 
-/** By the start of the action's name. The first four are always counted. */
+/** Outcomes by action name prefix. The first four are printed even if their count is 0. */
 const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
   ['started', /^Start/],
   ['stopped', /^Stop/],

@@ -49,7 +49,7 @@ export async function predict(
       after,
     });
     return {
-      ...(installed ? await asInstalled(impact, { given, changed, before, after }, installed) : impact),
+      ...(installed ? await reconcileWithInstalled(impact, { given, changed, before, after }, installed) : impact),
       ...(deferred.length > 0 && { deferred }),
       ...(exposures?.length && { exposures }),
     };
@@ -59,11 +59,12 @@ export async function predict(
   }
 }
 
-const SUSPENDING: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
+const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
 
 /** What the change would cause in addition if the cluster managed all resources. */
 function deferredEffects(base: Element, after: Cluster, planned: readonly Effect[]): Effect[] {
-  const suspends = (element: Element): boolean => element.name === 'nvpair' && SUSPENDING.has(element.get('name'));
+  const suspends = (element: Element): boolean =>
+    element.name === 'nvpair' && MANAGEMENT_OPTIONS.has(element.get('name'));
   const isAllManaged =
     primitivesOf(after).every(({ managed }) => managed) && !after.nodes.some(({ maintenance }) => maintenance);
   if (isAllManaged || !after.cib.some(suspends)) return [];
@@ -95,14 +96,14 @@ interface Runs {
   readonly after: Cluster;
 }
 
-/** Our impact if the installed scheduler agrees with it, and otherwise that scheduler's. */
-async function asInstalled(ours: Impact, runs: Runs, scheduler: InstalledScheduler): Promise<Impact> {
+/** Returns our prediction if the installed scheduler agrees, and otherwise the installed scheduler's. */
+async function reconcileWithInstalled(ours: Impact, runs: Runs, scheduler: InstalledScheduler): Promise<Impact> {
   const { given, changed, before, after } = runs;
   const { ChangeComparison, installedChanges } = await import('./installed.js');
   const comparison = new ChangeComparison(after);
   try {
-    const ask = (cib: Element) => installedChanges(scheduler, cib, { now: after.run.now });
-    const theirs = comparison.without(...(await Promise.all([ask(changed), ask(given)])));
+    const simulate = (cib: Element) => installedChanges(scheduler, cib, { now: after.run.now });
+    const theirs = comparison.without(...(await Promise.all([simulate(changed), simulate(given)])));
     if (comparison.areSame(theirs, comparison.without(after.changes, before?.changes ?? []))) return ours;
     const causes = new Map(ours.effects.map((effect) => [keyOf(effect), effect.cause]));
     const effects = theirs.map(effectOf).map((effect) => withCause(effect, causes.get(keyOf(effect))));
@@ -113,7 +114,7 @@ async function asInstalled(ours: Impact, runs: Runs, scheduler: InstalledSchedul
   }
 }
 
-/** Promotable clones that are left without a primary while an instance starts, since agents set their scores only then. */
+/** Promotable clones with a starting instance but no primary. Agents set promotion scores only after a start. */
 function clonesAwaitingScores({ resources }: Cluster, effects: readonly Effect[]): string[] {
   const starts = effects.filter(({ what, blocked }) => what === 'Start' && !blocked);
   const starting = new Set(starts.map(({ subject }) => subject));
@@ -128,9 +129,9 @@ export const scheduleConfigured = async (cib: Element, now: number): Promise<Clu
   schedule((await upgradeConfigured(cib)).root, { now });
 
 function primitivesIn(cib: Element): Set<string | undefined> {
-  const below = (parent: Element | undefined): Element[] =>
-    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : below(each))) ?? [];
-  return new Set(below(cib.child('configuration')?.child('resources')).map(({ id }) => id));
+  const primitivesBelow = (parent: Element | undefined): Element[] =>
+    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : primitivesBelow(each))) ?? [];
+  return new Set(primitivesBelow(cib.child('configuration')?.child('resources')).map(({ id }) => id));
 }
 
 /** Whether all effects concern new resources, which saves a second scheduler run. */

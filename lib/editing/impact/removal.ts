@@ -2,7 +2,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 import { heldCopy } from '../live/held.js';
-import { needingStop } from '../live/removed.js';
+import { resourcesToStop } from '../live/removed.js';
 import type { Effect, Impact } from './impact.js';
 import { predict } from './predict.js';
 
@@ -13,14 +13,14 @@ interface Removal {
   readonly after: Element;
 }
 
-/** Adds what happens while the commit stops those resources first: their dependants stop, and start again later. */
+/** Adds the effects of stopping the removed resources before the commit: their dependants restart. */
 export async function withOrderedStops(
   impact: Impact,
   { ids, before, after }: Removal,
   now: number,
   installed: InstalledScheduler | undefined,
 ): Promise<Impact> {
-  const stopped = await needingStop(ids, before, after, now);
+  const stopped = await resourcesToStop(ids, before, after, now);
   if (stopped.length === 0) return impact;
   const { effects } = await predict(before, heldCopy(before, stopped), now, installed);
   const known = new Set(

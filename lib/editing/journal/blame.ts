@@ -15,36 +15,36 @@ export interface Blamed {
   /** For an attribute: its name and value. */
   readonly name?: string;
   readonly value?: string;
-  /** Absent if it was not changed since the journal begins. */
+  /** Absent if the journal records no change of this part. */
   readonly by?: Author;
 }
 
 /**
  * The last change of each part of an object, in document order. Parts are matched by the rules of the merge, so a
  * rename or a regenerated id does not count as a change, and a constraint's parts change together.
- * @param object in the journal's CIB, which this consumes
+ * @param object an element of the journal's CIB, which this function may rewind in place
  */
 export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
   const parts = [...object.walk()].filter(({ id }) => id !== undefined);
   const lines: Blamed[] = parts.map(lineOf);
   /** The parts not yet attributed, by line, as of the revision reached so far. */
-  const open = new Map(parts.entries());
+  const unattributed = new Map(parts.entries());
   let state = cib;
   for (const entry of entries.toReversed()) {
-    if (open.size === 0) break;
-    if (!mayTouch(entry, open.values())) {
+    if (unattributed.size === 0) break;
+    if (!mayTouch(entry, unattributed.values())) {
       rewind(state, [entry]);
       continue;
     }
     const before = state.clone();
     rewind(before, [entry]);
     const alignment = alignmentOf(before, state);
-    for (const [at, part] of open) {
+    for (const [at, part] of unattributed) {
       const earlier = unchangedBefore(alignment, part);
-      if (earlier) open.set(at, earlier);
+      if (earlier) unattributed.set(at, earlier);
       else {
         lines[at] = { ...(lines[at] as Blamed), by: authorOf(entry) };
-        open.delete(at);
+        unattributed.delete(at);
       }
     }
     state = before;

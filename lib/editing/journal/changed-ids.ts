@@ -2,15 +2,15 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
 
-const known = new WeakMap<JournalEntry, ReadonlySet<string>>();
+const cache = new WeakMap<JournalEntry, ReadonlySet<string>>();
 
 /**
  * Ids of the configuration elements that a change created, modified, moved or deleted, without their ancestors.
  * The status section is skipped: it repeats the ids of nodes and resources.
  */
 export function changedIds(entry: JournalEntry): ReadonlySet<string> {
-  let ids = known.get(entry);
-  if (!ids) known.set(entry, (ids = new Set(idsIn(entry))));
+  let ids = cache.get(entry);
+  if (!ids) cache.set(entry, (ids = new Set(idsIn(entry))));
   return ids;
 }
 

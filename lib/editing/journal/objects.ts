@@ -16,7 +16,7 @@ export interface PastChange {
 }
 
 /**
- * The configuration changes, newest first. This consumes the journal's CIB.
+ * The configuration changes, newest first. Rewinds the journal's CIB in place.
  * @param id only the changes of this object, also under its earlier ids
  */
 export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<PastChange> {
@@ -52,7 +52,10 @@ function tryRewind(cib: Element, entry: JournalEntry): boolean {
   }
 }
 
-/** A patchset names every top-level object that it changes, so the cost of a comparison follows the change's size. */
+/**
+ * Copies the configuration with only the resources and constraints in `words`, so that small changes are cheap to
+ * compare. This is safe because a patchset names every top-level object that it changes.
+ */
 function excerpt(cib: Element, words: ReadonlySet<string>): Element {
   const copy = cib.cloneShallow();
   const source = cib.child('configuration');

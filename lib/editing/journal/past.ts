@@ -11,7 +11,7 @@ export const revisionOf = (version: JournalEntry['to']): string => Object.values
 
 export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name) => cib.get(name) ?? '0').join('.');
 
-/** Configuration changes after a revision. Empty for a file, a failed disk, and a user whom ACLs deny the journal. */
+/** Configuration changes after a revision. Empty for a CIB file, after an I/O error, or if ACLs deny access. */
 export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
   if (client.backend !== 'live') return [];
   try {
@@ -87,7 +87,7 @@ export function versionsAround({ cib, entries }: Journal, entry: JournalEntry): 
 }
 
 const changesOf = (patch: string): PatchChange[] =>
-  readPatchset(parseXml(patch)).changes.filter((change) => !isOfStatus(change));
+  readPatchset(parseXml(patch)).changes.filter((change) => !isStatusPath(change));
 
 /** A copy of a configuration with a patchset of the journal applied. @throws CibError `diff_failed` if it does not fit */
 export const patched = (cib: Element, patch: string): Element => applyPatch(cib.clone(), { changes: changesOf(patch) });
@@ -105,7 +105,7 @@ export function rewind(cib: Element, entries: readonly JournalEntry[]): void {
   }
 }
 
-const isOfStatus = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
+const isStatusPath = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
 
 function atRevision(cib: Element, revision: string): Element {
   const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];

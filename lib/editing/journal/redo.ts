@@ -14,7 +14,7 @@ import { type Journal, notInHistory, patched, readJournal, revisionOf, versionsA
 import { isStatusChange } from './undo.js';
 
 /**
- * Apply a change again: the dropped one with this revision if there is one, else the oldest in the history.
+ * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
  * @throws CibError `ENXIO` if this node does not have it
  */
 export async function redoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
@@ -43,7 +43,7 @@ function redoEdits(journal: Journal, entry: JournalEntry): Edits {
   return { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry.renames) };
 }
 
-/** The configuration that it was made to is gone, but its undo data has the values that it replaced. */
+/** A dropped change's base configuration is gone, so rebuild it from the old values in the undo data. */
 function droppedEdits({ cib: current }: Journal, { patch, undo }: JournalEntry): Edits {
   const withCurrentRoot = (cib: Element): Element => new Element('cib', [...current.flat], cib.elements());
   const cib = patched(current, patch);

@@ -53,7 +53,7 @@ export const isRunning = (placement: Placement): boolean => Object.values(placem
 
 export const isSamePlacement = (a: Placement, b: Placement): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** @returns what the cluster shows instead, or undefined if the goal is reached */
+/** @returns a description of the mismatch, or undefined if the goal is reached */
 export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
   switch (goal.kind) {
     case 'start': {
@@ -87,7 +87,7 @@ function enabledParts(cluster: Cluster, id: string): string[] {
   return [...new Set(primitives.slice(0, disabled > 0 ? disabled : undefined).flatMap(({ xml }) => xml.id ?? []))];
 }
 
-/** Resources that the configuration leaves unmanaged are meant to stay. */
+/** Reports the resources still active on a standby node, except those configured as unmanaged. */
 function missedStandby(cluster: Cluster, node: string): string | undefined {
   const left = primitivesOf(cluster)
     .filter(({ managed, blocked, failed }) => managed || (blocked && failed))

@@ -1,4 +1,4 @@
-/** Puts holds into a configuration, and checks that they still stop their resources. */
+/** Adds holds (temporary `target-role=Stopped` settings) to a configuration, and checks that they still apply. */
 import { canBeHeld, holdsIn, markHeld, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../elements.js';
@@ -19,14 +19,16 @@ const META = 'meta_attributes';
 const resourcesIn = (top: Element | undefined): Element[] =>
   [...(top?.walk() ?? [])].filter(({ name }) => RESOURCES.has(name));
 
-/** The resources whose target-role stops those with these ids. */
+/** The elements on which to set target-role in order to stop the given resources. */
 export function holdersIn(cib: Element, ids: readonly string[]): Element[] {
   const wanted = new Set<string | undefined>(ids);
   const named = resourcesIn(cib.child('configuration')?.child('resources')).filter(({ id }) => wanted.has(id));
   return [...new Set(named.map(holderOf))];
 }
 
-/** A resource and its members, unless their target-role is sure to be Stopped. A member's own overrides the rest. */
+/**
+ * The resource and those members whose target-role may not be Stopped. A member's own value overrides its container's.
+ */
 const unstoppedIn = (holder: Element): Element[] =>
   resourcesIn(holder).filter((part) => {
     const definitions = reachableDefinitions(part, META, TARGET_ROLE);
@@ -34,11 +36,11 @@ const unstoppedIn = (holder: Element): Element[] =>
     return part === holder && definitions.every(({ set }) => hasRule(set));
   });
 
-/** Whether those of the resources that exist are disabled with all their members, by whichever command. */
+/** Whether the resources and all their members are disabled, by any command. Missing resources are ignored. */
 export const areDisabled = (cib: Element, ids: readonly string[]): boolean =>
   holdersIn(cib, ids).every((holder) => unstoppedIn(holder).length === 0);
 
-/** A CIB as it is while resources are held. It shares the status. Earlier holds on them are taken over. */
+/** Copies a CIB with holds on the resources, replacing their earlier holds. The status section is shared. */
 export function heldCopy(cib: Element, ids: readonly string[], token = 'preview-0'): Element {
   const copy = withStatus(cib, new Element('status')).clone();
   const holders = holdersIn(copy, ids);
@@ -68,11 +70,11 @@ export function heldCopy(cib: Element, ids: readonly string[], token = 'preview-
   return withStatus(copy, cib.child('status'));
 }
 
-/** @param rival the set that the new one has to override */
-function addSet(resource: Element, rival: Element | undefined, used: Set<string>): Element {
+/** @param overridden the set that the new one has to override */
+function addSet(resource: Element, overridden: Element | undefined, used: Set<string>): Element {
   const set = new Element(META, { id: freeId(`${resource.id}-${META}`, used) });
-  // Of sets with equal scores the last one counts. A score needs more rights than target-role does.
-  if (rival && rankOf(rival) > 0) set.set('score', 'INFINITY');
-  const last = rival && resource.elements(META).at(-1);
+  // The last of equally scored sets wins. Set a score only if needed, because it requires more ACL permissions.
+  if (overridden && rankOf(overridden) > 0) set.set('score', 'INFINITY');
+  const last = overridden && resource.elements(META).at(-1);
   return resource.insert(set, last ? positionOf(last) + 1 : 0);
 }

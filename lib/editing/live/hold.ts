@@ -29,7 +29,7 @@ export const BY_TARGET_ROLE: HoldMethod = {
 
 export class Hold {
   readonly resources: string[] = [];
-  /** One for each write that may have taken effect. */
+  /** One token for each write that may have taken effect. */
   private readonly tokens = new Set<string>();
   private applying: Promise<unknown> | undefined;
   private releasing: Promise<void> | undefined;
@@ -90,8 +90,8 @@ export class Hold {
   }
 
   /**
-   * Revert what is left of `apply`, even without quorum. Further calls wait for the first.
-   * @throws CibError that names what is left
+   * Remove the remaining holds, even without quorum. Repeated calls return the same promise.
+   * @throws CibError naming the resources that are still held
    */
   release(): Promise<void> {
     this.releasing ??= this.revert()
@@ -126,7 +126,7 @@ export class Hold {
     try {
       await write(false);
     } catch (error) {
-      // An ACL that allows only target-role lets a user create the set around it, but not delete that.
+      // A user whose ACL allows only target-role may create the enclosing set, but may not delete it.
       if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
       await write(true);
     }

@@ -20,7 +20,7 @@ function isPending(action: Action): boolean {
   return !optional && !pseudo && runnable && task.toLowerCase() !== 'notify' && !isPostponed(action);
 }
 
-/** Transitions do not wait for such a monitor either. */
+/** Whether an action is a recurring monitor with a long start-delay. Transitions do not wait for those either. */
 const isPostponed = ({ meta }: Action): boolean =>
   Number(meta.get('interval')) > 0 && Number(meta.get('start-delay')) > MAX_AWAITED_START_DELAY_MS;
 
@@ -75,7 +75,7 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
 
 const keyOf = (entry: Element): string | undefined => entry.get('operation_key');
 
-/** The latest come first, as with Pacemaker. */
+/** Lists the pending actions in reverse order, as Pacemaker does. */
 export const pendingLines = ({ actions }: Cluster): string[] => [
   'Pending actions:',
   ...actions.filter(isPending).reverse().map(actionText),
@@ -83,8 +83,8 @@ export const pendingLines = ({ actions }: Cluster): string[] => [
 
 export function progressText({ actions }: Cluster, elapsedMs: number): string {
   const pending = actions.filter(isPending);
-  const shown = pending.find(({ task }) => task !== 'monitor') ?? pending[0];
-  const example = shown && [shown.task, shown.resource?.id, shown.node && `on ${shown.node.name}`].filter(Boolean);
+  const action = pending.find(({ task }) => task !== 'monitor') ?? pending[0];
+  const example = action && [action.task, action.resource?.id, action.node && `on ${action.node.name}`].filter(Boolean);
   const more = pending.length > 1 ? ` and ${pending.length - 1} more` : '';
   const subject = example ? `${example.join(' ')}${more}` : 'running operations';
   return `Waiting (${Math.floor(elapsedMs / 1000)} s): ${subject}`.slice(0, PROGRESS_COLUMNS);

@@ -17,9 +17,9 @@ import { busyAmong } from './pending.js';
  * A fence device needs no order, and must stay usable in case a stop fails.
  * @param before the CIB with its status
  * @param after the changed CIB, whose options may ask to leave orphans running
- * @param busy these count even if they are not active
+ * @param busy resources with pending actions, which are included even if they are not active
  */
-export async function needingStop(
+export async function resourcesToStop(
   ids: readonly string[],
   before: Element,
   after: Element | undefined,
@@ -54,7 +54,7 @@ async function unpacked(cib: Element, now: number, read: typeof unpack = unpack)
   }
 }
 
-/** On an unclean node, only fencing stops it, and everything else waits for that. */
+/** Ignores unclean nodes: only fencing stops a resource there, and other actions already wait for the fencing. */
 const isActive = (resource: Resource): boolean =>
   isPrimitive(resource) && resource.activeNodes.some(({ online, unclean }) => online && !unclean);
 

@@ -1,4 +1,4 @@
-/** The restart of crm, pcs, crm_resource and the web UI: hold, wait for the stop, release, wait for the start. */
+/** Restarts resources for crm, pcs, crm_resource and the web UI: hold, await the stop, release, await the start. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isClone, topResource, within } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
@@ -13,7 +13,7 @@ import { BY_TARGET_ROLE, Hold, type HoldMethod } from './hold.js';
 import { busyAmong, historyOf } from './pending.js';
 import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
 
-/** How long to wait for a command that has taken over the hold. It may have been killed. */
+/** How long to wait for another command to release a hold that it took over, in case that command was killed. */
 const TAKEOVER_TIMEOUT_MS = 30_000;
 
 export type Phase = 'stop' | 'start';
@@ -44,7 +44,7 @@ interface Plan extends RestartRequest {
   readonly affected: readonly string[];
 }
 
-/** Unrelated resources neither delay nor fail it. @throws WaitTimeout, NoDc, after releasing the hold */
+/** Unrelated resources neither delay nor fail the restart. @throws WaitTimeout, NoDc, after releasing the hold */
 export async function restartResources(
   client: CibClient,
   waiter: Waiter,
@@ -60,11 +60,11 @@ export async function restartResources(
   const hold = new Hold(client, 'restart', request.on?.method);
   const stopped = await hold.during(waiter, async () => {
     await hold.apply(ids);
-    const isOver = (cluster: Cluster): boolean => {
+    const isStoppedOrBlocked = (cluster: Cluster): boolean => {
       const active = activeResources(cluster);
       return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
     };
-    const cluster = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isOver(now)));
+    const cluster = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)));
     if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
     return cluster;
   });
@@ -118,26 +118,27 @@ function startProblems({ ids, affected, before }: Plan, cluster: Cluster): Probl
   const [then, now] = [activeResources(before), activeResources(cluster)];
   return affected.flatMap((id) => {
     const presence = now.get(id);
-    const had = then.get(id)?.nodes.size ?? 1;
-    const has = presence ? presence.nodes.size - presence.failedOn.size : 0;
-    if (has >= had && !presence?.isBlocked) return [];
+    const countBefore = then.get(id)?.nodes.size ?? 1;
+    const countNow = presence ? presence.nodes.size - presence.failedOn.size : 0;
+    if (countNow >= countBefore && !presence?.isBlocked) return [];
     const [resource] = instancesNamed(cluster, id);
     const isGone = !resource || resource.removed;
     if (isGone || isDisabled(resource)) {
       const text = `${id} did not start again: another command ${isGone ? 'deleted or renamed' : 'disabled'} it`;
       return ids.includes(id) ? { id, text } : [];
     }
-    if (has === 0 || has >= had) return { id, text: `${id} did not start again: see \`crm resource why ${id}\`` };
+    if (countNow === 0 || countNow >= countBefore)
+      return { id, text: `${id} did not start again: see \`crm resource why ${id}\`` };
     // The instances of a unique clone may come back on fewer nodes.
     if (isClone(topResource(resource)) && resource.unique) return [];
-    return { id, text: `${id} runs on ${has} of ${had} nodes again` };
+    return { id, text: `${id} runs on ${countNow} of ${countBefore} nodes again` };
   });
 }
 
 const notPromoted = ({ affected, before }: Plan, cluster: Cluster): string[] =>
   promotableIn(cluster).filter((id) => affected.includes(id) && primariesOf(cluster, id) < primariesOf(before, id));
 
-/** Whether an active part of a resource still has the latest operation that it had before. */
+/** Whether an active part of a resource was not restarted, judging by its unchanged last operation. */
 function keptRunning({ before, on }: Plan, after: Cluster, id: string): boolean {
   const latestIn = (cluster: Cluster): string[] =>
     historyOf(cluster, id)

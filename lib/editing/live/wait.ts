@@ -30,7 +30,7 @@ export interface Waiter {
   readonly progress?: ((text: string) => void) | undefined;
   /** An hour if absent or 0. */
   readonly timeoutMs?: number | undefined;
-  /** Registers a clean-up for a command that is abandoned while the process goes on. */
+  /** Registers a clean-up to run if the command is cancelled without the process exiting. */
   readonly onInterrupt?: ((cleanUp: () => Promise<void>) => void) | undefined;
 }
 
@@ -62,7 +62,7 @@ const runsPacemaker = async (client: CibClient): Promise<boolean> =>
   client.backend === 'live' && (await client.installedScheduler?.()) !== undefined;
 
 /** Undefined if the CIB has to be polled: on Pacemaker, and for a user under ACLs, who may not see every change. */
-async function changesOf(client: CibClient, sleep: Sleep): Promise<Changes | undefined> {
+async function subscribeToChanges(client: CibClient, sleep: Sleep): Promise<Changes | undefined> {
   try {
     return (await runsPacemaker(client)) ? undefined : await Changes.of(client, sleep);
   } catch (error) {
@@ -72,7 +72,7 @@ async function changesOf(client: CibClient, sleep: Sleep): Promise<Changes | und
 }
 
 /**
- * @param condition returns `poll` if it can come to hold without a change of the CIB
+ * @param condition returns `poll` if it may become true without a CIB change
  * @returns the cluster once the condition holds
  * @throws WaitTimeout
  */
@@ -84,7 +84,7 @@ export async function waitUntil(
   const { sleep = realSleep, progress } = waiter;
   const timeoutMs = waiter.timeoutMs || DEFAULT_TIMEOUT_MS;
   const start = waiter.now().getTime();
-  const changes = await changesOf(client, sleep);
+  const changes = await subscribeToChanges(client, sleep);
   let shownAt = 0;
   try {
     for (;;) {
@@ -124,7 +124,7 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
   const [leaderless, quiet] = [new Stopwatch(waiter), new Stopwatch(waiter)];
   let dc: string | undefined;
   return waitUntil(client, waiter, async (read) => {
-    // Pacemaker's scheduler may plan actions that ours does not, and its DC is cheaper to ask than its CIB.
+    // Query Pacemaker's DC first: it may plan actions that we do not, and the query is cheaper than reading the CIB.
     if (isPacemaker && dc === undefined) dc = (await read()).dc?.name;
     if (isPacemaker && BUSY.includes(await dcActivity(waiter, dc))) {
       quiet.since(undefined);
@@ -163,7 +163,7 @@ async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<DcAct
     return ACTIVITY_BY_STATE[state] ?? 'preparing';
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    // A DC that hangs may have begun anything.
+    // An unresponsive DC may have actions in flight.
     if (error.code === 'ETIME') return 'executing';
     return error.code === 'EACCES' ? 'unknown' : 'absent';
   }

@@ -45,7 +45,7 @@ export const preferRequests = (cib: Element, preference: Preference): Request[] 
 export function banRequests(cib: Element, ban: Preference): Request[] {
   const constraint = constraintFor(cib, ban, banIds(ban.resource, ban.node), '-INFINITY');
   const exists = locationsIn(cib).some(({ id }) => id === constraint.id);
-  // Merged into an older ban, a rule would end up beside a node and a score, which the schema forbids.
+  // Replace an existing ban: merging could combine a rule with `node` and `score`, which the schema forbids.
   return [exists ? { operation: 'replace', section: 'constraints', input: constraint } : change('modify', constraint)];
 }
 

@@ -16,7 +16,7 @@ interface Filter {
 export function expiryRequests(cib: Element, filter: Filter, date: Date): Request[] {
   const now = localTime(date);
   return locationsIn(cib).flatMap((constraint) => {
-    const end = matchesFilter(constraint, filter) ? endIn(constraint) : undefined;
+    const end = matchesFilter(constraint, filter) ? expiryDateOf(constraint) : undefined;
     return end !== undefined && isPast(end)
       ? change('delete', new Element('rsc_location', { id: constraint.id ?? '' }))
       : [];
@@ -44,7 +44,7 @@ const namesNode = (constraint: Element, node: string): boolean =>
   );
 
 /** The expiry date of a move or ban. Its id may still contain an earlier name of the resource or node. */
-function endIn(constraint: Element): string | undefined {
+function expiryDateOf(constraint: Element): string | undefined {
   if (!/^cli-(?:ban|prefer)-/.test(constraint.id ?? '')) return undefined;
   const isLifetime = ({ name, id = '' }: Element): boolean =>
     name === 'date_expression' && /^cli-(?:ban-.*-lifetime$|prefer-lifetime-end-)/.test(id);

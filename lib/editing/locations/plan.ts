@@ -47,7 +47,7 @@ export interface RelocationPlan {
   readonly requests: readonly Request[];
   readonly preference?: Preference;
   readonly ban?: Preference;
-  /** A forced move bans no node, because the resource is active on this many. */
+  /** The number of active nodes, if a forced move found no single node to ban. */
   readonly activeCount?: number;
 }
 
@@ -91,7 +91,7 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   return { requests: [...requests, ...banRequests(state.cib, ban)], preference, ban };
 }
 
-/** @param target without an id, the expired constraints of all resources are meant */
+/** @param target if it has no id, the expired constraints of all resources are cleared */
 export function planClear(
   state: State,
   target: RelocationOptions & { readonly id: string | undefined; readonly node: Node | undefined },
@@ -108,7 +108,7 @@ export function planClear(
 const ownLocationIds = ({ cib }: State, id: string): string[] =>
   locationsIn(cib).flatMap((location) => (location.get('rsc') === id && location.id) || []);
 
-/** As `clearRequests`, including the moves and bans that a group took over: their ids have the member's name. */
+/** Like `clearRequests`, but also clears a group's moves and bans that came from a member and still bear its name. */
 function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {
   const inherited = ownLocationIds(state, id).flatMap((own) => {
     const moved = /^cli-prefer-(.+)/.exec(own)?.[1];

@@ -27,7 +27,7 @@ export interface Relocated extends RelocationPlan {
   /** Ids of the constraints that were removed. */
   readonly removed: readonly string[];
   readonly before: Placement;
-  /** The CIB with the change, and with the status that it had. */
+  /** The changed configuration, with the original status. */
   readonly cib: Element;
 }
 
@@ -42,7 +42,7 @@ export async function relocate(client: CibClient, relocation: Relocation, now: D
   return relocated;
 }
 
-/** The same, without writing anything. */
+/** Like `relocate`, but changes only a copy of the CIB. */
 export async function relocateCopy(state: State, relocation: Relocation, now: Date): Promise<Relocated> {
   const { action, id } = relocation;
   const node = findNode(state.cluster, relocation.node);

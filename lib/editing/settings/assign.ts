@@ -18,7 +18,7 @@ export function holderOf(resource: Element): Element {
   return parent && parent.name !== 'group' && RESOURCES.has(parent.name) ? holderOf(parent) : resource;
 }
 
-/** Setting or deleting target-role ends a temporary stop, also one that a killed command left. */
+/** Setting or deleting target-role releases holds (temporary stops), including any left by a killed command. */
 export const holdsEndedBy = (owner: Element, kind: string, name: string): Element[] =>
   kind === 'meta_attributes' && name === TARGET_ROLE ? holdsIn(holderOf(owner)) : [];
 
@@ -57,7 +57,7 @@ function positionAmong(owner: Element, kind: string): number | undefined {
 
 /**
  * The attributes of the set that gets a new pair by a `modify` request, which appends a set that does not exist.
- * @param usualId Pacemaker's choice
+ * @param usualId the set id that Pacemaker would use
  */
 export function setForModify(
   owner: Element,
@@ -66,18 +66,20 @@ export function setForModify(
   usualId: string,
 ): { id: string; score?: string } {
   const usual = owner.child(kind, usualId);
-  const scheduled = definitionsOf(owner, kind, name).filter(({ set }) => hasRule(set));
-  if (usual ? !hasRule(usual) : scheduled.length === 0) return { id: usualId };
+  const ruleBased = definitionsOf(owner, kind, name).filter(({ set }) => hasRule(set));
+  if (usual ? !hasRule(usual) : ruleBased.length === 0) return { id: usualId };
   const plain = owner.elements(kind).find(isPlainSet)?.id;
   if (plain !== undefined) return { id: plain };
   const id = unusedId([owner], usualId);
-  return scheduled.some(({ set }) => rankOf(set) === 0) ? { id, score: '-1' } : { id };
+  return ruleBased.some(({ set }) => rankOf(set) === 0) ? { id, score: '-1' } : { id };
 }
 
-/** The matches of a search without those under a rule. If there are several and all have rules, the user must choose. */
-export function withoutScheduled(owner: Element | undefined, matches: readonly Element[]): readonly Element[] {
-  const scheduled = owner?.elements().filter(hasRule) ?? [];
-  const plain = matches.filter(({ id }) => !scheduled.some((set) => set.child('nvpair', id)));
+/**
+ * Filters out matches in sets with rules. If there are several and all have rules, returns all for the user to choose.
+ */
+export function withoutRuleBased(owner: Element | undefined, matches: readonly Element[]): readonly Element[] {
+  const ruleBased = owner?.elements().filter(hasRule) ?? [];
+  const plain = matches.filter(({ id }) => !ruleBased.some((set) => set.child('nvpair', id)));
   return plain.length === 0 && matches.length > 1 ? matches : plain;
 }
 

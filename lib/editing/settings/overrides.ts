@@ -33,24 +33,24 @@ export function overridesOf(setting: Setting): string[] {
   const own = inherits ? inheritedDefinitions(owner, name) : reachableDefinitions(owner, kind, name);
   const reachesMembers = isMeta && (value !== undefined || inherits);
   const members = reachesMembers ? [...owner.walk()].filter((part) => part !== owner && RESOURCES.has(part.name)) : [];
-  const disagrees = ({ pair }: Definition): boolean => !agrees(setting, pair);
+  const differs = ({ pair }: Definition): boolean => !hasSameValue(setting, pair);
   return [
-    ...[...own.filter(disagrees), ...(isMeta ? maintenanceOver(setting) : [])].map((each) =>
+    ...[...own.filter(differs), ...(isMeta ? maintenanceOver(setting) : [])].map((each) =>
       overrideText(owner, name, each),
     ),
     ...(value !== undefined && own.every(({ set }) => hasRule(set)) ? own : [])
-      .filter((each) => !disagrees(each))
+      .filter((each) => !differs(each))
       .map(({ set }) => `${name} of ${nameOf(owner)} has this value only while the rule of set ${set.id} applies`),
     ...members.flatMap((member) =>
       reachableDefinitions(member, kind, name)
-        .filter(disagrees)
+        .filter(differs)
         .map((each) => overrideText(member, name, each)),
     ),
     ...(isMeta && name === TARGET_ROLE && value?.toLowerCase() !== 'stopped' ? restartBans(owner) : []),
   ];
 }
 
-/** The same for values in a set that the user chose. Its rule is intended, so only stronger sets count. */
+/** Like `overridesOf`, for a set that the user named. Ignores its rule, and checks only higher-precedence sets. */
 export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {
   const [owner, kind] = [set.parent as Element, set.name];
   const ranked = rankedSets(owner, kind);
@@ -58,12 +58,12 @@ export function overridesOfSet(set: Element, values: Iterable<readonly [name: st
   return [...values].flatMap(([name, value]) => {
     if (value === '') return [];
     return reachableDefinitions(owner, kind, name, stronger)
-      .filter(({ pair }) => !agrees({ owner, kind, name, value }, pair))
+      .filter(({ pair }) => !hasSameValue({ owner, kind, name, value }, pair))
       .map((each) => overrideText(owner, name, each));
   });
 }
 
-/** A restart on one node holds a clone or bundle by a ban, which target-role does not end. */
+/** Warns about bans left by a single-node restart of a clone or bundle. Setting target-role does not remove them. */
 function restartBans(resource: Element): string[] {
   const { id, name } = topmost(resource);
   if (name === 'primitive' || name === 'group') return [];
@@ -76,7 +76,7 @@ function restartBans(resource: Element): string[] {
     });
 }
 
-/** The same, with the status: a transient node attribute overrides a permanent one. */
+/** Like `overridesOf`, but also reports transient node attributes, which override permanent ones. */
 export const overridesIn = async (client: CibClient, setting: Setting): Promise<string[]> => [
   ...overridesOf(setting),
   ...(await transientOverrides(client, setting)),
@@ -91,11 +91,11 @@ async function transientOverrides(client: CibClient, setting: Setting): Promise<
   const node = nameOf(owner);
   const remedy = `\`crm_attribute -N ${node} -l reboot -n ${name} -D\` removes that`;
   return pairs
-    .filter((pair) => !agrees(setting, pair))
+    .filter((pair) => !hasSameValue(setting, pair))
     .map((pair) => `${name} of ${node} is overridden by the transient attribute ${pairText(pair)} (${remedy})`);
 }
 
-function agrees({ owner, kind, name, value }: Setting, pair: Element): boolean {
+function hasSameValue({ owner, kind, name, value }: Setting, pair: Element): boolean {
   // The type of a value depends on its set and owner.
   const typed = (text = ''): Element =>
     new Element(owner.name).append(new Element(kind)).append(new Element('nvpair', { name, value: text }));

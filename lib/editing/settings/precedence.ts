@@ -27,7 +27,7 @@ export const isPlainSet = (set: Element): boolean => !hasRule(set) && !set.has('
 export const rankOf = (set: Element): number =>
   set.id === 'cib-bootstrap-options' ? Number.MAX_SAFE_INTEGER : (parseScore(set.get('score') ?? '0') ?? 0);
 
-/** By descending score; of equal ones, the last comes first. Includes referenced sets and those of a template. */
+/** Sets by descending score, with later sets first on a tie. Includes referenced sets and the template's sets. */
 export function rankedSets(owner: Element, kind: string): Element[] {
   const name = owner.get('template');
   const template = name === undefined ? undefined : ancestorNamed(owner, 'resources')?.child('template', name);

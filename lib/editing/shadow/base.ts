@@ -25,7 +25,7 @@ export interface Base {
 export interface Trial {
   readonly revision: string;
   readonly previous: Element;
-  /** The record of the edits that it committed. */
+  /** The renames and deletions in the unconfirmed commit. */
   readonly renames?: Renames | undefined;
 }
 
@@ -34,13 +34,13 @@ function withRenames(element: Element, renames: Renames | undefined): Element {
   return text === undefined ? element : element.set('renames', text);
 }
 
-/** Whether two base files differ in nothing but the record of the copy's edits. */
+/** Whether two base files are equal apart from their recorded renames and deletions. */
 export function isSameBase(one: string | undefined, other: string | undefined): boolean {
   const withoutRecord = (text: string | undefined) => text?.replace(/^(<shadow-base [^<]*?) renames="[^"]*"/, '$1');
   return withoutRecord(one) === withoutRecord(other);
 }
 
-/** The text of a base file. A copy without a base has one too, so that it can replace an older one atomically. */
+/** Serialises a base file. A copy without a base gets an empty root, so that an old base is replaced atomically. */
 export function formatBase(base: Base | undefined): string {
   const root = new Element('shadow-base', { format: String(FORMAT) });
   if (base) {

@@ -46,7 +46,7 @@ export class Branch {
       const message = `the base of shadow copy '${store.name}' is damaged; reset the copy, or commit it with 'replace'`;
       throw new CibError('cib_corrupt', message, {}, [damage.located]);
     }
-    // For a cluster, a copy of a file is an import: its edits are not all that the user means to commit.
+    // Committing a copy of a file to a cluster is an import: the user wants all of it, not only the edits.
     if (!base || (base.source === 'file' && client.backend === 'live')) return undefined;
     const { trial } = base;
     if (!trial || !(await wasRolledBack(client, base.cib, trial))) return new Branch(shadow, base, client);
@@ -107,7 +107,7 @@ async function wasRolledBack(client: CibClient, committed: Element, { revision, 
   if (journal.some(({ to }) => revisionOf(to) === revision)) {
     return journal.some((entry) => entry.client === 'rollback' && entry.command?.split(' ').includes(revision));
   }
-  // Without the journal: it was rolled back if reverting it would change nothing.
+  // The journal lacks the commit. Assume that it was rolled back if reverting it would change nothing.
   const current = (await Workspace.open(client)).base;
   const { revertChange } = await import('../../../cib/merge/revert.js');
   return changedObjects(current, revertChange(previous, committed, current).cib).length === 0;

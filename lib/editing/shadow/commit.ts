@@ -40,7 +40,7 @@ export async function commitByMerge(branch: Branch, request: CommitRequest): Pro
   return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
 }
 
-/** Rebase the copy as the user has resolved its conflicts, after a commit that failed or was declined. */
+/** After a failed or declined commit, save the user's conflict resolution by rebasing the copy. */
 async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
   try {
     await writeRebased(branch, resolved, branch.shadow.cib.elements('status'));
@@ -86,7 +86,10 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
   return { revision, warnings };
 }
 
-/** Names of the objects whose changes since the base a replacement discards; without a base, all that it alters. */
+/**
+ * The objects whose changes since the base a replacement would discard. Without a base, all objects that it would
+ * modify or delete.
+ */
 export function overwrittenBy(copy: Element, base: Element | undefined, current: Element): string[] {
   if (base?.has('epoch') && ['admin_epoch', 'epoch'].every((name) => base.get(name) === current.get(name))) return [];
   const newer = base && new Set(changedObjects(base, current).map(objectKey));

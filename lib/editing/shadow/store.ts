@@ -103,7 +103,7 @@ export class ShadowStore {
     });
   }
 
-  /** Add to the record of the copy's edits. If that fails, the edit stands, and a merge infers what it was. */
+  /** Record renames and deletions. Errors are ignored, because a merge can infer the renames. */
   async record(renames: Renames): Promise<void> {
     try {
       await this.locked(async (baseText) => {

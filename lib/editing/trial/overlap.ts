@@ -17,7 +17,7 @@ export interface Change {
   readonly after: Element;
 }
 
-/** A change during a trial, with what the rollback would know of renames before and after it. */
+/** A change made while a commit is unconfirmed, with the renames recorded before and after that change. */
 export interface LaterChange extends Change {
   readonly recorded?: Readonly<Record<keyof Change, RecordedAround | undefined>>;
 }
@@ -26,16 +26,16 @@ const MAX_NAMES = 10;
 
 /** @returns undefined if the change neither touches nor refers to an object that the trial touched */
 export function overlapWarning(trial: Trial & TrialContent, change: LaterChange, now: number): string | undefined {
-  const made = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
-  const ofTrial = made
-    ? touchedBy(made)
+  const trialChange = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
+  const trialObjects = trialChange
+    ? touchedBy(trialChange)
     : ownersOf(change.before, new Set('changedIds' in trial ? trial.changedIds : []));
   const touched = touchedBy(change);
   const involved = new Set([...touched, ...referredTo(touched, change.after)].map(objectKey));
-  const shared = ofTrial.filter((object) => involved.has(objectKey(object)));
+  const shared = trialObjects.filter((object) => involved.has(objectKey(object)));
   if (shared.length === 0) return undefined;
-  const outcome = made
-    ? outcomeOf(made, change, touched)
+  const outcome = trialChange
+    ? outcomeOf(trialChange, change, touched)
     : 'will remove what cannot exist without that commit, and keep the rest of this change';
   return (
     `this change overlaps the unconfirmed commit ${trial.revision} by ${trial.user} in ${namesOf(shared)}; ` +
@@ -48,7 +48,7 @@ function versionsOf(after: Element, inverse: Element): Change {
   return { before: applyPatch(after.clone(), { changes }), after };
 }
 
-/** Objects that were created, changed or deleted, or moved into or out of a group or clone; renamed ones twice. */
+/** Objects that were created, changed, deleted or moved between containers. Renamed objects appear under both ids. */
 function touchedBy({ before, after }: Change): ConfiguredObject[] {
   const parents = new Map(objectsOf(before).map((object) => [objectKey(object), object.element.parent?.id]));
   const moved = objectsOf(after).filter((object) => parents.get(objectKey(object)) !== object.element.parent?.id);
@@ -82,15 +82,15 @@ function outcomeOf(trial: Change, change: LaterChange, touched: readonly Configu
   const kept = added('kept');
   const losses = [
     ...(lost.length > 0 ? [`will remove ${namesOf(lost)}`] : []),
-    ...(parts.length > 0 ? [`will undo this change to ${listed(parts)}`] : []),
+    ...(parts.length > 0 ? [`will undo this change to ${formatList(parts)}`] : []),
   ];
   const outcome = losses.join(', and ') || 'will keep this change';
-  return kept.length > 0 ? `${outcome}, and will not revert ${listed(kept)}` : outcome;
+  return kept.length > 0 ? `${outcome}, and will not revert ${formatList(kept)}` : outcome;
 }
 
-const namesOf = (objects: readonly ConfiguredObject[]): string => listed([...new Set(objects.map(objectName))]);
+const namesOf = (objects: readonly ConfiguredObject[]): string => formatList([...new Set(objects.map(objectName))]);
 
-function listed(names: readonly string[]): string {
+function formatList(names: readonly string[]): string {
   const shown = names.slice(0, MAX_NAMES).join(', ');
   return names.length > MAX_NAMES ? `${shown} and ${names.length - MAX_NAMES} more` : shown;
 }

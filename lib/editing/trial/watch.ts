@@ -15,8 +15,8 @@ const mayChangeConfiguration = ({ operation, section, options }: Request): boole
   WRITING.has(operation) && section !== 'status' && !options?.dryRun;
 
 /**
- * The same connection, but it warns of each write that overlaps a pending `commit confirm`. Without one, that costs
- * a write one more local request.
+ * Wraps a client to warn about writes that overlap a pending `commit confirm`. If no commit is pending,
+ * the overhead is one local request per write.
  */
 export function watchingTrials<Client extends CibClient>(
   client: Client,
@@ -45,7 +45,7 @@ export function watchingTrials<Client extends CibClient>(
   });
 }
 
-/** A write does not fail because its warning cannot be worked out. */
+/** Returns undefined on a CibError, so that a failure to compute the warning does not fail the write. */
 async function configurationOf(client: CibClient): Promise<Element | undefined> {
   try {
     const { output: root } = await client.call({ operation: 'query', options: { noChildren: true } });

@@ -52,7 +52,10 @@ function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element
   }
 }
 
-/** @param done the pairs that the statement has set so far: a name that it repeats is stored twice, as it was saved */
+/**
+ * @param done the pairs that this statement has set. A repeated name is stored twice, so that saved text loads
+ * unchanged.
+ */
 function setPair(editor: ConfigurationEditor, set: Element, given: Element, done = new Set<Element>()): void {
   const [name, value, reference] = [nameOf(given), given.get('value'), given.get('id-ref')];
   const isFree = (pair: Element): boolean =>

@@ -16,7 +16,7 @@ import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
 /** A path that both patchsets change, or that one changes below an element that the other changes. */
-function conflict(mine: Patchset, theirs: Patchset): string | undefined {
+function findConflict(mine: Patchset, theirs: Patchset): string | undefined {
   const others = pathsOf(theirs);
   return pathsOf(mine).find((path) => others.some((other) => overlap(path, other)));
 }
@@ -39,7 +39,7 @@ export interface WriteOptions {
 }
 
 /**
- * Write a configuration as one change, if the CIB still has the one that was read. The status may have changed.
+ * Write a configuration atomically, unless it has changed since it was read. Status changes are allowed.
  * @returns the new version, or undefined if there was nothing to write
  */
 export async function writeOver(
@@ -51,8 +51,8 @@ export async function writeOver(
   const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted.cib), { exact: true });
   if (changes.length === 0) return undefined;
   const renames = formatRenames(wanted.renames);
-  const terms = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
-  const written = await patchAt(client, version, appendingLast(changes, wanted.cib), terms);
+  const requestFields = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
+  const written = await patchAt(client, version, appendingLast(changes, wanted.cib), requestFields);
   if (renames !== undefined && client.backend !== 'live' && !call?.dryRun) {
     await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
   }
@@ -76,14 +76,14 @@ export function commit(client: CibClient, edits: Edits, options: WriteOptions = 
 }
 
 /**
- * Apply changes if the configuration is still that of a version.
+ * Apply changes if the configuration is still at the given version.
  * @throws CibError `old_data` or `diff_failed` if it is not
  */
 async function patchAt(
   client: CibClient,
   { adminEpoch, epoch, numUpdates }: Version,
   changes: Patchset['changes'],
-  terms: Pick<Request, 'confirmWithin' | 'note' | 'options'>,
+  requestFields: Pick<Request, 'confirmWithin' | 'note' | 'options'>,
 ): Promise<Version> {
   try {
     const input = writePatchset({
@@ -91,11 +91,11 @@ async function patchAt(
       target: [adminEpoch, epoch + 1, 0],
       changes,
     });
-    return (await client.call({ operation: 'patch', input, ...terms })).version;
+    return (await client.call({ operation: 'patch', input, ...requestFields })).version;
   } catch (error) {
     if (!mayBeOutdated(error) || !canBeGuarded(changes)) throw error;
   }
-  const guarded = { ...guardedPatch(adminEpoch, epoch, changes), ...terms };
+  const guarded = { ...guardedPatch(adminEpoch, epoch, changes), ...requestFields };
   return (await client.call(guarded).catch(rejectAsOutdated)).version;
 }
 
@@ -108,7 +108,7 @@ export async function reapplyEdits(edits: Workspace, other: Element): Promise<Wo
   return Workspace.resumed(other, editable(other, cib), [...edits.changed], renames);
 }
 
-/** A copy of a merged CIB that a workspace on the current one can own. */
+/** A mutable copy of a merged CIB, for a workspace based on `current`. */
 export function editable(current: Element, merged: Element): Element {
   const cib = withBookkeepingOf(current, merged).clone();
   cib.append(new Element('status'));
@@ -139,7 +139,7 @@ export async function writeChange(
     async ({ output, version }) => {
       const current = output as Element;
       for (const theirs of since(current)) {
-        const path = conflict(change, theirs);
+        const path = findConflict(change, theirs);
         if (path !== undefined) throw new Conflicting(`conflict with a concurrent CIB change: ${path}`);
       }
       const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));

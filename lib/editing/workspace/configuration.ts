@@ -77,7 +77,7 @@ export class Configuration {
     return this.named(id).find((object) => namespaceOf(object.kind) === namespaceOf(kind));
   }
 
-  /** The elements that have a name in free text. */
+  /** The elements that mention a name in free text. */
   mentioning(name: string): Element[] {
     return this.lookup.mentioning(name);
   }
@@ -138,7 +138,7 @@ export class ConfigurationEditor extends Configuration {
     return parent.child(name) ?? this.insert(parent, new Element(name));
   }
 
-  /** Put a node into an element, at the end unless a position is given. It leaves its present parent first. */
+  /** Insert a node, by default at the end. It is first detached from its current parent. */
   insert<T extends Node>(parent: Element, node: T, position?: number): T {
     this.detach(node);
     this.step({ parent, at: position ?? parent.children.length, removes: false, inserts: node });

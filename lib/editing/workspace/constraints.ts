@@ -86,7 +86,7 @@ export const needsCopies = (mention: Mention): boolean =>
     ? wouldSeparate(mention) || isAlternative(mention)
     : needsPlainForm(mention.element) || mention.id.startsWith(BAN_PREFIX);
 
-/** `clear` and the expiry find a ban by its `rsc` attribute, and by the start and end of its ids. */
+/** Bans must keep their `rsc` attribute and their id prefix and suffix, by which `clear` and expiry find them. */
 const BAN_PREFIX = 'cli-ban-';
 
 /** Any one resource satisfies a set with `require-all=false`, whereas a group needs all its members. */

@@ -80,7 +80,10 @@ export function deleteThrough(access: Access, elements: readonly Element[], gone
   return { removed, holders };
 }
 
-/** It takes its definition from its target. Deleting it would reconfigure a resource, so validation refuses instead. */
+/**
+ * Whether an element uses an id-ref or a template. Deleting it would reconfigure a resource, so it is kept, and
+ * validation rejects the dangling reference.
+ */
 const inheritsFromTarget = (referrer: Element): boolean => referrer.has('id-ref') || referrer.has('template');
 
 /** Nodes and ACL users have ids of another namespace: a resource or a role may share them. */

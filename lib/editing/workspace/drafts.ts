@@ -52,9 +52,9 @@ export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Ma
     const earlier = drafts.get(key);
     if (earlier && !canMerge(earlier, draft)) throw new CibError('EEXIST', `Duplicate ${key}`, { line });
     if (earlier) addTo(additions, key, element);
-    else drafts.set(key, compared(configuration, draft));
+    else drafts.set(key, markIfUnchanged(configuration, draft));
   }
-  for (const [key, later] of additions) drafts.set(key, merged(drafts.get(key) as PlacedDraft, later));
+  for (const [key, later] of additions) drafts.set(key, mergeOptionSets(drafts.get(key) as PlacedDraft, later));
   for (const draft of [...drafts.values()]) separateMembers(source, draft, drafts);
   return drafts;
 }
@@ -71,7 +71,7 @@ function canMerge(first: DraftObject, second: DraftObject): boolean {
 }
 
 /** As at the prompt, the later value of an option replaces the earlier one. */
-function merged(first: PlacedDraft, later: readonly Element[]): PlacedDraft {
+function mergeOptionSets(first: PlacedDraft, later: readonly Element[]): PlacedDraft {
   const children = new Map<unknown, Node>();
   for (const child of [first.element, ...later].flatMap((set) => set.children)) {
     const key = child.kind === 'element' && `${child.name} ${child.get('name') ?? child.get('id-ref')}`;
@@ -93,7 +93,7 @@ function separateMembers(source: Source, { element, line }: PlacedDraft, drafts:
     const [kind, id] = [kindOf(child) as ObjectKind, child.id];
     const reference = new Element(REFERENCE, { id });
     [element.children[at], reference.parent, child.parent] = [reference, element, null];
-    const member = compared(configuration, { kind, element: child, line });
+    const member = markIfUnchanged(configuration, { kind, element: child, line });
     const own = drafts.get(keyOf({ kind, id }));
     separateMembers(source, member, drafts);
     if (!own || (isFresh && own.isUnchanged && !member.isUnchanged)) drafts.set(keyOf({ kind, id }), member);
@@ -113,7 +113,7 @@ function settingsOf(element: Element): string {
   return [...own.sort(), ...parts.map(settingsOf), ...members.map(({ id }) => id)].join('\0');
 }
 
-function compared(configuration: Configuration, draft: PlacedDraft): PlacedDraft {
+function markIfUnchanged(configuration: Configuration, draft: PlacedDraft): PlacedDraft {
   const existing = draft.isUnchanged === undefined && existingOf(configuration, draft);
   return existing ? { ...draft, isUnchanged: isSameXml(normalized(existing.element), draft.element) } : draft;
 }

@@ -45,7 +45,7 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
         continue;
       const matches = originalsOf(fields, candidates, contexts);
       for (const [at, field] of fields.entries())
-        if (MASK.test(field.value)) changes.push([field, restored(field, matches[at], id || pathOf(owner))]);
+        if (MASK.test(field.value)) changes.push([field, restoreValue(field, matches[at], id || pathOf(owner))]);
     }
   }
   // Restore last, because contexts are compared in their masked form.
@@ -65,8 +65,8 @@ function mayBeMask({ name, value, attribute }: Field, stored: Element | undefine
 const isStoredMask = ({ name, value }: Field): boolean =>
   MASK.test(value) && secretsOf(name, value, SECRET_NAMES).length === 0;
 
-/** The rest of a value with masked parts may have been edited. */
-function restored({ name, value, attribute }: Field, original: Field | undefined, place: string): string {
+/** Restores the secrets in one value, and keeps any edits to its unmasked parts. */
+function restoreValue({ name, value, attribute }: Field, original: Field | undefined, place: string): string {
   const fail = (what: string): never => {
     const problem = `${what} of ${name || attribute} is hidden (${HIDDEN}), and matches no single stored value`;
     throw new CibError('EINVAL', `${place}: ${problem}: specify the whole value`);
@@ -107,9 +107,9 @@ function originalsOf(drafted: readonly Field[], stored: readonly Field[], contex
   if (stored.every(({ value }) => value === stored[0]?.value)) return drafted.map(() => stored[0]);
   const [before, after] = [stored.map(contexts.stored), drafted.map(contexts.drafted)];
   const isUnedited = before.length === after.length && before.every((context, at) => context === after[at]);
-  const byId = unambiguous(stored, ({ element }) => element.id);
-  const bySet = unambiguous(stored, ({ element }) => element.parent?.id);
-  const byContext = unambiguous(stored, (_, at) => before[at]);
+  const byId = indexByTrait(stored, ({ element }) => element.id);
+  const bySet = indexByTrait(stored, ({ element }) => element.parent?.id);
+  const byContext = indexByTrait(stored, (_, at) => before[at]);
   return drafted.map(({ element, attribute }, at) => {
     const hasOwnId = attribute !== 'comment' && !hasPositionalId(element);
     const named = hasOwnId ? (byId.get(element.id) ?? bySet.get(element.parent?.id)) : undefined;
@@ -118,7 +118,7 @@ function originalsOf(drafted: readonly Field[], stored: readonly Field[], contex
 }
 
 /** Fields by a trait. A trait that different values share maps to undefined. */
-function unambiguous(
+function indexByTrait(
   fields: readonly Field[],
   traitOf: (field: Field, at: number) => string | undefined,
 ): ReadonlyMap<string | undefined, Field | undefined> {
@@ -139,10 +139,10 @@ const hasPositionalId = ({ name, parent }: Element): boolean =>
 type Contexts = Readonly<Record<'stored' | 'drafted', (field: Field) => string>>;
 
 function contextsFor(draft: Element): Contexts {
-  // The user's options can mask further names: those that the draft never shows.
-  const shown = new Set(fieldsOf(draft, (_, value) => value !== HIDDEN).map(({ name }) => name));
+  // The user's options can mask more names, so treat a name as secret if the draft never shows its value.
+  const unmaskedNames = new Set(fieldsOf(draft, (_, value) => value !== HIDDEN).map(({ name }) => name));
   const masked = (name: string, value: string): string =>
-    name === '' || shown.has(name) ? maskedValue(name, value, SECRET_NAMES) : HIDDEN;
+    name === '' || unmaskedNames.has(name) ? maskedValue(name, value, SECRET_NAMES) : HIDDEN;
   // Intern the texts, which can be long.
   const numbers = new Map<string, number>();
   const known = new Map<Element, number | undefined>();

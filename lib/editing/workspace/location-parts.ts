@@ -24,8 +24,8 @@ export const hasFormerParts = (configuration: Configuration, location: Element):
 /**
  * Number the parts of a location so that they overwrite no other object.
  * @param stated the ids of the other statements in the text
- * @returns the constraints that the location has been stored as so far
- * @throws CibError `EEXIST` if it is unclear whether a constraint is one of those
+ * @returns the existing constraints that store this location
+ * @throws CibError `EEXIST` if it is unclear whether an existing constraint belongs to this location
  */
 export function numberParts(
   configuration: Configuration,

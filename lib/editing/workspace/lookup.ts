@@ -13,9 +13,9 @@ export class Lookup {
   private referrerIndex: Buckets<Element> | undefined;
   private mentionIndex: Buckets<Element> | undefined;
   private readonly pairIndexes = new Map<Element | null, Buckets<Element>>();
-  /** For elements that have not changed since they were compared, their equal in another tree. */
+  /** Cache for `isCopyOf`: maps an element to its equal original until the element changes. */
   private readonly originals = new Map<Element, Element>();
-  private everyNode: readonly string[] | undefined;
+  private cachedNodeNames: readonly string[] | undefined;
 
   constructor(readonly cib: Element) {}
 
@@ -33,8 +33,8 @@ export class Lookup {
   }
 
   get allNodes(): readonly string[] {
-    this.everyNode ??= nodeNamesIn(this.cib);
-    return this.everyNode;
+    this.cachedNodeNames ??= nodeNamesIn(this.cib);
+    return this.cachedNodeNames;
   }
 
   /** The elements that refer to an id, in document order. */
@@ -48,7 +48,7 @@ export class Lookup {
     return inDocumentOrder(this.referrerIndex.get(id));
   }
 
-  /** The elements that have a name in free text. */
+  /** The elements that mention a name in free text. */
   mentioning(name: string): Element[] {
     if (!this.mentionIndex) {
       this.mentionIndex = new Buckets();
@@ -70,7 +70,7 @@ export class Lookup {
     return inDocumentOrder(pairs.get(name))[0];
   }
 
-  /** Whether an element equals one of a tree that never changes. */
+  /** Whether `element` equals `original`. The result is cached, so `original` must be immutable. */
   isCopyOf(original: Element, element: Element): boolean {
     if (this.originals.get(element) === original) return true;
     const isEqual = equal(original, element, true);
@@ -78,14 +78,14 @@ export class Lookup {
     return isEqual;
   }
 
-  /** The attributes or children of an element are about to change. */
+  /** Invalidates cached comparisons. Call it before changing an element's attributes or children. */
   touch(element: Element): void {
     for (let above: Element | null = element; above; above = above.parent) this.originals.delete(above);
   }
 
-  /** An element, without its children, has entered the configuration. */
+  /** Indexes a newly inserted element, but not its children. */
   add(element: Element): void {
-    this.everyNode = undefined;
+    this.cachedNodeNames = undefined;
     this.objectIndex?.add(element);
     this.idIndex?.count(element, 1);
     if (this.mentionIndex) for (const name of mentionsOf(element)) this.mentionIndex.add(name, element);
@@ -93,9 +93,9 @@ export class Lookup {
     if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.add(element.get('name') ?? '', element);
   }
 
-  /** An element, without its children, is about to leave the configuration or to get other attributes. */
+  /** Unindexes an element, but not its children. Call it before removing the element or changing its attributes. */
   delete(element: Element): void {
-    this.everyNode = undefined;
+    this.cachedNodeNames = undefined;
     this.originals.delete(element);
     this.objectIndex?.delete(element);
     this.idIndex?.count(element, -1);
@@ -178,8 +178,8 @@ export class IdIndex implements TakenIds {
 
 class ObjectIndex {
   private readonly byElement = new Map<Element, ConfiguredObject>();
-  /** Several have one key only in an invalid CIB, or if their kinds have separate namespaces. */
-  private readonly others = new Map<string, readonly ConfiguredObject[]>();
+  /** Objects other than nodes, by id. They share an id only in an invalid CIB, or across namespaces. */
+  private readonly nonNodes = new Map<string, readonly ConfiguredObject[]>();
   private readonly nodes = new Map<string, readonly ConfiguredObject[]>();
   private listed: readonly ConfiguredObject[] | undefined;
   private readonly byKind = new Map<string, readonly ConfiguredObject[]>();
@@ -187,7 +187,7 @@ class ObjectIndex {
 
   constructor(private readonly cib: Element) {
     this.listed = objectsOf(cib);
-    for (const object of this.listed) this.enter(object);
+    for (const object of this.listed) this.register(object);
   }
 
   get all(): readonly ConfiguredObject[] {
@@ -209,7 +209,7 @@ class ObjectIndex {
   }
 
   other(id: string): ConfiguredObject | undefined {
-    return this.others.get(id)?.[0];
+    return this.nonNodes.get(id)?.[0];
   }
 
   node(name: string): ConfiguredObject | undefined {
@@ -217,13 +217,13 @@ class ObjectIndex {
   }
 
   named(id: string): ConfiguredObject[] {
-    return [...new Set(this.nodes.get(id)), ...(this.others.get(id) ?? [])];
+    return [...new Set(this.nodes.get(id)), ...(this.nonNodes.get(id) ?? [])];
   }
 
   add(element: Element): void {
     const object = objectAt(element);
     if (!object) return;
-    this.enter(object);
+    this.register(object);
     this.invalidate(object);
   }
 
@@ -235,7 +235,7 @@ class ObjectIndex {
     this.invalidate(object);
   }
 
-  private enter(object: ConfiguredObject): void {
+  private register(object: ConfiguredObject): void {
     this.byElement.set(object.element, object);
     this.updateBuckets(object, (bucket) =>
       bucket.length === 0 ? [object] : [...bucket, object].sort((a, b) => a.kind.rank - b.kind.rank),
@@ -247,7 +247,7 @@ class ObjectIndex {
     { kind, id, element }: ConfiguredObject,
     change: (bucket: readonly ConfiguredObject[]) => readonly ConfiguredObject[],
   ): void {
-    const lists = kind === NODE ? this.nodes : this.others;
+    const lists = kind === NODE ? this.nodes : this.nonNodes;
     for (const key of kind === NODE ? [id, element.get('uname') ?? ''] : [id]) {
       lists.set(key, change(lists.get(key) ?? []));
     }

@@ -66,14 +66,14 @@ export function withAuthor(text: string, author: Author | undefined): string {
   return `${text} (${authorText(author)}, revision ${author.revision}${comment})`;
 }
 
-/** The ids under which the journal may have recorded their side of a conflict. */
+/** The ids under which the journal may have recorded the concurrent change in a conflict. */
 function idsInvolved({ id, attribute, base, theirs, owners, referrer }: Conflict): string[] {
   const idsIn = (side: ConflictValue): readonly (string | undefined)[] => {
     if (side === undefined || typeof side === 'string') return [];
     return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
   };
   const ids = [id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
-  // A conflict about a name has my new id, which the journal does not know.
+  // A rename conflict carries the new local id, but the journal knows only the old id.
   if (typeof base === 'string' && base === owners.base?.id) ids.push(base);
   if (theirs === undefined && attribute === undefined)
     ids.push(typeof base === 'object' && 'kind' in base ? base.parent?.id : undefined);
@@ -104,7 +104,7 @@ export function conflictText(conflict: Conflict, secret?: RegExp): string {
   return `${subjectOf(conflict)}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${reasonOf(conflict)}`;
 }
 
-/** The heading above the three versions of an object. It repeats only single values. */
+/** The heading above the three versions of an object. It includes scalar values, but not whole elements. */
 export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
   const { kind, base, mine, theirs } = conflict;
   const isElement = (side: ConflictValue): boolean => typeof side === 'object' && 'kind' in side;

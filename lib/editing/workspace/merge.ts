@@ -15,19 +15,19 @@ export type Resolution = Side | ((conflict: Conflict) => Side | undefined) | und
 export interface Edits {
   readonly base: Element;
   readonly cib: Element;
-  /** The renames and deletions among them that are known as such. */
+  /** The renames and deletions that were explicitly recorded. */
   readonly renames?: Renames | undefined;
   /** Identifies the state of `cib` for caches, if that element is changed in place. */
   readonly revision?: object;
   readonly purpose?: Purpose;
-  /** The shadow copy that they are in. */
+  /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;
 }
 
 /** The configuration that edits are merged with. */
 export interface Theirs {
   readonly cib: Element;
-  /** What is recorded about its changes since the base of the edits. */
+  /** The renames and deletions recorded since the base of the edits. */
   readonly renames?: Renames;
 }
 
@@ -36,7 +36,7 @@ export async function theirsFor(client: CibClient, { base, shadow }: Edits, cib:
   const epochOf = (root: Element): number => Number(root.get('epoch'));
   if (client.backend !== 'live' || epochOf(cib) === epochOf(base)) return { cib };
   const entries = (await changesSince(client, revisionIn(base))).filter(({ to }) => to.epoch <= epochOf(cib));
-  // With a gap, a later rename could be taken for that of an object which had the id before.
+  // Ignore an incomplete journal: a rename could be attributed to an earlier object with the same id.
   if (entries[0]?.from.epoch !== epochOf(base)) return { cib };
   // A copy's own commits are part of its base already, unless they were rolled back.
   const others = entries.filter((entry) => shadow === undefined || entry.shadow !== shadow);
@@ -46,7 +46,7 @@ export async function theirsFor(client: CibClient, { base, shadow }: Edits, cib:
 
 /**
  * Apply edits to another configuration. Only the root and the configuration are merged.
- * @returns a CIB that may be that of the edits itself
+ * @returns the merge result, whose CIB may be `edits.cib` itself
  * @throws MergeConflict with the unresolved conflicts
  */
 export async function mergeConfigurations(edits: Edits, theirs: Theirs, resolution?: Resolution): Promise<Merged> {

@@ -33,7 +33,7 @@ const pairsNamed = (set: Element, name: string): Element[] =>
 export const clonedIn = (holder: Element): Element[] =>
   holder.name === 'group' ? [] : holder.elements().filter(({ name }) => MEMBERS.has(name));
 
-/** Values under a rule stay. */
+/** Removes an attribute, except from sets with a rule. */
 export function removePairs(owner: Element, name: string, set = 'meta_attributes'): void {
   for (const pair of plainPairs(owner, set, name)) pair.remove();
 }

@@ -17,7 +17,7 @@ const RENAMED = new Map([
 /**
  * Convert an object in legacy syntax to the CIB's schema. A location constraint becomes one for each rule.
  * @param schema value of `validate-with`
- * @param warn takes a line for each retired property
+ * @param warn receives a warning for each retired property
  */
 export function modernized<Draft extends DraftObject>(
   draft: Draft,
@@ -27,12 +27,12 @@ export function modernized<Draft extends DraftObject>(
   if (!isKnown(schema) || schema === 'none' || compareSchemas(schema, WITHOUT_LEGACY) < 0) return [draft];
   const { kind, element } = draft;
   if (kind === MASTER) return [{ ...draft, kind: CLONE, element: promotableClone(element) }];
-  if (kind === LOCATION) return oneRuleEach(element).map((part) => ({ ...draft, element: part }));
-  if (kind === PROPERTY) renewOptions(element, warn);
+  if (kind === LOCATION) return splitByRule(element).map((part) => ({ ...draft, element: part }));
+  if (kind === PROPERTY) upgradeRetiredOptions(element, warn);
   return [draft];
 }
 
-function renewOptions(set: Element, warn?: Remark): void {
+function upgradeRetiredOptions(set: Element, warn?: Remark): void {
   for (const pair of [...set.elements('nvpair')]) {
     const setting = (): string => `${pair.get('name')}=${pair.get('value')}`;
     const written = setting();
@@ -52,13 +52,13 @@ function promotableClone(master: Element): Element {
       if (name) pair.set('name', name);
       if (pair.get('name') === 'promotable') pair.remove();
     }
-  const always = [...clone.elements('meta_attributes')].find((set) => !set.child('rule') && !set.has('id-ref'));
-  const set = always ?? clone.append(new Element('meta_attributes'));
+  const plainSet = [...clone.elements('meta_attributes')].find((set) => !set.child('rule') && !set.has('id-ref'));
+  const set = plainSet ?? clone.append(new Element('meta_attributes'));
   set.append(new Element('nvpair', { name: 'promotable', value: 'true' }));
   return clone;
 }
 
-function oneRuleEach(location: Element): Element[] {
+function splitByRule(location: Element): Element[] {
   const rules = location.elements('rule');
   if (rules.length < 2) return [location];
   const others = location.children.filter((child) => child.kind !== 'element' || child.name !== 'rule');

@@ -5,7 +5,7 @@ import { assignIds, withoutIds } from '../identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 
-/** An operation of a primitive hides all of its template's that have the same key. */
+/** A primitive's operation overrides all template operations with the same key. */
 export function overrideKey(op: Element): string {
   const role = op.get('role')?.replace('Master', 'Promoted') ?? 'Started';
   return `${op.get('name')} ${/^(started|unpromoted|slave)$/i.test(role) ? '' : role}`;
@@ -56,7 +56,7 @@ export function unshareOperations(editor: ConfigurationEditor, resource: Element
   remark(`${resource.id} now has its own copy of the shared operations ${reference}`);
 }
 
-/** Remove those of these operations that only repeat the template's, so that the primitive follows it again. */
+/** Remove the operations in `among` that duplicate the template's, so that the primitive inherits them again. */
 export function dropTemplateCopies(configuration: Configuration, primitive: Element, among: readonly Element[]): void {
   const [own, inherited] = [
     primitive.child('operations')?.elements('op') ?? [],

@@ -3,7 +3,7 @@ import { ANY_RESOURCE } from '../../../cib/references/mentions.js';
 import type { Configuration } from './configuration.js';
 import type { Remark } from './remove.js';
 
-/** A location's pattern is matched against the id of the outermost resource. Report where a new one changes the result. */
+/** Reports each `rsc-pattern` that matches differently when the id of the outermost resource changes. */
 export function remarkOnPatterns(configuration: Configuration, from: string, to: string, remark: Remark): void {
   for (const location of configuration.mentioning(ANY_RESOURCE)) {
     const pattern = location.get('rsc-pattern') ?? '';

@@ -12,7 +12,7 @@ import { restoreSecrets } from './hidden.js';
 import { remarkOnPatterns } from './patterns.js';
 import { hanging, type Remark, removeObjects } from './remove.js';
 
-/** Whether the same text defines an object, which then stays as it is written. */
+/** Whether the input text also defines an object. Such an object is not adjusted automatically. */
 type IsStated = (object: ConfiguredObject) => boolean;
 
 /**
@@ -23,7 +23,7 @@ type IsStated = (object: ConfiguredObject) => boolean;
 export function create(
   editor: ConfigurationEditor,
   { kind, element }: DraftObject,
-  remark: Remark = silently,
+  remark: Remark = ignoreRemark,
   isStated?: IsStated,
 ): string {
   const id = checkedId(kind, element);
@@ -53,7 +53,7 @@ export function replace(
   editor: ConfigurationEditor,
   draft: DraftObject,
   existing: ConfiguredObject,
-  remark: Remark = silently,
+  remark: Remark = ignoreRemark,
   isStated?: IsStated,
 ): string {
   const { element } = existing;
@@ -78,7 +78,7 @@ function checkedId(kind: ObjectKind, element: Element): string {
   return id;
 }
 
-const silently: Remark = () => {};
+const ignoreRemark: Remark = () => {};
 
 interface Destination {
   readonly parent: Element;
@@ -93,13 +93,13 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, dest
   const { parent, old } = destination;
   const id = idOf(kind, element);
   if (isConstraint(element)) checkConstraint(editor, id, element);
-  const held = new Set([...(old?.elements() ?? [])].map((child) => child.id));
+  const formerMembers = new Set([...(old?.elements() ?? [])].map((child) => child.id));
   const members = CONTAINERS.has(element.name) ? gatherMembers(editor, id, element, old) : new Set<string>();
   if (old) {
     editor.swap(old, element);
     releaseMembers(editor, old, members);
   } else editor.insert(parent, element);
-  for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, destination);
+  for (const member of members) if (!formerMembers.has(member)) redirectConstraints(editor, member, id, destination);
   return id;
 }
 

@@ -66,7 +66,7 @@ function remarkOnInherited(editor: ConfigurationEditor, container: ConfiguredObj
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;
 
-/** The remark on an object that was deleted because of another. */
+/** The message for an object that was deleted as a dependant. */
 export const hanging = (object: Pick<ConfiguredObject, 'kind' | 'id'>): string => `hanging ${describe(object)} deleted`;
 
 const usersOf = (editor: ConfigurationEditor, template: string): ConfiguredObject[] =>
@@ -77,7 +77,7 @@ const idsOf = (elements: readonly Element[]): string[] => elements.flatMap(({ id
 const membersOf = (element: Element): Element[] =>
   CONTAINERS.has(element.name) ? [...element.elements()].filter(({ name }) => RESOURCES_AND_TEMPLATES.has(name)) : [];
 
-/** Whether a resource is in a container that has no other. */
+/** Whether a resource is the only member of its container. */
 export function isOnlyMember(resource: Element): boolean {
   const { parent } = resource;
   if (!parent || !CONTAINERS.has(parent.name)) return false;

@@ -30,7 +30,7 @@ export function rename(
   if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
   if (object.kind === FENCING_TOPOLOGY) throw new CibError('EINVAL', 'cannot rename the fencing topology');
   if (object !== editor.find(from)) {
-    // An ACL user has the id of another object. References and the record of renames would mean that object.
+    // This ACL user shares its id with another object. References and rename records apply to that object only.
     editor.set(object.element, 'id', to);
     return [to];
   }
@@ -102,7 +102,7 @@ function renameRemoteNode(editor: ConfigurationEditor, connection: Element, to: 
   }
 }
 
-/** `clear` finds a ban by the node in its id. @returns the id afterwards */
+/** Updates the node name in a ban's id, by which `clear` finds the ban. @returns the resulting id */
 function renameBanOn(editor: ConfigurationEditor, { id, element }: ConfiguredObject, from: string, to: string): string {
   const prefix = `cli-ban-${element.get('rsc')}-on-`;
   if (id !== prefix + from || editor.ids.has(prefix + to)) return id;
@@ -111,7 +111,7 @@ function renameBanOn(editor: ConfigurationEditor, { id, element }: ConfiguredObj
 }
 
 /**
- * The ids of a move or ban contain the resource's, and later moves, `clear` and the expiry find them by that.
+ * Updates the resource name in the ids of a move or ban, because later moves, `clear` and expiry match on it.
  * @returns the ids of the constraint afterwards, and of the objects that refer to it
  */
 function renameRelocation(

@@ -10,12 +10,12 @@ function withDeletions({ renamed }: ConfigurationEditor, gone: Iterable<string>)
   return [deleted, ...renamed.map((rename) => [rename])];
 }
 
-/** A command that edits in place names the objects that it removes. */
+/** For in-place edits, which report the removed objects explicitly. */
 export const renamesOfEdit = (editor: ConfigurationEditor): Renames[] => withDeletions(editor, editor.removed);
 
 /**
- * A text or an XPath expression does not say what the user meant. An object that vanishes there counts as deleted
- * only if no other of its kind appears at the same time; otherwise it is left to the merge.
+ * Text and XPath edits do not distinguish renames from deletions. A missing object is recorded as deleted
+ * only if the edit adds no object of the same kind; otherwise the merge decides.
  */
 export function renamesOfRewrite(before: Configuration, after: Configuration, editor: ConfigurationEditor): Renames[] {
   const onlyIn = (one: Configuration, other: Configuration): ConfiguredObject[] =>

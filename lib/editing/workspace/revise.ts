@@ -15,16 +15,16 @@ import type { Workspace } from './workspace.js';
 
 /**
  * As `update`, but an object whose id alone was changed is renamed, so that references to it follow.
- * @param shown reads the text as it was before the edit
+ * @param readOriginal reads the text as it was before the edit
  * @returns a message for each side effect
  */
 export function revise(
   workspace: Workspace,
-  shown: () => readonly DraftObject[],
+  readOriginal: () => readonly DraftObject[],
   edited: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
 ): string[] {
-  const renaming = renamingIn(workspace, shown, edited);
+  const renaming = detectRename(workspace, readOriginal, edited);
   const remarks: string[] = [];
   workspace.edit((editor) => {
     let renamed: string[] = [];
@@ -33,7 +33,8 @@ export function revise(
       const { from, to } = renaming;
       remarks.push(`renamed ${describe(from)} to ${to}`);
       renamed = rename(editor, from.id, to, (text) => remarks.push(text), from.kind);
-      if (referableIds(from.element).includes(from.id)) for (const { element } of edited) follow(element, from.id, to);
+      if (referableIds(from.element).includes(from.id))
+        for (const { element } of edited) retargetReferences(element, from.id, to);
       // Bans and a remote node may have been renamed with it, and their old statements must not bring them back.
       drafts = edited.filter((draft) => !draft.isUnchanged || existingOf(editor, draft));
     }
@@ -45,28 +46,28 @@ export function revise(
   return remarks;
 }
 
-/** The only object that has vanished from the text, if exactly one new object differs from it just in ids. */
-function renamingIn(
+/** Detects a rename: exactly one object is missing, and exactly one new object equals it apart from ids. */
+function detectRename(
   configuration: Configuration,
-  shown: () => readonly DraftObject[],
+  readOriginal: () => readonly DraftObject[],
   edited: readonly DraftObject[],
 ): { readonly from: ConfiguredObject; readonly to: string } | undefined {
   const after = objectsByKey(edited);
   const appeared = [...after.values()].filter(({ id }) => !configuration.find(id));
   if (appeared.length === 0) return undefined;
-  const before = objectsByKey(shown());
+  const before = objectsByKey(readOriginal());
   const [from, ...alsoVanished] = [...before].flatMap(([key, object]) => (after.has(key) ? [] : object));
   if (!from || alsoVanished.length > 0 || from.kind === NODE) return undefined;
   const definition = withoutIds(from.element);
-  const [successor, ...rivals] = appeared.filter(
+  const [successor, ...otherCandidates] = appeared.filter(
     ({ kind, id, element }) =>
       kind === from.kind && !configuration.ids.has(id) && equal(definition, withoutIds(element)),
   );
-  return successor && rivals.length === 0 && isValidId(successor.id) ? { from, to: successor.id } : undefined;
+  return successor && otherCandidates.length === 0 && isValidId(successor.id) ? { from, to: successor.id } : undefined;
 }
 
 /** Point the references of a draft at the new id. */
-function follow(draft: Element, from: string, to: string): void {
+function retargetReferences(draft: Element, from: string, to: string): void {
   for (const element of draft.walk()) {
     if (element.name === REFERENCE && element.id === from) element.set('id', to);
     else retarget(element, from, to);

@@ -23,7 +23,7 @@ import type { Workspace } from './workspace.js';
  * keeps its XML.
  * @param part the objects that the text covers; those without a draft are removed
  * @param remark receives the side effects, once the update has succeeded
- * @param adding sets of options keep what the drafts do not name, and nodes their standby and maintenance mode
+ * @param adding keep the options that the drafts omit, and the standby and maintenance mode of nodes
  */
 export function update(
   workspace: Workspace,
@@ -54,13 +54,13 @@ export function updateThrough(
 ): Outcome {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
-  const { modern, superseded } = inSchema(editor, written, part, remark);
+  const { modern, superseded } = convertToSchema(editor, written, part, remark);
   const stated = draftsByKey({ configuration: editor, isFresh, remark }, modern);
   const drafts = [...stated.values()];
   const needsValues = Number(versionOf(editor.cib.get('validate-with'))) >= 4;
   for (const draft of drafts.filter(({ isUnchanged }) => !isUnchanged)) {
-    located(draft.line, () => restoreSecrets(editor, draft.element, draft.kind));
-    if (needsValues) located(draft.line, () => checkValues(draft));
+    withLineNumber(draft.line, () => restoreSecrets(editor, draft.element, draft.kind));
+    if (needsValues) withLineNumber(draft.line, () => checkValues(draft));
     completeIntervals(draft.element);
     reserveIds(draft.element, editor.ids);
   }
@@ -79,8 +79,8 @@ export function updateThrough(
   return { changed, remarks: [...new Set([...remarks, ...lost.map(hanging)])] };
 }
 
-/** The drafts in the terms of the CIB's schema, and the objects that they replace under another id. */
-function inSchema(
+/** Converts drafts to the CIB's schema, and lists the objects that they replace under another id. */
+function convertToSchema(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
@@ -91,10 +91,11 @@ function inSchema(
   const modern = written.flatMap((draft) => {
     const parts = draft.isUnchanged ? [draft] : modernized(draft, editor.cib.get('validate-with'), remark);
     if (parts.length > 1) {
-      const former = located(draft.line, () => numberParts(editor, draft.element, parts, ids));
+      const former = withLineNumber(draft.line, () => numberParts(editor, draft.element, parts, ids));
       for (const object of former) superseded.push(object);
-      const [was, is] = [former, parts].map((list) => list.map(({ element }) => element.id).join(' '));
-      if (was !== is) remark(`location:${draft.element.id} is stored as ${is}${was && ` instead of ${was}`}`);
+      const [oldIds, newIds] = [former, parts].map((list) => list.map(({ element }) => element.id).join(' '));
+      if (oldIds !== newIds)
+        remark(`location:${draft.element.id} is stored as ${newIds}${oldIds && ` instead of ${oldIds}`}`);
     } else if (draft.kind === LOCATION && part.length === 0 && hasFormerParts(editor, draft.element)) {
       const { id } = draft.element;
       remark(`${id}-1 and ${id}-2 still apply: delete them if location:${id} replaces them`);
@@ -147,7 +148,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     releaseMembers(editor, object.element, new Set());
     editor.detach(object.element);
   }
-  for (const draft of drafts) release(editor, draft);
+  for (const draft of drafts) releaseDroppedMembers(editor, draft);
   const former = drafts
     .flatMap((draft) => (isOptions(draft.kind) && existingOf(editor, draft)) || [])
     .sort((a, b) => positionOf(a.element) - positionOf(b.element));
@@ -155,7 +156,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
   const errors: CibError[] = [];
   for (const draft of drafts.toSorted((a, b) => a.kind.rank - b.kind.rank)) {
     try {
-      if (!isInPlace(editor, draft)) changed.push(located(draft.line, () => putOne(editor, draft, update)));
+      if (!isInPlace(editor, draft)) changed.push(withLineNumber(draft.line, () => putOne(editor, draft, update)));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       errors.push(error);
@@ -190,7 +191,7 @@ function preventCopies(editor: ConfigurationEditor, { stated, gone }: Update): v
 const isSameKind = (a: DraftObject, b: DraftObject): boolean =>
   a.kind === b.kind || [a, b].every(({ kind }) => kind === CLONE || kind === MASTER);
 
-/** Its text is unchanged, and the rest of the update has not affected its object. */
+/** Whether a draft can be skipped: its text is unchanged, and the update has not affected its object. */
 function isInPlace(editor: ConfigurationEditor, draft: PlacedDraft): boolean {
   const existing = draft.isUnchanged && existingOf(editor, draft);
   if (!existing || existing.kind !== draft.kind || editor.changed.has(existing.id)) return false;
@@ -206,12 +207,12 @@ function wantedOrder(stated: Element[], former: readonly Element[], { adding, re
   const existing = new Set(former);
   const restated = stated.filter((set) => existing.has(set));
   if (restated.every((set, at) => set === former[at]) || !areCompeting(former)) return stated;
-  const [was, is] = [former, restated].map((sets) => sets.map((set) => set.id ?? set.get('id-ref')).join(' '));
+  const [oldIds, newIds] = [former, restated].map((sets) => sets.map((set) => set.id ?? set.get('id-ref')).join(' '));
   if (!adding) {
-    remark(`the order of the option sets changes from ${was} to ${is}, which can change the effective values`);
+    remark(`the order of the option sets changes from ${oldIds} to ${newIds}, which can change the effective values`);
     return stated;
   }
-  remark(`the option sets ${was} keep their order; to reorder them, use \`edit\``);
+  remark(`the option sets ${oldIds} keep their order; to reorder them, use \`edit\``);
   let next = 0;
   return stated.map((set) => (existing.has(set) ? (former[next++] as Element) : set));
 }
@@ -226,14 +227,14 @@ function putInOrder(editor: ConfigurationEditor, sets: readonly Element[]): void
 }
 
 /** Release dropped members early, so that another container can take them regardless of statement order. */
-function release(editor: ConfigurationEditor, draft: DraftObject): void {
+function releaseDroppedMembers(editor: ConfigurationEditor, draft: DraftObject): void {
   const existing = CONTAINERS.has(draft.element.name) && existingOf(editor, draft);
   if (!existing || !isSameKind(existing, draft)) return;
   releaseMembers(editor, existing.element, new Set(draft.element.elements().map(({ id }) => id)));
 }
 
 /** Add a line number to the errors of an action. */
-function located<T>(line: number, action: () => T): T {
+function withLineNumber<T>(line: number, action: () => T): T {
   try {
     return action();
   } catch (error) {

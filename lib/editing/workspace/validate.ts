@@ -24,7 +24,10 @@ export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<strin
   return explained.length > 0 ? explained : findings.map(({ path, message }) => `${path}: ${message}`);
 }
 
-/** @throws CibError if a merged configuration is invalid and the cluster's is not. An ACL user's part of it may be. */
+/**
+ * Skips the check if `current` is invalid too, as an ACL user's partial view can be.
+ * @throws CibError if the merge makes the configuration invalid
+ */
 export async function validateMerge(current: Element, merged: Element): Promise<void> {
   if (!isKnown(merged.get('validate-with'))) return;
   const errors = await validate({ cib: merged });

@@ -51,11 +51,11 @@ export interface CheckSettings {
   readonly ignoreMissing: boolean;
   /** Deleting or renaming a running resource is an error, as in crmsh. */
   readonly refusesRunning?: boolean;
-  /** Leave out what crmsh's recorded tests cannot know: deprecations, and the state of running resources. */
+  /** Omit the findings that crmsh's regression tests do not expect: deprecations and running resources. */
   readonly isRegression?: boolean;
 }
 
-/** For front ends without user options; they are crm's defaults. */
+/** crm's default settings, for front ends without user options. */
 export const defaultChecks = (env: Environment): CheckSettings => ({
   env,
   frequency: 'always',
@@ -126,7 +126,7 @@ export async function verifyChange(
   return verdictOn(wasInvalid.size > 0 ? [] : invalid, findings, settings);
 }
 
-/** The objects of a configuration that are among these, and the resources that use one of them as a template. */
+/** The workspace's versions of the given objects, and the resources that use one of them as a template. */
 function affectedBy(objects: readonly ConfiguredObject[], { objects: all }: Workspace): ConfiguredObject[] {
   const keys = new Set(objects.map(objectKey));
   const usesTemplate = ({ element }: ConfiguredObject): boolean =>

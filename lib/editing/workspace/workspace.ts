@@ -10,7 +10,7 @@ import { revert, type Step } from './steps.js';
 
 const MAX_UNDO_STEPS = 100;
 
-/** The edits as they were on another base. */
+/** The base and the edited CIB before a rebase. */
 interface Rebase {
   readonly base: Element;
   readonly cib: Element;
@@ -21,7 +21,7 @@ type Reversal = Element | Step[] | Rebase;
 
 const isRebase = (reversal: Reversal | undefined): reversal is Rebase => reversal !== undefined && 'base' in reversal;
 
-/** The objects that an edit reported, linked to those of the edits before it. */
+/** The ids that one edit changed or removed. Reports form a linked list, newest first. */
 interface Report {
   readonly changed: Iterable<string>;
   readonly removed: Iterable<string>;
@@ -50,9 +50,9 @@ export class Workspace extends Configuration {
   /** Caches of `isChanged` and `changed`, cleared by each edit. */
   private edited: boolean | undefined = false;
   private touched: ReadonlySet<string> | undefined;
-  /** The tree that it was resumed with; never changed. */
+  /** The CIB passed to `resumed`; never modified. */
   private resumedCib: Element | undefined;
-  private read: Configuration | undefined;
+  private baseConfiguration: Configuration | undefined;
   /** The edits since the last checkpoint, and the report before them. */
   private pending: Reversal[] = [];
   private checkpointed: Report | undefined;
@@ -106,7 +106,7 @@ export class Workspace extends Configuration {
     return this.touched;
   }
 
-  /** Whether an element of `cib` equals one of `base`. It is compared again only after an edit of it. */
+  /** Whether an element of `cib` equals one of `base`. Equality is cached until the element is edited. */
   readonly isUnedited = (read: Element, element: Element): boolean => this.lookup.isCopyOf(read, element);
 
   /** Ids of objects that were removed or renamed. */
@@ -128,11 +128,11 @@ export class Workspace extends Configuration {
    * @param cib the edits as they apply to that base, or the base itself; the workspace owns it from now on
    */
   rebase(base: Element, cib: Element, renames: Renames): void {
-    const back = { base: this.current, cib: this.cib };
+    const previous = { base: this.current, cib: this.cib };
     const [lastDone, lastUndone] = [this.checkpoints.at(-1), this.undone.at(-1)];
     for (const reversals of this.pending.length > 0 ? [this.pending] : [lastDone?.reversals, lastUndone?.reversals]) {
       // Consecutive rebases need only the undo data of the first.
-      if (!isRebase(reversals?.at(-1))) reversals?.push(back);
+      if (!isRebase(reversals?.at(-1))) reversals?.push(previous);
     }
     this.moveTo({ base, cib });
     this.report = { changed: [], removed: [], renames: [renames], isRebase: true, earlier: this.report };
@@ -143,7 +143,7 @@ export class Workspace extends Configuration {
 
   private moveTo({ base, cib }: Rebase): void {
     this.current = base;
-    this.read = undefined;
+    this.baseConfiguration = undefined;
     this.lookup = new Lookup(cib);
   }
 
@@ -159,7 +159,7 @@ export class Workspace extends Configuration {
   }
 
   /**
-   * As `edit`, at the cost of the change alone: for commands of which a script may have thousands.
+   * Like `edit`, but without copying the configuration, for commands that a script may run thousands of times.
    * `change` must not touch an element of the configuration except through the editor's methods.
    */
   editInPlace(change: Change): void {
@@ -270,8 +270,8 @@ export class Workspace extends Configuration {
 
   /** Whether an object still equals its version in the base. */
   private equalsBase(id: string): boolean {
-    this.read ??= new Configuration(this.base);
-    const [before, now] = [this.read.find(id)?.element, this.find(id)?.element];
+    this.baseConfiguration ??= new Configuration(this.base);
+    const [before, now] = [this.baseConfiguration.find(id)?.element, this.find(id)?.element];
     return before !== undefined && now !== undefined && before.parent?.id === now.parent?.id && equal(before, now);
   }
 

@@ -14,7 +14,7 @@ import { agentSpec, configuredId, hostsOf, type Survey } from '../survey.js';
 const OCF_NOT_INSTALLED = '5';
 
 export function* checkAgents({ cluster, facts }: Survey): Iterable<HealthFinding> {
-  // Without the status, since a failed probe already bans the resource from the node.
+  // Ignore the status, in which a failed probe would ban the resource from the node and hide the problem.
   const located = schedule(cluster.cib, { now: cluster.run.now, locationOnly: true });
   const primitives = new Map([...primitivesOf(located)].filter(runsOnHost).map((each) => [configuredId(each), each]));
   for (const host of hostsOf(located)) {
@@ -61,7 +61,7 @@ export function* checkDrill({ facts }: Survey): Iterable<HealthFinding> {
   }
 }
 
-/** Connections are built in, and a bundle's primitive has its agent in the image. */
+/** False for remote connections, which are built in, and for a bundle's primitive, whose agent is in the image. */
 export const runsOnHost = (primitive: Primitive): boolean =>
   !primitive.isRemoteConnection && !(bundleOf(primitive) && cloneOf(primitive));
 

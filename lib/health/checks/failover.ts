@@ -32,7 +32,7 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
     const { node } = consequence.failure;
     const losesQuorum = membership?.essential.includes(node) && cluster.options.noQuorumPolicy !== 'ignore';
     const isUnfenceable = consequence.unfenced.includes(node) && !canFence(fencingPlan(survey, node));
-    // The checks of quorum and of fencing report these.
+    // The quorum and fencing checks already report these cases.
     if (losesQuorum || isUnfenceable) continue;
     const outages = outagesIn(consequence);
     if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);

@@ -21,7 +21,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
     const found = [...checkSbd(survey, plan)];
     yield* found;
     const hasError = problems.some(({ node, state }) => node === name && state === 'error');
-    if (canFence(plan) && found.length === 0 && !hasError) yield* ready(survey, plan);
+    if (canFence(plan) && found.length === 0 && !hasError) yield* reportReadiness(survey, plan);
   }
 }
 
@@ -50,8 +50,11 @@ function* checkDevices({ cluster, fencers, facts }: Survey): Iterable<HealthFind
   }
 }
 
-/** Only what was observed counts as ready; the rest is reported as not checked. */
-function* ready({ facts }: Survey, { target: node, effective, watchdog }: FencingPlan): Iterable<HealthFinding> {
+/** Reports fencing as ready only if a node has verified it, and otherwise as not checked. */
+function* reportReadiness(
+  { facts }: Survey,
+  { target: node, effective, watchdog }: FencingPlan,
+): Iterable<HealthFinding> {
   const steps = effective?.filter(({ device }) => isolates(device));
   const unproven = steps?.find(({ provenOn }) => provenOn.length === 0);
   if (unproven && facts.size > 0) {

@@ -21,7 +21,7 @@ export function* checkSbd(survey: Survey, plan: FencingPlan): Iterable<HealthFin
     yield finding('not-checked', 'cannot check fencing: the state of sbd on this node is unknown', { node });
     return;
   }
-  // A remote node counts as self-fencing only while pacemaker-remoted checks the rest itself.
+  // Skip remote nodes: they count as self-fencing only while pacemaker-remoted runs these checks itself.
   if (sbd.active && membersOf(survey.cluster).some(({ name }) => name === node)) yield* checkMonitoring(plan, sbd);
 }
 

@@ -1,4 +1,4 @@
-/** Asks the agents of this node, with `validate-all` only, whether the resources that run elsewhere could start here. */
+/** Runs `validate-all` on this node, to check whether resources that run elsewhere could start here. */
 import { existsSync } from 'node:fs';
 import { join, normalize } from 'node:path';
 import { parameters } from '../../../cib/cluster/meta.js';
@@ -25,7 +25,7 @@ export async function drill(cluster: Cluster, name: string, env: Environment): P
   const running = new Set(
     [...primitivesOf(cluster)].filter((each) => each.activeNodes.some((node) => node.name === name)).map(configuredId),
   );
-  // Without the status, since a failed probe already bans the resource from the node.
+  // Ignore the status, in which a failed probe would ban the resource from the node and hide the problem.
   const located = schedule(cluster.cib, { now: cluster.run.now, locationOnly: true });
   const node = located.nodes.find((each) => each.name === name);
   const primitives = new Map([...primitivesOf(located)].filter(runsOnHost).map((each) => [configuredId(each), each]));
@@ -34,7 +34,7 @@ export async function drill(cluster: Cluster, name: string, env: Environment): P
   const results: DrillResult[] = [];
   for (const [resource, primitive] of primitives) {
     if (!node || running.has(resource) || primitive.agent.class !== 'ocf' || !mayRun(primitive, node)) continue;
-    // An administrator may be working on it, and validation is not free of side effects.
+    // An administrator may be working on the resource, and validation can have side effects.
     if (isInMaintenance || unmanaged.has(resource)) {
       results.push({ resource, verdict: 'unchecked', reason: 'it is unmanaged or in maintenance mode' });
       continue;
@@ -71,7 +71,7 @@ async function validate(primitive: Primitive, node: Node, env: Environment): Pro
     kindOf(each).addMeta(each, (name, value) => values.set(name, value));
   values.set('CRM_meta_on_node', node.name).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));
   values.set('crm_feature_set', FEATURE_SET);
-  // With replication, its validation edits postgresql.conf; older releases do so at every check level.
+  // With replication, pgsql's validate-all edits postgresql.conf; older releases do so at every check level.
   if (type === 'pgsql') values.set('rep_mode', 'none');
   const [action, instance] = ['validate-all', configuredId(primitive)];
   const operation = { action, instance, parameters: values, timeoutMs: VALIDATE_TIMEOUT_MS };
@@ -101,7 +101,7 @@ async function validate(primitive: Primitive, node: Node, env: Environment): Pro
 const mountPointOf = (primitive: Primitive, node: Node): string | undefined =>
   agentSpec(primitive) === 'ocf:heartbeat:Filesystem' ? parameters(primitive, node).get('directory') : undefined;
 
-/** Another mount provides only the images and directories inside it. */
+/** Whether a resource may provide a device. A Filesystem resource provides only paths below its mount point. */
 const mayHold = (provider: Primitive, device: string, node: Node): boolean =>
   mountPointOf(provider, node) === undefined || isInside(device, provider, node);
 

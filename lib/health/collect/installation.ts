@@ -19,7 +19,10 @@ export async function stackVersions(context: SetupContext): Promise<StackVersion
   return { manager: pacemaker?.split('\n')[0] ?? PRODUCT_BUILD, corosync: /version '([^']+)'/.exec(stdout)?.[1] };
 }
 
-/** Agents rarely raise the version in their metadata. A compiled one has no digest: it differs between architectures. */
+/**
+ * Identifies an agent by digest, because metadata versions are rarely updated. Undefined for binaries, which differ
+ * between architectures.
+ */
 export function scriptDigest(file: string): string | undefined {
   try {
     const content = statSync(file).size <= MAX_SCRIPT_BYTES ? readFileSync(file) : undefined;

@@ -96,7 +96,7 @@ async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise
   }
 }
 
-/** The basic checks report a corosync.conf that cannot be read. */
+/** Undefined if corosync.conf is unreadable, which the basic checks report. */
 function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
   try {
     return votesIn(readCorosyncConf(env));

@@ -25,7 +25,7 @@ export function mayProvide(
   return !isAddress && ![ROUTING, INTERFACE, PROVIDES_NOTHING].some((kind) => kind.test(provider));
 }
 
-/** The primitives that it depends on through groups, colocations and orderings. */
+/** A primitive's transitive dependencies through groups, colocations and orderings. */
 export function predecessorsOf(primitive: Primitive): Primitive[] {
   const { orderings } = primitive.cluster;
   const found = new Set<Resource>([primitive]);

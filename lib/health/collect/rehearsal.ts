@@ -1,4 +1,4 @@
-/** Asks the local fencer about every other node, with `monitor`, `list` and `status` only. */
+/** Tests the local fence devices against every other node, using only `monitor`, `list` and `status`. */
 import { WATCHDOG_ID } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../clients/fencer/fencer.js';

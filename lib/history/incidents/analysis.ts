@@ -23,7 +23,7 @@ import { Replays } from './replay/replays.js';
 import { restartsIn } from './restarts.js';
 import { Transitions } from './transitions.js';
 
-/** The middle of a longer chain is omitted. */
+/** The maximum length of a causal chain. The middle of a longer chain is omitted. */
 const MAX_LINKS = 6;
 const PLANNED: ReadonlySet<Cause['kind']> = new Set(['commit', 'time', 'join', 'shutdown', 'cleanup']);
 const NEVER = Number.POSITIVE_INFINITY;
@@ -47,7 +47,7 @@ interface ClassifiedOutage {
   readonly isFenceDevice: boolean;
 }
 
-/** Calls of its methods must not overlap. */
+/** Not safe for concurrent use: await each method call before the next. */
 export class Analysis {
   private readonly evidence: Evidence;
   private readonly outages: readonly Outage[];
@@ -200,7 +200,10 @@ export class Analysis {
     return downtimeOf(start, until, await this.spansOf(outage), detection, isEndExact, downSince);
   }
 
-  /** Scheduler inputs show the operations of a node without a log, but the inputs that it saved as DC are missing. */
+  /**
+   * Whether the resource may have run on a node whose log is missing. Scheduler inputs normally show that node's
+   * operations, but the inputs that it saved as DC are missing too.
+   */
   private mayHaveRunUnseen({ onset, start }: Outage, end: Operation): boolean {
     const { unobservedNodes, facts } = this.evidence;
     if (unobservedNodes.length === 0 || onset.kind !== 'action') return false;

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
-import { eraseCib, keepCopy } from '../../clients/node/wipe.js';
+import { backUp, eraseCib } from '../../clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../corosync/document.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../editing/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../editing/make.js';
@@ -159,7 +159,7 @@ const copyStep = (setup: Setup, name: InitStage): Step => ({
   name,
   isDone: () => isClusterActive(setup),
   run: async () =>
-    reportBackup(setup, setup.context.host, await keepCopy(accessTo(setup), setup.context.now().getTime())),
+    reportBackup(setup, setup.context.host, await backUp(accessTo(setup), setup.context.now().getTime())),
 });
 
 async function makeKey({ context, hosts, runner, confirm }: Setup, path: string, bytes: number): Promise<void> {

@@ -3,7 +3,7 @@ import { topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { withoutScheduled } from '../../../lib/editing/settings/assign.js';
+import { withoutRuleBased } from '../../../lib/editing/settings/assign.js';
 import type { ResourceJob } from '../job.js';
 import { changeElement, findConfigured } from './element.js';
 import { changeAndReleaseHolds } from './holds.js';
@@ -42,7 +42,7 @@ async function deleteFrom(change: AttributeChange, target: Resource, cib: Elemen
   const { setId, name } = attribute;
   const id = withoutInstance(target.id);
   const matches = await search(change, id, attribute);
-  const [found, ...others] = matches.length > 1 ? withoutScheduled(findConfigured(cib, target), matches) : matches;
+  const [found, ...others] = matches.length > 1 ? withoutRuleBased(findConfigured(cib, target), matches) : matches;
   if (others.length > 0) throw new CibError('ENOTUNIQ');
   if (!found) return new CibError('ENXIO');
   const selection =

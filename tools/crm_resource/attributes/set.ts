@@ -3,7 +3,7 @@ import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { plainPairs, setForModify, unusedId, withoutScheduled } from '../../../lib/editing/settings/assign.js';
+import { plainPairs, setForModify, unusedId, withoutRuleBased } from '../../../lib/editing/settings/assign.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
@@ -90,7 +90,7 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
   for (const target of await selectTargets(setting, resource, top)) {
     const matches = await search(setting, withoutInstance(target.id), attribute);
     const isNamed = attribute.setId !== undefined || attribute.pairId !== undefined;
-    const found = isNamed ? matches : withoutScheduled(findConfigured(setting.cib, target), matches);
+    const found = isNamed ? matches : withoutRuleBased(findConfigured(setting.cib, target), matches);
     if (found.length > 1) throw new CibError('ENOTUNIQ');
     const planned = plan(setting, target, found[0]);
     try {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { NODE_PATHS } from '../../../../lib/clients/node/access.js';
-import { eraseCib, keepCopy } from '../../../../lib/clients/node/wipe.js';
+import { backUp, eraseCib } from '../../../../lib/clients/node/wipe.js';
 import type { Setup } from '../../../../lib/hosts/setup.js';
 import { sshRunner } from '../../../../lib/hosts/ssh.js';
 import { accessTo as accessByCommands } from '../../../../lib/hosts/ssh-access.js';
@@ -19,7 +19,7 @@ const runner = sshRunner({ self: [], env, users: [], disabled: true, interactive
 const listed = await accessByCommands({ runner } as Setup).list(join(directory, 'cib'));
 t.same(listed.toSorted(), (await node.list(NODE_PATHS.state)).toSorted(), 'crm and pcsd list alike');
 
-const copy = join(directory, (await keepCopy(node, 0)) as string, NODE_PATHS.state);
+const copy = join(directory, (await backUp(node, 0)) as string, NODE_PATHS.state);
 await eraseCib(node);
 t.same(
   ['cib.xml', 'cib.auto.1/cib.xml'].map((name) => readFileSync(join(copy, name), 'utf8')),
