@@ -15,7 +15,7 @@ export const SMALL_RESERVATIONS = {
   MIMALLOC_ARENA_RESERVE: '32MiB',
 };
 
-/** Caps the heap. Only for the moment until a process restarts itself (build/bun/restart.js), which removes it. */
+/** Caps the heap during start-up. The process removes the cap when it re-executes itself (build/bun/restart.js). */
 export const HEAP_CAP = { BUN_JSC_markedBlockCageSizeInMB: '64' };
 
 export function isOvercommitStrict(): boolean {

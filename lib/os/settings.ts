@@ -49,14 +49,14 @@ export function readDaemonSettings(
   env: Environment,
   now: () => number,
 ): DaemonSettings | UsageOutput {
-  const given = readDaemonOptions(name, OPTIONS, args);
-  if ('text' in given) return given;
-  const port = given.value('port');
+  const options = readDaemonOptions(name, OPTIONS, args);
+  if ('text' in options) return options;
+  const port = options.value('port');
   if (port !== undefined && (!/^\d+$/.test(port) || Number(port) > 0xffff))
     return { text: `${name}: invalid port ${port}\n`, status: 64 };
   return {
-    ...openNodeLog(name, env, now, { file: given.value('logfile'), isVerbose: given.has('verbose') }),
-    standAlone: given.has('stand-alone'),
+    ...openNodeLog(name, env, now, { file: options.value('logfile'), isVerbose: options.has('verbose') }),
+    standAlone: options.has('stand-alone'),
     port: port === undefined ? undefined : Number(port),
   };
 }

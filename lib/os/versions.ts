@@ -19,7 +19,10 @@ export const PROTOCOL_VERSIONS: VersionRange =
 /** The protocol between nodes of release 0.1.0. */
 export const UNVERSIONED: VersionRange = { min: 0, max: 0 };
 
-/** Raised when an older build would misread the CIB directory, drafts or labs. Files without one have 1 or 2. */
+/**
+ * Incremented when an older build would misread the CIB directory, drafts or labs. Unversioned files are in format 1 or
+ * 2.
+ */
 export const STORE_FORMAT = 2;
 
 export const rangeText = ({ min, max }: VersionRange): string => (min === max ? `${min}` : `${min}-${max}`);

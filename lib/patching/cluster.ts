@@ -27,7 +27,7 @@ export async function attempt<Value>(operation: Promise<Value>): Promise<Value |
 }
 
 export class ClusterAccess {
-  /** The node that answered last; at first this one. */
+  /** The node that answered the last query; initially the local node. */
   private contactNode: Host;
   private members: readonly string[];
 
@@ -56,7 +56,7 @@ export class ClusterAccess {
   }
 
   /**
-   * The nodes without which there is no quorum, and those that lack the quorum device's vote while others have it.
+   * Finds the nodes that quorum depends on, and the nodes that lack the quorum device's vote while others have it.
    * @throws CibError unless Corosync runs on the node that answered last
    */
   async votes(cluster: Cluster): Promise<{ essential: string[]; withoutDeviceVote: string[] }> {

@@ -58,7 +58,7 @@ export class Job {
     this.line = 1;
   }
 
-  /** @returns also the lines of output since the last call @throws CibError */
+  /** @returns the job's state, and its output since the last call @throws CibError */
   async inspect(): Promise<{ state: JobState; isSameBoot: boolean; isShutdownScheduled: boolean; output: string[] }> {
     const text = await must(this.setup, this.host, ['sh', '-c', INSPECT, 'sh', this.name, String(this.line)]);
     const [locked, result = '', unmarked, unscheduled, ...output] = text.split('\n');

@@ -11,7 +11,7 @@ import { absentMembers, attributePair, isUp, obstacle, pairIn } from './nodes.js
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
-import { isPrimaryOn, NOT_PROBED, type Readiness, replicatedIn, unready } from './replicas/readiness.js';
+import { isPrimaryOn, NOT_PROBED, type Readiness, replicatedServices, unready } from './replicas/readiness.js';
 import { baselineOf, isDisabled, missingInstances, outages, scoreDelayMs, servicesOf, shortfalls } from './services.js';
 
 /** The result of the command in this run: `none` also if it was killed. */
@@ -23,7 +23,7 @@ export interface HostState {
   readonly job: JobState;
   /** The node has not booted since the command succeeded. */
   readonly awaitsReboot: boolean;
-  /** For example by `shutdown -r +1`. The node would then leave during another node's turn. */
+  /** A shutdown is scheduled, as by `shutdown -r +1`. It could take the node down during another node's turn. */
   readonly isShutdownScheduled?: boolean;
 }
 
@@ -94,40 +94,44 @@ const AWAITED: Readonly<Record<Action, string>> = {
 const act = (action: Action): Decision => ({ kind: 'act', action });
 const wait = (reason: string): Decision => ({ kind: 'wait', reason });
 
-export function advance(state: TurnState, seen: Observation): { state: TurnState; effect: Effect } {
-  if (seen.host?.job === 'running' && state.former) {
-    const running = { ...state, hasRun: true, stepSince: seen.now };
+export function advance(state: TurnState, observation: Observation): { state: TurnState; effect: Effect } {
+  if (observation.host?.job === 'running' && state.former) {
+    const running = { ...state, hasRun: true, stepSince: observation.now };
     return { state: running, effect: { kind: 'wait', reason: AWAITED.run } };
   }
-  return apply({ stepSince: seen.now, ...state }, decide(state, seen), seen);
+  return apply({ stepSince: observation.now, ...state }, decide(state, observation), observation);
 }
 
-function apply(given: TurnState, decision: Decision, seen: Observation): { state: TurnState; effect: Effect } {
-  const { now } = seen;
-  const state = { ...given, heldSince: undefined };
+function apply(
+  previous: TurnState,
+  decision: Decision,
+  observation: Observation,
+): { state: TurnState; effect: Effect } {
+  const { now } = observation;
+  const state = { ...previous, heldSince: undefined };
   switch (decision.kind) {
     case 'begin':
       return { state: { ...state, former: decision.former, stepSince: now }, effect: decision };
     case 'act': {
       const { action } = decision;
-      if (action === state.lastAction) return apply(state, wait(AWAITED[action]), seen);
-      assertSafe(action, state, seen);
+      if (action === state.lastAction) return apply(state, wait(AWAITED[action]), observation);
+      assertSafe(action, state, observation);
       const hasRun = state.hasRun || action === 'run';
       return { state: { ...state, lastAction: action, hasRun, stepSince: now }, effect: decision };
     }
     case 'hold': {
-      const { heldSince = now } = given;
-      if (now - heldSince >= decision.ms) return apply(state, decision.next, seen);
+      const { heldSince = now } = previous;
+      if (now - heldSince >= decision.ms) return apply(state, decision.next, observation);
       return { state: { ...state, heldSince }, effect: { kind: 'wait', reason: decision.reason } };
     }
     case 'roll back':
-      return advance({ ...state, isAborted: true, failure: decision.failure, stepSince: now }, seen);
+      return advance({ ...state, isAborted: true, failure: decision.failure, stepSince: now }, observation);
     case 'wait': {
       const { reason, isDraining } = decision;
       if (now - (state.stepSince ?? now) < state.timeoutMs) return { state, effect: { kind: 'wait', reason } };
       const timeout = `timed out after ${state.timeoutMs / 1000} s waiting for ${reason}`;
       const failure = state.failure ? `${state.failure}; then ${timeout}` : timeout;
-      return apply(state, { kind: isDraining ? 'roll back' : 'fail', failure }, seen);
+      return apply(state, { kind: isDraining ? 'roll back' : 'fail', failure }, observation);
     }
     default:
       return { state, effect: decision };
@@ -142,7 +146,7 @@ function assertSafe(action: Action, { node: name, former }: TurnState, { cluster
     assert(!node.online && host?.stack === 'stopped', 'only a stopped node is patched or rebooted');
 }
 
-/** An observation in which everything could be reached. */
+/** An observation in which both the cluster and the host were reachable. */
 interface View {
   readonly cluster: Cluster;
   readonly node: Node;
@@ -151,8 +155,8 @@ interface View {
   readonly essential: readonly string[] | undefined;
 }
 
-function decide(state: TurnState, seen: Observation): Decision {
-  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = seen;
+function decide(state: TurnState, observation: Observation): Decision {
+  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = observation;
   if (!cluster) return wait('a node that answers for the cluster');
   const node = cluster.nodes.find(({ name }) => name === state.node);
   if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };
@@ -197,10 +201,13 @@ function check(view: View): Decision {
   return { kind: 'begin', former };
 }
 
-/** Any replica may be the one that the cluster promotes. Undefined if all are ready to take over from this node. */
+/**
+ * Waits until all replicas are ready to take over from this node, since the cluster may promote any of them. Undefined
+ * once they are ready.
+ */
 function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefined {
   const problem = unready(
-    replicatedIn(cluster).filter((each) => isPrimaryOn(each, node.name)),
+    replicatedServices(cluster).filter((each) => isPrimaryOn(each, node.name)),
     readiness,
   );
   return problem ? wait(`the replicas: ${problem}`) : undefined;
@@ -209,7 +216,7 @@ function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefin
 /** Lifts the ban on promotion once this node's replicas are ready. If they are not, an aborted turn keeps the ban. */
 function liftBans(view: View, former: FormerState, aborted: Decision | undefined): Decision {
   const { cluster, node, readiness } = view;
-  const problem = unready(replicatedIn(cluster), readiness, node.name) ?? uncheckedReplica(view, former);
+  const problem = unready(replicatedServices(cluster), readiness, node.name) ?? uncheckedReplica(view, former);
   const next = problem ? aborted : act('unban');
   if (!next) return wait(`the replicas: ${problem}`);
   return { kind: 'hold', ms: scoreDelayMs(cluster), reason: 'the monitors to confirm the replicas', next };
@@ -218,7 +225,7 @@ function liftBans(view: View, former: FormerState, aborted: Decision | undefined
 /** Describes a replica that cannot be checked yet, but could be promoted as soon as it starts or gets a score. */
 function uncheckedReplica({ cluster, node }: View, { baseline }: FormerState): string | undefined {
   const all = servicesOf(cluster);
-  for (const { service } of replicatedIn(cluster)) {
+  for (const { service } of replicatedServices(cluster)) {
     const instances = all.get(service) ?? [];
     const only = new Map([[service, instances]]);
     if (missingInstances(baseline, only).length > 0) return `${service} lacks an instance`;
@@ -229,7 +236,7 @@ function uncheckedReplica({ cluster, node }: View, { baseline }: FormerState): s
   return undefined;
 }
 
-/** Undefined once the node has left the cluster. */
+/** The next step in draining and stopping the node; undefined once it has left the cluster. */
 function removeFromService(view: View, { baseline }: FormerState): Decision | undefined {
   const { cluster, node, host, essential } = view;
   // The permanent attribute also keeps resources away if the cluster starts at boot.

@@ -14,7 +14,7 @@ import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
 import { addressOf, exemption, isUp, obstacle, onlineMembers } from './nodes.js';
 import { planOrder, planText } from './plan.js';
-import { digestOf, newRecord, type Patch, type PatchRecord, recordIn, resumed } from './record.js';
+import { digestOf, newRecord, type Patch, type PatchRecord, readRecord, resumed } from './record.js';
 import { checkReplicas } from './replicas/probe.js';
 import { type Run, turnStep } from './turn.js';
 
@@ -39,7 +39,7 @@ export async function patchCluster(setup: Setup, { patch, timeoutSeconds }: Patc
   const plan = async (lock: ClusterLock): Promise<Step[]> => {
     // The previous owner of the lock may have changed the record.
     const current = await readCluster(access);
-    const record = patch ? await prepare(setup, access, current, patch, ownNode) : recordIn(current.cib);
+    const record = patch ? await prepare(setup, access, current, patch, ownNode) : readRecord(current.cib);
     if (!record) {
       setup.note('No patch run is unfinished');
       return [];
@@ -60,7 +60,7 @@ export async function patchCluster(setup: Setup, { patch, timeoutSeconds }: Patc
 
 /** The nodes to patch. A remote node whose turn has begun is among them, although its connection is disabled. */
 function targetsOf({ context }: Setup, cluster: Cluster): Node[] {
-  const record = recordIn(cluster.cib);
+  const record = readRecord(cluster.cib);
   const isLab = runsInLab(context);
   const isBeingPatched = ({ name, kind }: Node) =>
     !isLab && kind === 'remote' && record?.former && record.pending[0] === name;
@@ -72,13 +72,16 @@ async function checkHosts(setup: Setup, cluster: Cluster, isReboot: boolean): Pr
   const nodes = new Map(targetsOf(setup, cluster).map((node) => [node.name, node]));
   const results = await onEach([...nodes.keys()], (name) => checkHost(setup, nodes.get(name) as Node, isReboot));
   // A node that is out of service must be able to return even if another has been lost.
-  const isResumed = recordIn(cluster.cib) !== undefined;
+  const isResumed = readRecord(cluster.cib) !== undefined;
   for (const result of results) if (!result.ok && !(isResumed && result.error.code === 'ENOTCONN')) throw result.error;
   if (isLab(setup.context.env)) return undefined;
   return results.find((result) => result.ok && result.value === hostname())?.node;
 }
 
-/** Another node reboots this one and finishes the run, after this login and its forwarded SSH agent have ended. */
+/**
+ * Checks that the other nodes can log in everywhere without a forwarded SSH agent. One of them must reboot the local
+ * node and finish the run, and the agent is lost in that reboot.
+ */
 async function checkSuccessors(setup: Setup, cluster: Cluster, ownNode: string): Promise<void> {
   const addresses = targetsOf(setup, cluster)
     .filter((node) => isUp(node) || node.name === ownNode)
@@ -114,7 +117,7 @@ async function prepare(
   for (const node of cluster.nodes.filter((each) => !targets.includes(each)))
     note(`Skipping ${node.name}: ${exemption(node, runsInLab(context))}`);
   if (isLab(context.env)) note('The nodes of this lab share this host: the command runs here, once for each node');
-  const earlier = recordIn(cluster.cib);
+  const earlier = readRecord(cluster.cib);
   const { ready = new Map<string, string>() } = patch;
   const begun = earlier ? resumed(earlier, patch, context.now(), names) : newRecord(patch, context.now(), names);
   const record = { ...begun, ready: [...ready.keys()] };
@@ -169,7 +172,7 @@ const advice = ({ pending: [node], former }: PatchRecord): string[] => [
 /** Lines that describe the unfinished run. */
 export async function patchStatus(setup: Setup): Promise<string[]> {
   const cluster = await readCluster(new ClusterAccess(setup));
-  const record = recordIn(cluster.cib);
+  const record = readRecord(cluster.cib);
   if (!record) return ['No patch run is unfinished'];
   const locks = await onEach(onlineMembers(cluster), (node) => lockOwner(setup, node));
   const [first] = locks;

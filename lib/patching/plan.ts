@@ -12,7 +12,7 @@ const MAX_SIMULATED_TURNS = 64;
 /** Simulated turns times resources: a large cluster gets a shorter search. */
 const MAX_SEARCH_SIZE = 6400;
 const OBSTACLE_COST = 1_000_000;
-/** Less than one interruption. */
+/** The penalty for not patching the driving node last. An interruption costs 1. */
 const EARLY_DRIVER_COST = 0.5;
 const INTERRUPTING: ReadonlySet<Verb> = new Set(['Stop', 'Move', 'Restart', 'Recover', 'Demote', 'Re-promote']);
 

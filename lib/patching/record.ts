@@ -57,7 +57,7 @@ export const recordXml = (record: PatchRecord): Element =>
   ]);
 
 /** @throws CibError `EINVAL` */
-export function recordIn(cib: Element): PatchRecord | undefined {
+export function readRecord(cib: Element): PatchRecord | undefined {
   const set = cib.child('configuration')?.child('crm_config')?.child('cluster_property_set', RECORD);
   const text = set?.child('nvpair', `${RECORD}-record`)?.get('value');
   if (text === undefined) return undefined;
@@ -85,8 +85,8 @@ function parse(text: string): PatchRecord | undefined {
 }
 
 /**
- * The record with which to continue. Removed nodes are dropped and new ones come last. Another command has not run
- * on any node yet, so it starts over, beginning with the node whose turn it is.
+ * The record for a resumed run. Removed nodes are dropped and new nodes come last. If the command has changed,
+ * the run starts over on all nodes, beginning with the node that was in progress.
  */
 export function resumed(record: PatchRecord, patch: Patch, now: Date, nodes: readonly string[]): PatchRecord {
   const base = record.digest === digestOf(record.id, patch) ? record : newRecord(patch, now, record.pending);

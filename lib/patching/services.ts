@@ -85,7 +85,7 @@ export interface Redundancy {
   readonly score: number;
 }
 
-/** By service. To keep the record small, it leaves out those that simply run once. */
+/** The redundancy of each service. To keep the record small, services with one unpromoted instance are omitted. */
 export type Baseline = readonly (readonly [service: string, redundancy: Redundancy])[];
 
 const RUNS_ONCE: Redundancy = { active: 1, promoted: 0, replicas: 0, score: 0 };

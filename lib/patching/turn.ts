@@ -55,14 +55,14 @@ export function turnStep(run: Run, node: Node, position: string): Step {
   return {
     async run() {
       // The state machine has a deadline for each action, and none for the command.
-      await waitUntil(run.setup, stepperOf(run, node, progress), Infinity, OBSERVATION_INTERVAL_MS);
+      await waitUntil(run.setup, createStepper(run, node, progress), Infinity, OBSERVATION_INTERVAL_MS);
       progress(run.patch ? 'done' : 'back in service');
     },
   };
 }
 
 /** Each call of the result advances the state machine once, and returns undefined when the turn has ended. */
-function stepperOf(run: Run, node: Node, progress: Progress): () => Promise<string | undefined> {
+function createStepper(run: Run, node: Node, progress: Progress): () => Promise<string | undefined> {
   const { setup, patch, record } = run;
   const job = new Job(setup, addressOf(node), 'command', record.id);
   let state: TurnState = {
@@ -74,11 +74,12 @@ function stepperOf(run: Run, node: Node, progress: Progress): () => Promise<stri
   };
   let awaited = '';
   return async () => {
-    const seen = await observe(run, node, job, progress);
-    const readiness = seen.cluster && (await probeReplicas(setup, seen.cluster, [node.name], readyCommands(run)));
+    const observation = await observe(run, node, job, progress);
+    const readiness =
+      observation.cluster && (await probeReplicas(setup, observation.cluster, [node.name], readyCommands(run)));
     // After Ctrl-C, every node looks unreachable.
     setup.interruption.check();
-    const { state: next, effect } = advance(state, { ...seen, readiness });
+    const { state: next, effect } = advance(state, { ...observation, readiness });
     if (next.failure && !state.failure) progress(`${next.failure}; returning the node to service`);
     state = next;
     if (effect.kind === 'wait') {
@@ -87,7 +88,7 @@ function stepperOf(run: Run, node: Node, progress: Progress): () => Promise<stri
       return awaited;
     }
     if (effect.kind === 'fail') throw new CibError('EIO', `Cannot patch ${node.name}: ${effect.failure}`);
-    const cluster = seen.cluster as Cluster;
+    const cluster = observation.cluster as Cluster;
     await run.lock.take(onlineMembers(cluster));
     for (const { id } of effect.kind === 'end' ? bansOn(cluster, node.name) : [])
       progress(`a replica is not known to be ready, so ${id} stays; when it is, run 'crm configure delete ${id}'`);
@@ -99,7 +100,7 @@ function stepperOf(run: Run, node: Node, progress: Progress): () => Promise<stri
   };
 }
 
-/** The host comes first: the CIB is then at least as recent as the state of its services. */
+/** Reads the host before the CIB, so that the CIB is at least as recent as the service states. */
 async function observe({ setup, access }: Run, node: Node, job: Job, progress: Progress): Promise<Observation> {
   const result = await attempt(job.inspect());
   for (const line of result?.output ?? []) progress(`| ${line}`);
@@ -151,7 +152,7 @@ async function perform(run: Run, action: Action, { cluster, node, job, former }:
   switch (action) {
     case 'drain':
       await access.setStandby(name, 'forever', 'on');
-      // It would override the permanent one.
+      // A transient standby attribute would override the permanent attribute.
       if (attributePair(cluster.cib, name, 'standby', 'reboot')) await access.setStandby(name, 'reboot', null);
       return;
     case 'disconnect':
@@ -200,13 +201,13 @@ async function handOver(run: Run, cluster: Cluster, { command }: Patch): Promise
     '--',
     command,
   ]);
-  const follow = async (): Promise<string | undefined> => {
+  const relayOutput = async (): Promise<string | undefined> => {
     const { state, output } = await job.inspect();
     for (const line of output) setup.note(`${successor}: | ${line}`);
     return state === 'running' ? state : undefined;
   };
   run.isHandedOver = true;
-  await waitUntil(setup, follow, Infinity, OBSERVATION_INTERVAL_MS);
+  await waitUntil(setup, relayOutput, Infinity, OBSERVATION_INTERVAL_MS);
   run.isHandedOver = false;
   throw new CibError('EIO', `${successor} stopped before it had rebooted this node`);
 }

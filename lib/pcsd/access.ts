@@ -59,9 +59,9 @@ export function isAllowed({ name, groups }: User, level: AccessLevel, settings: 
 
 /** The permissions in `pcs_settings.conf`, or the default if the file does not exist. */
 export const effectivePermissions = (settings: string | undefined): readonly Permission[] =>
-  settings === undefined ? DEFAULT : permissionsIn(settings);
+  settings === undefined ? DEFAULT : parsePermissions(settings);
 
-function permissionsIn(text: string): readonly Permission[] {
+function parsePermissions(text: string): readonly Permission[] {
   const settings = parseJson(text) as { permissions?: { local_cluster?: unknown } } | undefined;
   const found = settings?.permissions?.local_cluster;
   return Array.isArray(found) ? found.filter((entry): entry is Permission => Array.isArray(entry?.allow)) : [];

@@ -13,7 +13,7 @@ interface ManagedFile {
   readonly isNamed?: boolean;
 }
 
-const at = (path: string, mode: number, more: Partial<ManagedFile> = {}): ManagedFile => ({
+const fixedFile = (path: string, mode: number, more: Partial<ManagedFile> = {}): ManagedFile => ({
   path: () => path,
   mode,
   ...more,
@@ -22,11 +22,11 @@ const at = (path: string, mode: number, more: Partial<ManagedFile> = {}): Manage
 const WRITABLE: Readonly<Record<string, ManagedFile>> = {
   booth_authfile: { path: (name) => `${PATHS.booth}/${name}`, mode: 0o600, isNamed: true },
   booth_config: { path: (name) => `${PATHS.booth}/${name}`, mode: 0o644, isText: true, isNamed: true },
-  pcmk_remote_authkey: at(PATHS.pacemakerKey, 0o400, { owner: 'hacluster' }),
-  corosync_authkey: at(PATHS.corosyncKey, 0o400),
-  corosync_conf: at(PATHS.corosync, 0o644, { isText: true }),
-  pcs_settings_conf: at(PATHS.settings, 0o644, { isText: true }),
-  pcs_disaster_recovery_conf: at(PATHS.recovery, 0o644),
+  pcmk_remote_authkey: fixedFile(PATHS.pacemakerKey, 0o400, { owner: 'hacluster' }),
+  corosync_authkey: fixedFile(PATHS.corosyncKey, 0o400),
+  corosync_conf: fixedFile(PATHS.corosync, 0o644, { isText: true }),
+  pcs_settings_conf: fixedFile(PATHS.settings, 0o644, { isText: true }),
+  pcs_disaster_recovery_conf: fixedFile(PATHS.recovery, 0o644),
 };
 
 const REMOVABLE: Readonly<Record<string, string>> = {

@@ -16,7 +16,7 @@ export async function remote(exchange: Exchange): Promise<HttpResponse> {
   const isLogin = path === 'auth';
   const user = isLogin ? undefined : userOf(exchange);
   if (!isLogin && !user) return UNAUTHORIZED;
-  const form = new Map([...query, ...formOf(await exchange.body(user ? undefined : MAX_LOGIN_BYTES))]);
+  const form = new Map([...query, ...parseForm(await exchange.body(user ? undefined : MAX_LOGIN_BYTES))]);
   if (!user) return issueToken(exchange, form);
   const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
   if (!route) return { status: 404, body: '{"error": "Unknown Request"}' };
@@ -26,7 +26,7 @@ export async function remote(exchange: Exchange): Promise<HttpResponse> {
 }
 
 /** Percent-decodes text into bytes. */
-const bytesOf = (text: string): Buffer =>
+const percentDecode = (text: string): Buffer =>
   Buffer.from(
     Buffer.from(text)
       .toString('latin1')
@@ -36,16 +36,16 @@ const bytesOf = (text: string): Buffer =>
   );
 
 /** Parses a form. Binary values, such as archives, are decoded as Latin-1. */
-const formOf = (body: string): (readonly [string, string])[] =>
+const parseForm = (body: string): (readonly [string, string])[] =>
   body.split('&').map((field) => {
     const [name = '', ...value] = field.split('=');
-    const bytes = bytesOf(value.join('='));
-    return [bytesOf(name).toString('utf8'), bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')];
+    const bytes = percentDecode(value.join('='));
+    return [percentDecode(name).toString('utf8'), bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')];
   });
 
-const tokensOf = (host: PcsdHost) => parseTokens(host.read(PATHS.tokens)?.toString('utf8') ?? '[]');
+const readTokens = (host: PcsdHost) => parseTokens(host.read(PATHS.tokens)?.toString('utf8') ?? '[]');
 
-const cookiesOf = ({ request }: Exchange): ReadonlyMap<string, string> =>
+const parseCookies = ({ request }: Exchange): ReadonlyMap<string, string> =>
   new Map(
     (request.headers.cookie ?? '').split(';').map((cookie) => {
       const [name = '', ...value] = cookie.trim().split('=');
@@ -54,14 +54,14 @@ const cookiesOf = ({ request }: Exchange): ReadonlyMap<string, string> =>
   );
 
 /** The user on whose behalf another host claims to send a request. */
-export const claimedUser = (exchange: Exchange): string | undefined => cookiesOf(exchange).get('CIB_user');
+export const claimedUser = (exchange: Exchange): string | undefined => parseCookies(exchange).get('CIB_user');
 
 /** The owner of a request's token, or else the local user. Other hosts use hacluster's token, and name their caller. */
 export function userOf(exchange: Exchange): User | undefined {
   const { host, localUser } = exchange;
-  const cookies = cookiesOf(exchange);
+  const cookies = parseCookies(exchange);
   const token = cookies.get('token');
-  const name = token ? tokensOf(host).find((entry) => entry.token === token)?.username : localUser?.name;
+  const name = token ? readTokens(host).find((entry) => entry.token === token)?.username : localUser?.name;
   if (name === undefined) return undefined;
   const claimed = cookies.get('CIB_user');
   if (name !== SUPERUSER || !claimed || claimed === SUPERUSER) return { name, groups: groupsOf(name) };
@@ -81,6 +81,6 @@ async function issueToken(
     return { status: 429, body: `Too many login attempts, try again in ${result.seconds} s`, headers };
   }
   const token = newToken(result.user.name, host.now());
-  host.write(PATHS.tokens, `${JSON.stringify([...tokensOf(host), token], null, 2)}\n`, 0o600);
+  host.write(PATHS.tokens, `${JSON.stringify([...readTokens(host), token], null, 2)}\n`, 0o600);
   return { status: 200, body: token.token };
 }

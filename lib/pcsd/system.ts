@@ -16,7 +16,7 @@ import { PCS_VERSION } from './version.js';
 /** Stopping the cluster is the slowest command. */
 const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 
-const namesIn = (directory: string): string[] =>
+const listDirectory = (directory: string): string[] =>
   readdirSync(directory, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
 
 /** This host, or the lab node that the environment selects. */
@@ -57,7 +57,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
       }),
     remove: (path) => withFileErrors(() => rmSync(resolve(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(resolve(path)).isBlockDevice() ? 'device' : 'other') : undefined),
-    list: (directory) => (exists(directory) ? withFileErrors(() => namesIn(resolve(directory))) : []),
+    list: (directory) => (exists(directory) ? withFileErrors(() => listDirectory(resolve(directory))) : []),
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => spawn(program, args) })),
     run,
     async version(service) {

@@ -145,9 +145,9 @@ function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [
 
 function briefText(consequence: Consequence, names: ResourceNames): string {
   const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
-  const clauses = groupBy(statements, ([, [one]]) => one).map((alike) => {
-    const subjects = names.shorten(alike.map(([subject]) => subject));
-    const [[, [one, many]]] = alike;
+  const clauses = groupBy(statements, ([, [one]]) => one).map((similar) => {
+    const subjects = names.shorten(similar.map(([subject]) => subject));
+    const [[, [one, many]]] = similar;
     return `${listText(subjects)} ${subjects.length === 1 ? one : many}`;
   });
   const [longest] = isHarmful(consequence) ? [] : consequence.downtime.toSorted((a, b) => b.seconds - a.seconds);
@@ -160,7 +160,10 @@ function briefText(consequence: Consequence, names: ResourceNames): string {
 const subjectOf = ({ failure }: Consequence): string =>
   failure.kind !== 'resource' ? failure.node : withoutInstance(failure.resource);
 
-/** The members of a group share a line. If they cause outages, it shows the largest. Isolation shows if it differs. */
+/**
+ * Group members share a line, which shows their worst outage. A node's isolation is listed only if its consequences
+ * differ from the node's failure.
+ */
 function briefLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
   const keyOf = (each: Consequence): string => {
     const group = each.failure.kind === 'resource' && names.groupOf(subjectOf(each));
@@ -177,28 +180,29 @@ function briefLines(consequences: readonly Consequence[], names: ResourceNames):
   return groupBy(
     consequences.filter((each) => !isLikeFailure(each)),
     keyOf,
-  ).map((alike) => {
-    const worst = alike.reduce((a, b) => (outageStatements(b).length > outageStatements(a).length ? b : a));
-    const subjects = names.shorten(alike.map(subjectOf)).join(' or ');
+  ).map((similar) => {
+    const worst = similar.reduce((a, b) => (outageStatements(b).length > outageStatements(a).length ? b : a));
+    const subjects = names.shorten(similar.map(subjectOf)).join(' or ');
     const { kind } = worst.failure;
-    const instances = alike.filter(
+    const instances = similar.filter(
       ({ failure }) => failure.kind === 'resource' && withoutInstance(failure.resource) !== failure.resource,
     );
     const place =
-      instances.length === alike.length
-        ? ` on ${[...new Set(alike.map(({ failure }) => failure.node))].sort().join(' or ')}`
+      instances.length === similar.length
+        ? ` on ${[...new Set(similar.map(({ failure }) => failure.node))].sort().join(' or ')}`
         : '';
     const what =
       kind === 'resource' ? `resource ${subjects} keeps failing${place}` : `node ${subjects} ${NODE_EVENTS[kind]}`;
     const text = briefText(worst, names);
-    return `If ${what}: ${alike.every((each) => briefText(each, names) === text) ? '' : 'at worst, '}${text}`;
+    return `If ${what}: ${similar.every((each) => briefText(each, names) === text) ? '' : 'at worst, '}${text}`;
   });
 }
 
 function pinnedLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
   const failures = consequences.filter(({ failure }) => failure.kind !== 'isolation');
   return groupBy(failures, ({ failure }) => failure.node).map(
-    (alike) => `Only on ${alike[0].failure.node}: ${listText(names.shorten(alike.flatMap(({ pinned }) => pinned)))}`,
+    (similar) =>
+      `Only on ${similar[0].failure.node}: ${listText(names.shorten(similar.flatMap(({ pinned }) => pinned)))}`,
   );
 }
 

@@ -87,7 +87,7 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
   const { failing, isolated, primitives } = subjectsOf(start, options);
   for (const node of failing) {
     const outcome = predict(start, [{ kind: 'node-fails', node }]);
-    // The time to detect the loss of another kind of node is not that of the membership layer.
+    // The membership layer's detection time does not apply to remote and guest nodes.
     const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
     yield {
       ...consequenceOf({ kind: 'node', node: node.name }, outcome),
@@ -105,13 +105,13 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
   }
 }
 
-/** A connection fails with its node. */
+/** Excludes remote connections, whose failure is simulated as a node failure. */
 const activePrimitives = (cluster: Cluster): Primitive[] =>
   primitivesOf(cluster).filter(
     (each) => !each.removed && !each.failed && !each.isRemoteConnection && each.activeNodes[0]?.online,
   );
 
-/** The worst result of the race between the sides. */
+/** Isolates a node, and returns the worst result of the fencing race between the partitions. */
 function isolationOf(start: Outcome, node: string): Consequence {
   const harm = (each: Consequence): number =>
     Number(each.losesAllNodes) +

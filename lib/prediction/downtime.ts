@@ -9,7 +9,7 @@ import type { Outcome } from './engine/predict.js';
 
 export interface FencingTime {
   readonly ms: number;
-  /** False if the device's own switching time is missing from it. */
+  /** False if `ms` lacks the time that the device needs to switch the power. */
   readonly isKnown: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface Downtime {
   readonly unrecorded: readonly string[];
 }
 
-/** The longest chain of actions up to the end of one. */
+/** The slowest chain of actions that ends with a given action. */
 interface CriticalPath {
   readonly ms: number;
   readonly fencingMs: number;

@@ -14,12 +14,12 @@ export function addedExposures({ base, before, after }: ScheduledChange, votes: 
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
   const ids = after.options.placementStrategy === 'default' ? relatedIds(base, after.cib) : undefined;
-  const lose = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
+  const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
     ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
   ];
-  const harmful = lose(after, true).filter(isHarmful);
+  const harmful = auditNodeLoss(after, true).filter(isHarmful);
   if (harmful.length === 0) return [];
-  const earlier = lose(
+  const earlier = auditNodeLoss(
     before(),
     harmful.map(({ failure }) => failure.node),
   );
@@ -27,10 +27,10 @@ export function addedExposures({ base, before, after }: ScheduledChange, votes: 
   return harmful.flatMap((consequence) => {
     const { failure, stalled, losesQuorum } = consequence;
     const old = earlier.find((each) => each.failure.node === failure.node);
-    // Nothing could be recovered from the loss of this node before either.
+    // Losing this node already cost quorum before the change, so the outage is not new.
     if (losesQuorum && old?.losesQuorum) return [];
     const resources = outagesIn(consequence).filter((service) => !old || !outagesIn(old).includes(service));
-    // A restricted cluster without resources needs no fencing, so it says nothing about that.
+    // Compare stalls only for the whole cluster: a restricted CIB may have no resources, and then needs no fencing.
     const isNewStall = !ids && stalled !== undefined && old?.stalled === undefined;
     const reason = stalled ?? (losesQuorum ? 'the cluster has no quorum' : undefined);
     return resources.length > 0 || isNewStall

@@ -29,10 +29,10 @@ export function infrastructureOf(
   cib = cluster.cib,
 ): Infrastructure {
   const { sbd, rehearsals } = observed;
-  const known = new Map<string, Configuration>();
+  const cache = new Map<string, Configuration>();
   const fencerOf = (node: string): Configuration => {
-    const fencer = known.get(node) ?? fencerOn({ cib, run: cluster.run }, node, sbd);
-    known.set(node, fencer);
+    const fencer = cache.get(node) ?? fencerOn({ cib, run: cluster.run }, node, sbd);
+    cache.set(node, fencer);
     return fencer;
   };
   const answerAmong = (names: readonly string[], target: string, works: World['works']): FencingAnswer => {
@@ -68,16 +68,16 @@ export function infrastructureOf(
       return (devices.some(unfences) ? devices.filter(unfences) : devices).map(({ id }) => id);
     },
     fencing(target, members, works) {
-      const others = answerAmong(
+      const byPeers = answerAmong(
         members.filter((node) => node !== target),
         target,
         works,
       );
-      if (others.effect !== 'impossible' || !members.includes(target)) return others;
+      if (byPeers.effect !== 'impossible' || !members.includes(target)) return byPeers;
       // A member fences itself as a last resort.
       const all = answerAmong(members, target, works);
       return all.effect === 'impossible' && members.length > 1
-        ? others
+        ? byPeers
         : { ...all, isUnconfirmed: all.effect === 'fences' };
     },
   };

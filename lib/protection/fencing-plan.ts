@@ -19,7 +19,7 @@ export interface FencingStep {
   readonly device: Device;
   /** Survivors on which the rehearsal succeeded; empty if only the configuration says that it works. */
   readonly provenOn: readonly string[];
-  /** The fencer's delay, at least and at most. */
+  /** The fencer's minimum and maximum delay. */
   readonly delay: { readonly base: number; readonly max: number };
   /** The agent's own `delay` parameter, which counts against its timeout. */
   readonly agentDelay: number;
@@ -31,12 +31,15 @@ export interface FencingPlan {
   readonly target: string;
   /** Topology levels whose devices all work, in order. Without a topology each device is a level. */
   readonly levels: readonly (readonly FencingStep[])[];
-  /** The first of them that cuts off any failed node. */
+  /** The first level that isolates the target however it has failed. */
   readonly effective: readonly FencingStep[] | undefined;
   readonly hasTopology: boolean;
   /** Seconds that the cluster waits for the target to self-fence, if it does. */
   readonly watchdog: number | undefined;
-  /** The fencer then gives up. It falls back on the watchdog only if no node offers a device of that level. */
+  /**
+   * If the last topology level fails, the fencer gives up. It falls back on the watchdog only if no node offers one of
+   * that level's devices.
+   */
   readonly lastLevelFails: boolean;
 }
 
@@ -121,7 +124,7 @@ function usableSteps(
 export const heuristicLevels = ({ levels }: FencingPlan): FencingPlan['levels'] =>
   levels.filter((steps) => steps.every(({ device }) => isHeuristic(device)));
 
-/** For a plan that cannot fence. */
+/** Explains why a plan cannot fence its target. */
 export function whyImpossible({ fencers }: Fencers, { target, hasTopology }: FencingPlan): string {
   if (hasTopology) return 'none of its topology levels works from another node';
   const available = [...fencers].flatMap(([node, { devices }]) => (node === target ? [] : devices.map(({ id }) => id)));

@@ -12,7 +12,7 @@ export interface Protection {
   readonly cluster: Cluster;
   /** The fence devices and levels of each cluster node that would fence others. */
   readonly fencers: ReadonlyMap<string, Configuration>;
-  /** For the nodes that have queried their devices. Otherwise devices are assumed to work. */
+  /** The results of querying the fence devices, by node. On a node without results, devices are assumed to work. */
   readonly rehearsals: ReadonlyMap<string, readonly DeviceRehearsal[]>;
   /** A node is absent if its SBD is unknown. */
   readonly sbd: ReadonlyMap<string, NodeSbd>;

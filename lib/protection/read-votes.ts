@@ -35,7 +35,10 @@ export function savedVotes(cib: Element): QuorumVotes | undefined {
   throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 
-/** It ignores the quorum that the engine reports, which can be stale from a reload until the next membership change. */
+/**
+ * Reads the current votes. Ignores the engine's quorate flag, which can be stale from a reload until the next
+ * membership change.
+ */
 export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
   const own = await engine.votes(engine.self);
   if (!own) return undefined;

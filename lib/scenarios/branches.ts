@@ -1,4 +1,4 @@
-/** Applies an event to one possible course of a scenario. A race between the sides of a split yields several. */
+/** Applies an event to one branch of a scenario. A race between partitions creates a branch for each result. */
 
 import { onlineNodes } from '../prediction/audit.js';
 import { withoutFencingRetry } from '../prediction/engine/fencing-retry.js';
@@ -12,7 +12,7 @@ import type { NodeReference, ScenarioEvent } from './scenario.js';
 export interface Branch extends Progress {
   /** How the races so far have ended. */
   readonly conditions: readonly string[];
-  /** From `isolate` or `split` until `heal`, even if only one side is left. */
+  /** True from `isolate` or `split` until `heal`, even if only one partition survives. */
   readonly isSplit: boolean;
   /** The events so far, with the faults that each has added. */
   readonly faults: ReadonlyMap<ScenarioEvent, readonly Fault[]>;
@@ -46,7 +46,10 @@ export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
   }));
 }
 
-/** The cluster then records a role that the instance does not have. @throws StepFailure */
+/**
+ * Rejects a failed promote or demote with `on-fail=ignore`, because the cluster would record a role that the instance
+ * does not have. @throws StepFailure
+ */
 function refuseIgnoredRoleChange({ transitions }: Outcome): void {
   for (const { fault, task, action } of transitions.flatMap(({ operations }) => operations))
     if (fault && (task === 'promote' || task === 'demote') && action.meta.get('on-fail') === 'ignore')
@@ -70,15 +73,15 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
   }
   if (event.kind !== 'isolate') return applyToSides(branch, event);
   const nodes = nodeNames(branch, event.node);
-  const cut = onlineNodes(current.cluster).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');
-  if (cut.length === 0) throw new StepFailure(`${nodes.join(', ')}: not an online cluster node or remote node`);
+  const isolated = onlineNodes(current.cluster).filter(({ name, kind }) => nodes.includes(name) && kind !== 'guest');
+  if (isolated.length === 0) throw new StepFailure(`${nodes.join(', ')}: not an online cluster node or remote node`);
   if (current.members.length > 1 && current.members.every((name) => nodes.includes(name)))
     throw new StepFailure("these nodes would stay together: use 'split NODE from NODE'");
   return {
     nodes,
     situations: isolate(
       current,
-      cut.map(({ name }) => name),
+      isolated.map(({ name }) => name),
     ),
   };
 }
@@ -98,7 +101,7 @@ function sidesOf(branch: Branch, references: readonly NodeReference[]): string[]
   return sides;
 }
 
-/** A failure happens on the side that it concerns. A command runs on the first side. */
+/** Events that can apply to any partition. Other events are commands, which run in the first partition. */
 const ON_ANY_SIDE: ReadonlySet<string> = new Set([
   'fail-node',
   'shutdown',
@@ -110,15 +113,15 @@ const ON_ANY_SIDE: ReadonlySet<string> = new Set([
   'time',
 ]);
 
-function applyToSides(branch: Branch, given: SideEvent): Applied {
+function applyToSides(branch: Branch, original: SideEvent): Applied {
   const { current, situation } = branch;
-  const names = 'node' in given && given.node ? nodeNames(branch, given.node) : undefined;
+  const names = 'node' in original && original.node ? nodeNames(branch, original.node) : undefined;
   const event = names
-    ? { ...given, node: { kind: 'list', items: names.map((name) => ({ kind: 'name', name }) as const) } as const }
-    : given;
+    ? { ...original, node: { kind: 'list', items: names.map((name) => ({ kind: 'name', name }) as const) } as const }
+    : original;
   const refusals: StepFailure[] = [];
-  const concerned = situation.sides.slice(0, ON_ANY_SIDE.has(event.kind) ? undefined : 1);
-  const resolved = concerned.map((side): Resolved => {
+  const affected = situation.sides.slice(0, ON_ANY_SIDE.has(event.kind) ? undefined : 1);
+  const resolved = affected.map((side): Resolved => {
     try {
       return resolveEvent({ ...branch, current: side }, event);
     } catch (error) {
@@ -127,9 +130,9 @@ function applyToSides(branch: Branch, given: SideEvent): Applied {
       return { events: [] };
     }
   });
-  if (refusals.length === concerned.length) throw refusals[0];
+  if (refusals.length === affected.length) throw refusals[0];
   const events = resolved.flatMap((each) => each.events);
-  // A repair takes effect also on the sides that the command does not reach.
+  // A repair also takes effect in the partitions that the command does not reach.
   const repairs = events.filter(({ kind }) => kind === 'repair');
   const sides = situation.sides.map((side, at) => ({
     from: { ...side, assumptions: current.assumptions },

@@ -74,14 +74,15 @@ function relocate(
   node: Node | undefined,
 ): void {
   const top = cluster.resources.find((each) => [...within(each)].some(({ xml }) => xml.id === id)) as Resource;
-  // A constraint cannot name what is inside a clone or a bundle.
+  // A constraint cannot refer to a resource inside a clone or bundle.
   const resource = top.xml.name === 'group' ? (top.children.find((each) => each.id === id) ?? top) : top;
   const { now } = cluster.run;
   if (role === 'unpromoted') throw new StepFailure('only the promoted role can be moved or banned by itself');
   try {
     const target = { id: resource.id, resource, node, promoted: role === 'promoted' };
     const { requests } = PLANS[kind]({ cluster, cib }, target, new Date(now));
-    // The only requests by XPath, which are asynchronous, delete a move that has a lifetime.
+    // XPath requests are asynchronous, so they are skipped below. They only delete a move constraint that has a
+    // lifetime, so delete that constraint here.
     if (kind !== 'ban')
       cib.child('configuration')?.child('constraints')?.child('rsc_location', `cli-prefer-${resource.id}`)?.remove();
     const document = new Cib(cib);

@@ -19,7 +19,7 @@ import { type NodeReference, referenceText, type ScenarioEvent } from './scenari
 
 export interface Resolved {
   readonly events: readonly ClusterEvent[];
-  /** The nodes that they happen on. */
+  /** The nodes on which the events happen. */
   readonly nodes?: readonly string[] | undefined;
 }
 

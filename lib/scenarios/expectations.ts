@@ -1,4 +1,4 @@
-/** Judges an expectation. One about a group holds if it holds for every member. */
+/** Checks an expectation. An expectation about a group must hold for every member. */
 
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
@@ -110,7 +110,10 @@ function violationOf(
   }
 }
 
-/** The order has to be enforced: by a dependency in the transition, or by an earlier transition of that side. */
+/**
+ * Checks that the order is guaranteed: by a dependency in the graph, or because `first` ran in an earlier transition of
+ * the same partition.
+ */
 function checkOrder(progress: Progress, first: OperationReference, second: OperationReference): void {
   const actionsOf = ({ task, resource }: OperationReference) =>
     servicesNamed(progress, resource.id).map((service) => {

@@ -27,7 +27,7 @@ function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
   const { nodes, resources } = referencesIn(step);
   for (const node of nodes)
     if (node.kind === 'name')
-      yield* unknown(
+      yield* checkName(
         'node',
         node.name,
         hostsOf(cluster).map(({ name }) => name),
@@ -36,7 +36,7 @@ function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
     const primitives = primitivesNamed(cluster, id);
     if (primitives.length === 0) {
       const ids = cluster.resources.flatMap((top) => [...within(top)]).map(({ xml }) => xml.id ?? '');
-      yield* unknown(
+      yield* checkName(
         'resource',
         id,
         ids.filter((each) => each !== id),
@@ -48,9 +48,9 @@ function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
   const { event } = step;
   if (event.kind === 'fail-device' && primitivesNamed(cluster, event.resource.id).some((each) => !each.fenceDevice))
     yield `resource '${event.resource.id}' is not a fence device`;
-  if (event.kind === 'ticket') yield* unknown('ticket', event.ticket, [...cluster.tickets.keys()]);
+  if (event.kind === 'ticket') yield* checkName('ticket', event.ticket, [...cluster.tickets.keys()]);
   if (event.kind === 'attribute' && !event.name.startsWith('#health'))
-    yield* unknown('node attribute', event.name, attributeNames(cluster));
+    yield* checkName('node attribute', event.name, attributeNames(cluster));
 }
 
 /** The attributes that a node has, or that the scheduler reads. */
@@ -63,7 +63,7 @@ function attributeNames({ cib, nodes }: Cluster): string[] {
   return ['standby', 'maintenance', ...read, ...nodes.flatMap(({ attributes }) => [...attributes.keys()])];
 }
 
-function unknown(kind: string, name: string, known: readonly string[]): string[] {
+function checkName(kind: string, name: string, known: readonly string[]): string[] {
   if (known.includes(name)) return [];
   const near = nearest(name, known);
   return [`unknown ${kind} '${name}'${near === undefined ? '' : ` (did you mean ${near}?)`}`];

@@ -1,4 +1,4 @@
-/** A scenario in progress, and what its references to resources and nodes mean at that point. */
+/** The state of a running scenario, and the resolution of its resource and node references. */
 
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { Instance } from '../../cib/cluster/placement/instances.js';
@@ -12,16 +12,16 @@ import { type NodeReference, type ResourceReference, referenceText } from './sce
 export interface Progress {
   readonly current: Outcome;
   readonly situation: Situation;
-  /** One for each event so far. Before the first event: the actions that are due anyway. */
+  /** One outcome per event so far. Before the first event, this holds the baseline. */
   readonly outcomes: readonly Outcome[];
-  /** What `each node` and `that node` stand for. */
+  /** The current values of `each node` and `that node`. */
   readonly each: string | undefined;
   readonly that: readonly string[];
 }
 
 /** An expectation does not hold, or an event cannot happen. */
 export class StepFailure extends Error {
-  /** @param resource the one whose placement `why` should explain */
+  /** @param resource the resource whose placement `resource why` should explain */
   constructor(
     message: string,
     readonly resource?: string,

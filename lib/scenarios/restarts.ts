@@ -1,4 +1,4 @@
-/** Judges `restarted` and `not restarted`. */
+/** Checks the `restarted` and `not restarted` expectations. */
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { hostOf, type Instance } from '../../cib/cluster/placement/instances.js';
 import { nodesOf, promotedOf, serviceOf } from '../../cib/cluster/placement/services.js';
@@ -44,7 +44,7 @@ export function checkRestarts(
 const operationsOf = ({ transitions }: Outcome): PlayedOperation[] =>
   transitions.flatMap(({ operations }) => operations);
 
-/** An instance was restarted on its node, or no instance ran throughout. */
+/** Whether an instance was restarted on its node, or no instance ran continuously. */
 export function restarts(outcome: Outcome, service: string): boolean {
   if (!outcome.before.get(service)?.length) return false;
   const starts = startsOf(outcome).get(service) ?? [];
@@ -60,14 +60,14 @@ export function restarts(outcome: Outcome, service: string): boolean {
   );
 }
 
-/** An instance that had the role, or was on the node, has ended or was demoted. */
+/** Whether an instance with the given role and node was stopped, lost or demoted. */
 function interrupts(
   outcome: Outcome,
   service: string,
   role: ResourceReference['role'],
   name: string | undefined,
 ): boolean {
-  const isMeant = ({ node, isPromoted }: Instance): boolean =>
+  const matches = ({ node, isPromoted }: Instance): boolean =>
     (name ?? node) === node && (!role || isPromoted === (role === 'promoted'));
   const after = outcome.placement.get(service);
   const kept = nodesOf(role === 'promoted' ? promotedOf(after) : after);
@@ -78,12 +78,15 @@ function interrupts(
     )
     .map(({ node }) => hostOf(node, 'current').name);
   const restarted = effectsOf(outcome).restarted.find(({ resource }) => resource === service)?.nodes ?? [];
-  return nodesOf(outcome.before.get(service)?.filter(isMeant)).some(
+  return nodesOf(outcome.before.get(service)?.filter(matches)).some(
     (node) => !kept.includes(node) || touched.includes(node) || restarted.includes(node),
   );
 }
 
-/** To the cluster, a renamed resource is a new one that starts, and a deleted one with the same agent that stops. */
+/**
+ * Finds the old primitive of a renamed resource. The cluster sees a rename as the start of a new resource and the stop
+ * of a deleted resource with the same agent.
+ */
 function predecessorOf(outcome: Outcome, service: string): Primitive | undefined {
   const [instance] = outcome.placement.get(service) ?? [];
   if (!instance || outcome.before.get(service)?.length) return undefined;

@@ -16,7 +16,7 @@ export interface FailedStep {
   readonly line: number;
   readonly statement: string;
   readonly problem: string;
-  /** What `resource why` would answer at that point. */
+  /** The output of `resource why` at the failed step. */
   readonly why?: string;
 }
 
@@ -24,12 +24,12 @@ export interface ScenarioResult {
   readonly name: string;
   readonly file: string;
   readonly line: number;
-  /** What `each node` stood for. */
+  /** The value of `each node` in this run. */
   readonly node?: string;
   readonly passed: boolean;
   readonly failures: readonly FailedStep[];
   readonly assumptions: readonly string[];
-  /** Double runs that no expectation asks about. */
+  /** Warnings about multiply active resources that no expectation covers. */
   readonly warnings?: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export function* runScenarios(tests: TestFile, start: Outcome): Iterable<Scenari
   }
 }
 
-/** Each race multiplies the possible courses. */
+/** Each race multiplies the number of branches. */
 const MAX_BRANCHES = 256;
 
 function runScenario(
@@ -69,7 +69,7 @@ function runScenario(
     const result = runStep(branches, step);
     branches = result.branches;
     if (result.failure) failures.push(result.failure);
-    // The later steps would be about another situation than their author meant.
+    // Stop after a failed event, because the later steps assume that it has happened.
     if (result.failure && 'event' in step) break;
   }
   const warnings = branches.flatMap((branch) => unreportedDoubleRuns(branch, steps, failures));
@@ -80,7 +80,7 @@ function runScenario(
   };
 }
 
-/** The double runs that the scenario neither expects nor fails for. */
+/** Describes the multiply active resources that are neither expected nor already reported as failures. */
 function unreportedDoubleRuns(
   branch: Branch,
   steps: readonly ScenarioStep[],
@@ -114,7 +114,7 @@ function runStep(before: Branch[], step: ScenarioStep): { branches: Branch[]; fa
   return { branches, failure: stalled && failureOf(step, new StepFailure(stalled.current.stalled ?? ''), stalled) };
 }
 
-/** A scenario whose faulty operation never ran has not tested what it says. */
+/** Reports injected faults whose operation never ran, since the scenario has not tested them. */
 function unusedFaults(steps: readonly ScenarioStep[], branches: readonly Branch[]): FailedStep[] {
   const hasRun = (event: ScenarioEvent): boolean =>
     branches.some(({ outcomes, faults }) =>

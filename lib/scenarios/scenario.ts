@@ -16,7 +16,7 @@ export type NodeReference =
   /** `each` repeats the scenario for every node; `that` is the node of the latest event that had one. */
   | { readonly kind: 'each' | 'all' | 'that' };
 
-/** What `crm resource`, `crm node` and `crm maintenance` do. */
+/** The commands of `crm resource`, `crm node` and `crm maintenance`. */
 export type OperatorEvent =
   | {
       readonly kind: 'node-mode';
@@ -32,7 +32,7 @@ export type OperatorEvent =
 export type ScenarioEvent =
   | { readonly kind: 'fail-node' | 'return' | 'shutdown'; readonly node: NodeReference }
   | { readonly kind: 'isolate'; readonly node: NodeReference }
-  /** The cluster nodes that no side names form one more. */
+  /** Cluster nodes that are not listed in `sides` form an additional partition. */
   | { readonly kind: 'split'; readonly sides: readonly NodeReference[] }
   | { readonly kind: 'heal' }
   | { readonly kind: 'quorum-device'; readonly change: DeviceAlgorithm | 'fail' | 'return' }
@@ -96,13 +96,18 @@ export interface TestFile {
 }
 
 export function referencesIn(step: Statement): { nodes: NodeReference[]; resources: ResourceReference[] } {
-  const own = 'event' in step ? step.event : step.expectation;
+  const statement = 'event' in step ? step.event : step.expectation;
   const parts = [
-    own,
-    ...(own.kind === 'active' ? own.conditions : own.kind === 'order' ? [own.first, own.second] : []),
+    statement,
+    ...(statement.kind === 'active'
+      ? statement.conditions
+      : statement.kind === 'order'
+        ? [statement.first, statement.second]
+        : []),
   ];
-  const given = own.kind === 'split' ? own.sides : parts.flatMap((part) => ('node' in part && part.node) || []);
-  const nodes = given.flatMap((node) => (node.kind === 'list' ? node.items : node));
+  const references =
+    statement.kind === 'split' ? statement.sides : parts.flatMap((part) => ('node' in part && part.node) || []);
+  const nodes = references.flatMap((node) => (node.kind === 'list' ? node.items : node));
   return { nodes, resources: [...parts, ...nodes].flatMap((part) => ('resource' in part ? part.resource : [])) };
 }
 

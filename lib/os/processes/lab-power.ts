@@ -1,4 +1,4 @@
-/** Power control for a lab's copy of a cluster. It runs outside all nodes, so it survives their power-off. */
+/** Power control for a lab copy. The fence agent runs outside all nodes, so it survives their power-off. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { COPY_FILES, NODE_MARK } from '../lab.js';
@@ -11,8 +11,8 @@ const SWITCH_TIMEOUT_MS = 60_000;
 
 function switchCommand(lab: string, action: PowerAction, node: string) {
   const [file, ...args] = commandFor('fence_lab');
-  const { METRONOME_ARGV0: _, ...own } = process.env;
-  const env = { ...own, METRONOME_LAB: lab, [NODE_MARK]: join(lab, COPY_FILES) };
+  const { METRONOME_ARGV0: _, ...inherited } = process.env;
+  const env = { ...inherited, METRONOME_LAB: lab, [NODE_MARK]: join(lab, COPY_FILES) };
   return { file, args, options: { env, timeout: SWITCH_TIMEOUT_MS, input: `action=${action}\nplug=${node}\n` } };
 }
 

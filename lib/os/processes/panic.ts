@@ -9,7 +9,7 @@ import { hostKernel, resetHost } from './reset.js';
 
 /** The exit status by which a daemon prevents any respawn. */
 export const FATAL = 100;
-/** Also resets the host at once, because its resources may already run elsewhere. */
+/** Like `FATAL`, but also resets the host at once, because its resources may already run elsewhere. */
 export const PANIC = 101;
 
 /** Reads a file in /proc/PID; empty if the process has exited. */
@@ -92,7 +92,7 @@ export function panicIfOrphaned(env: Environment, log: Log): void {
   if (env['METRONOME_RUN'] === undefined) return;
   const launcher = process.ppid;
   const start = startTimeOf(launcher);
-  // Before the logs are flushed, which can block.
+  // Run before the exit handler that flushes the logs, because flushing can block.
   process.prependOnceListener('exit', (status) => {
     if (status !== PANIC || (launcher !== 1 && startTimeOf(launcher) === start)) return;
     if (process.getuid?.() === 0 || isLab(env)) panic(env, log);

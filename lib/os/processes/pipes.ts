@@ -9,7 +9,7 @@ const MAX_OUTPUT_BYTES = 1024 * 1024;
 /** Limits the reads per poll, so that a program that floods its output does not starve the event loop. */
 const MAX_READS = 17;
 
-/** Beyond this many, the oldest is closed: each costs a descriptor. */
+/** Each drained pipe uses a file descriptor, so the oldest is closed when this limit is exceeded. */
 const MAX_DRAINED_PIPES = 256;
 const DRAIN_INTERVAL_MS = 250;
 
@@ -52,7 +52,7 @@ export class Pipe {
     return this.size === 0 ? '' : Buffer.concat(this.chunks).subarray(-MAX_OUTPUT_BYTES).toString();
   }
 
-  /** Only its owner can reopen a pipe. */
+  /** Changes the pipe's owner, so that a child running as that user can reopen it. */
   giveTo(uid: number, gid: number): void {
     fchownSync(this.childEnd, uid, gid);
   }
@@ -91,7 +91,7 @@ export class Pipe {
       if (count === 0) this.close();
       if (count <= 0) return reads > 0;
       if (count > scratch.length / 2 && !this.isEnlarged) {
-        // The program may write only one pipe buffer per poll.
+        // Enlarge the buffer, because it limits how much the program can write between two polls.
         this.libc.fcntl(fd, F_SETPIPE_SZ, MAX_OUTPUT_BYTES);
         this.isEnlarged = true;
       }

@@ -24,7 +24,7 @@ export interface ProgramOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Milliseconds. */
   readonly timeout: number;
-  /** For its standard input, which is empty otherwise. */
+  /** The program's standard input; empty by default. */
   readonly input?: string | Uint8Array | undefined;
   /** Standard error goes to standard output, in the order of writing. */
   readonly mergesOutput?: boolean | undefined;
@@ -32,7 +32,7 @@ export interface ProgramOptions {
   readonly spareGroup?: boolean | undefined;
   /** Keep it in this process's group, so that it is killed with that group. Needs `spareGroup`. */
   readonly sharesGroup?: boolean | undefined;
-  /** Instead of this process's umask and soft limit of open files. */
+  /** The program's umask and soft limit of open files; inherited by default. */
   readonly limits?: { readonly umask: number; readonly openFiles: number } | undefined;
   readonly onSpawn?: ((pid: number) => void) | undefined;
   readonly user?: { readonly uid: number; readonly gid: number } | undefined;
@@ -48,9 +48,9 @@ export interface Program {
 
 // These times concern local processes only, so they need not follow the cluster's timing.
 
-/** Between SIGTERM, which lets a program clean up, and SIGKILL. */
+/** The grace period between SIGTERM and SIGKILL, in which a program can clean up. */
 const KILL_DELAY_MS = 1000;
-/** After SIGKILL, until a program in uninterruptible sleep is abandoned. */
+/** How long to wait after SIGKILL before abandoning a program that is in uninterruptible sleep. */
 const EXIT_TIMEOUT_MS = 5000;
 /** The wait for output after the exit. Background children may keep the pipes open indefinitely. */
 const DRAIN_TIMEOUT_MS = 20;
@@ -139,7 +139,8 @@ class RunningProgram implements Program {
       const [stdout, own] = [open(), open()];
       const stderr = this.options.mergesOutput ? stdout : own;
       const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
-      // Bun takes a descriptor after the fork. If none were left, a program that has run would be tried again.
+      // Check for a free descriptor first. Bun opens one after the fork, and a failure at that point would make us
+      // retry a program that has already run.
       const spare = libc.fcntl(stdout, F_DUPFD_CLOEXEC, 0);
       if (spare < 0) throw Object.assign(new Error('no free descriptor'), { code: 'EMFILE' });
       closeSync(spare);
@@ -178,7 +179,7 @@ class RunningProgram implements Program {
     try {
       if (this.pid !== undefined) process.kill(this.options.spareGroup ? this.pid : -this.pid, name);
     } catch {
-      // It has ended.
+      // The process has already exited.
     }
   }
 

@@ -17,7 +17,7 @@ export interface Kernel {
 
 export const hostKernel: Kernel = { sysrq: (key) => writeFileSync('/proc/sysrq-trigger', key) };
 
-/** A panic cannot wait for a library to load. */
+/** Preloads libc, because a panic cannot wait for a library to load. */
 export async function prepareReset(): Promise<void> {
   hostKernel.libc = await loadLibc();
 }
@@ -28,7 +28,7 @@ export function resetHost(wanted: string, { sysrq, libc }: Kernel, log: Log): vo
   log('error', `Panicking the system directly: ${wanted}`);
   if (action !== wanted) {
     flushLogs();
-    // Unlike SysRq's, this sync waits.
+    // Unlike a SysRq sync, sync(2) waits for the writes to complete.
     libc?.sync();
   }
   try {

@@ -54,7 +54,7 @@ const ABSENT: ServiceState = { active: 'unknown', sub: '', enabled: '' };
  * daemons directly.
  */
 export function servicesBy(runner: ProgramRunner): Services {
-  const [units, scripts, own] = [systemd(runner), initScripts(runner), daemons(runner)];
+  const [units, scripts, direct] = [systemd(runner), initScripts(runner), daemons(runner)];
   const inLab = new Map<ServiceHost, Promise<Services | undefined>>();
   const withSystemd = new Map<ServiceHost, Promise<boolean>>();
   const test = async (host: ServiceHost, ...words: string[]): Promise<boolean> =>
@@ -79,7 +79,7 @@ export function servicesBy(runner: ProgramRunner): Services {
     let hasSystemd = withSystemd.get(host);
     if (!hasSystemd) withSystemd.set(host, (hasSystemd = test(host, '-d', '/run/systemd/system')));
     if (await hasSystemd) return units;
-    return (await test(host, '-x', `/etc/init.d/${service}`)) ? scripts : own;
+    return (await test(host, '-x', `/etc/init.d/${service}`)) ? scripts : direct;
   }
   return {
     state: async (host, service) => (await managerOf(host, service)).state(host, service),
@@ -103,7 +103,7 @@ async function failedDependency(
 }
 
 function systemd(runner: ProgramRunner): Services {
-  const act = (verb: string) => async (host: ServiceHost, service: string) => {
+  const control = (verb: string) => async (host: ServiceHost, service: string) => {
     const result = await runner.run(host, ['systemctl', verb, unit(service)]);
     if (result.status === 0) return;
     const error = serviceError(host, verb, service, {
@@ -129,8 +129,8 @@ function systemd(runner: ProgramRunner): Services {
       if (['', 'not-found'].includes(value('LoadState'))) return ABSENT;
       return { active: value('ActiveState'), sub: value('SubState'), enabled: value('UnitFileState') };
     },
-    start: act('start'),
-    stop: act('stop'),
+    start: control('start'),
+    stop: control('stop'),
     async enable(host, service) {
       const result = await runner.run(host, ['systemctl', 'enable', unit(service)]);
       if (result.status === 0) return;
@@ -138,17 +138,17 @@ function systemd(runner: ProgramRunner): Services {
       const { stdout } = await runner.run(host, ['systemctl', 'is-enabled', unit(service)]);
       if (stdout.trim() !== 'enabled') throw serviceError(host, 'enable', service, result);
     },
-    disable: act('disable'),
+    disable: control('disable'),
   };
 }
 
 /** With init scripts, the state is only whether a service runs and whether it is enabled. */
 function initScripts(runner: ProgramRunner): Services {
-  const act = (verb: 'start' | 'stop') => async (host: ServiceHost, service: string) => {
+  const control = (verb: 'start' | 'stop') => async (host: ServiceHost, service: string) => {
     const result = await runner.run(host, ['service', service, verb]);
     if (result.status !== 0) throw serviceError(host, verb, service, result);
   };
-  const link = (verb: 'enable' | 'disable') => async (host: ServiceHost, service: string) => {
+  const setAtBoot = (verb: 'enable' | 'disable') => async (host: ServiceHost, service: string) => {
     const result = await runner.run(host, ['update-rc.d', service, verb]);
     const other = result.status === 127 ? ['chkconfig', service, verb === 'enable' ? 'on' : 'off'] : undefined;
     const last = other ? await runner.run(host, other) : result;
@@ -164,10 +164,10 @@ function initScripts(runner: ProgramRunner): Services {
       const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
       return { active, sub, enabled: linked.status === 0 ? 'enabled' : 'disabled' };
     },
-    start: act('start'),
-    stop: act('stop'),
-    enable: link('enable'),
-    disable: link('disable'),
+    start: control('start'),
+    stop: control('stop'),
+    enable: setAtBoot('enable'),
+    disable: setAtBoot('disable'),
   };
 }
 
@@ -212,7 +212,7 @@ export function daemons(
   runner: ProgramRunner,
   commandOf: (program: string) => readonly string[] = (program) => [program],
 ): Services {
-  const act =
+  const control =
     (verb: 'start' | 'stop'): Services['start'] =>
     async (host, service) => {
       const daemon = DAEMONS[service];
@@ -220,7 +220,7 @@ export function daemons(
       const result = argv && (await runner.run(host, argv));
       if (result?.status !== 0) throw serviceError(host, verb, service, result ?? NO_MANAGER);
     };
-  const link =
+  const setAtBoot =
     (verb: 'enable' | 'disable'): Services['enable'] =>
     async (host, service) => {
       if (verb === 'enable') throw serviceError(host, verb, service, NO_MANAGER);
@@ -241,40 +241,40 @@ export function daemons(
       const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
       return { active, sub, enabled: 'disabled' };
     },
-    start: act('start'),
-    stop: act('stop'),
-    enable: link('enable'),
-    disable: link('disable'),
+    start: control('start'),
+    stop: control('stop'),
+    enable: setAtBoot('enable'),
+    disable: setAtBoot('disable'),
   };
 }
 
 /** The daemons of a lab node. They start with the lab, and carry `NODE_MARK` so that they are killed with the node. */
 export function daemonsOfNode(runner: ProgramRunner, directory: string): Services {
-  const own = daemons(runner);
+  const direct = daemons(runner);
   const mark = ['env', `${NODE_MARK}=${directory}`];
   // All nodes have to run the same build.
   const marked = daemons({ run: (host, argv) => runner.run(host, [...mark, ...argv]) }, commandFor);
   const refuse = (host: ServiceHost, verb: string, service: string, stderr: string): CibError =>
     serviceError(host, verb, service, { ...NO_MANAGER, stderr });
-  // A client of several nodes would otherwise act on the first.
+  // A lab client's directory lists several nodes. Refuse the operation rather than act on the first node.
   const isClient = directory.includes(':');
   const checkNode = (host: ServiceHost, verb: string, service: string): void => {
     if (isClient) throw refuse(host, verb, service, 'running as a lab client, not on a node: specify a node');
     if (!DAEMONS[service]) throw refuse(host, verb, service, 'service not available on lab nodes');
   };
   return {
-    ...own,
+    ...direct,
     async state(host, service) {
-      const state = await own.state(host, service);
+      const state = await direct.state(host, service);
       return state === ABSENT ? ABSENT : { ...state, enabled: 'enabled' };
     },
     async start(host, service) {
       checkNode(host, 'start', service);
-      if (!(await isActive(own, host, service))) await marked.start(host, service);
+      if (!(await isActive(direct, host, service))) await marked.start(host, service);
     },
     async stop(host, service) {
       checkNode(host, 'stop', service);
-      await own.stop(host, service);
+      await direct.stop(host, service);
     },
     async enable(host, service) {
       checkNode(host, 'enable', service);

@@ -7,7 +7,7 @@ export interface SpawnOptions {
   /** Start it in its own session and process group. */
   readonly detached: boolean;
   readonly exited: (status: number | null, signal: NodeJS.Signals | null) => void;
-  /** It was not started. Some errors are thrown instead. */
+  /** Called if the spawn fails. Some spawn errors are thrown instead. */
   readonly failed: (error: unknown) => void;
 }
 

@@ -19,7 +19,7 @@ export const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.exe
 /** The name of our `crm` on other nodes. Where metronome-tools is installed, `crm` is crmsh. */
 export const crmOnPeers = (): string => (basename(dirname(process.execPath)) === 'metronome-tools' ? 'mcrm' : 'crm');
 
-/** Beside `PREFIX/lib/metronome`: the installer keeps a copy of each recent build there, under its id. */
+/** The directory next to `PREFIX/lib/metronome` in which the installer keeps each recent build, by build id. */
 export const RETAINED_BUILDS = 'metronome-builds';
 
 /**
@@ -48,7 +48,7 @@ export function commandFor(name: string): Command {
   return existsSync(link) ? [link] : [execPath, name];
 }
 
-/** The directory of this build's commands, for a PATH. In an installation it has none that shadow Corosync's. */
+/** The directory of this build's commands, for PATH. When installed, it omits commands that would shadow Corosync's. */
 export const commandDirectory = (): string | undefined =>
   ['sbin', 'bin'].map((name) => join(buildDirectory(), name)).find((path) => existsSync(join(path, 'crm_attribute')));
 
@@ -69,7 +69,8 @@ export function startDaemon(
   const [file, ...first] = commandFor(name);
   // The daemon must not inherit this process's program name.
   const { METRONOME_ARGV0: _, ...env } = environment;
-  // Daemons start together, and each would otherwise take all that the kernel can commit until it restarts itself.
+  // Daemons start concurrently. Without these limits, each would reserve all committable memory until it re-executes
+  // itself.
   const bounds = !isScript() && isOvercommitStrict() && { ...SMALL_RESERVATIONS, ...HEAP_CAP };
   const child = spawn(file, [...first, ...args], {
     env: { ...env, ...bounds },

@@ -1,4 +1,4 @@
-/** How the common agents show that a replica is up to date. For these, a positive promotion score does not. */
+/** Readiness checks for common agents whose positive promotion score does not prove that a replica is up to date. */
 
 import { switchoverCaveat } from '../../../cib/cluster/agent-caveats.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
@@ -15,11 +15,11 @@ export interface ReplicaCheck {
   problem(replica: Instance, output: string | undefined): string | undefined;
 }
 
-/** The last of its four scores is for an up-to-date disk. */
+/** DRBD's score for an up-to-date disk: the last of the four values in `adjust_master_score`. */
 const topScore = ({ parameter }: Instance): number =>
   Number(parameter('adjust_master_score')?.trim().split(/\s+/)[3] ?? 10_000);
 
-/** DRBD 9 gives one less to a diskless client that reaches an up-to-date disk. */
+/** DRBD 9 reports the top score minus 1 for a diskless client that is connected to an up-to-date disk. */
 function isUpToDate(replica: Instance): boolean {
   const lower = replica.parameter('adjust_master_score')?.trim().split(/\s+/).slice(0, 3).map(Number) ?? [];
   return (
@@ -92,7 +92,7 @@ const CHECKS: ReadonlyMap<string, ReplicaCheck> = new Map([
 
 export const replicaCheckOf = ({ resource }: Instance): ReplicaCheck | undefined => CHECKS.get(resource.agent.type);
 
-/** Whether the agent gives a replica that is behind no positive score. */
+/** Whether the agent withholds a positive promotion score from a lagging replica. */
 export function scoreShowsLag({ resource: { agent }, parameter }: Instance): boolean {
   return agent.type === 'pgsqlms'
     ? Number(parameter('maxlag')) > 0

@@ -5,7 +5,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import { RECORD } from '../record.js';
 import { replicaCheckOf } from './agents.js';
-import { isPrimaryOn, type ReadyCommands, replicatedIn } from './readiness.js';
+import { isPrimaryOn, type ReadyCommands, replicatedServices } from './readiness.js';
 
 const PREFIX = `${RECORD}-ban-`;
 
@@ -14,9 +14,9 @@ export const bansOn = ({ cib }: Cluster, node: string): Element[] =>
     (each) => each.id?.startsWith(PREFIX) && each.get('node') === node,
   );
 
-/** For each service whose replicas can be checked, and whose primary is elsewhere. */
+/** The promotion bans to add on a node: one per service that has a readiness check and its primary on another node. */
 export function missingBans(cluster: Cluster, node: string, commands: ReadyCommands): Element[] {
-  const clones = replicatedIn(cluster)
+  const clones = replicatedServices(cluster)
     .filter((each) => !isPrimaryOn(each, node) && (commands.has(each.service) || replicaCheckOf(each.primaries[0])))
     .flatMap(({ primaries: [{ resource }] }) => (bundleOf(resource) ?? cloneOf(resource))?.id ?? []);
   const banned = bansOn(cluster, node).map((ban) => ban.get('rsc'));

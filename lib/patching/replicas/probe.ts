@@ -7,7 +7,7 @@ import type { Setup } from '../../hosts/setup.js';
 import { isCopy } from '../../os/lab.js';
 import { attempt } from '../cluster.js';
 import { addressOf } from '../nodes.js';
-import { type PatchRecord, recordIn } from '../record.js';
+import { type PatchRecord, readRecord } from '../record.js';
 import { type Instance, servicesOf } from '../services.js';
 import { replicaCheckOf } from './agents.js';
 import {
@@ -17,7 +17,7 @@ import {
   type Replicated,
   readinessPlan,
   replicaKey,
-  replicatedIn,
+  replicatedServices,
   unready,
 } from './readiness.js';
 
@@ -30,7 +30,7 @@ function programFor({ service, primaries }: Replicated, replica: Instance, comma
   return { argv: ['env', `PRIMARY=${primaries[0].node}`, 'sh', '-c', command], input: '' };
 }
 
-/** Probes the replicas on some nodes, and those that would take over from them. */
+/** Probes the replicas on the given nodes, and all replicas of services whose primary is on one of those nodes. */
 export async function probeReplicas(
   setup: Setup,
   cluster: Cluster,
@@ -40,7 +40,7 @@ export async function probeReplicas(
   const results = new Map<string, { status: number; output: string }>();
   const probe = async (service: Replicated, replica: Instance): Promise<void> => {
     if (!nodes.some((node) => node === replica.node || isPrimaryOn(service, node))) return;
-    // A built-in query would run the client, and contact the server, that the resource names.
+    // Skip built-in queries in a lab copy: they would run the real client against the configured server.
     if (isCopy(setup.context.env) && !commands.has(service.service)) return;
     const program = programFor(service, replica, commands);
     const host = findNode(cluster, replica.node);
@@ -49,7 +49,9 @@ export async function probeReplicas(
     const ran = await attempt(setup.runner.run(addressOf(host), argv, program.input));
     if (ran) results.set(replicaKey(service.service, replica), { status: ran.status, output: ran.stdout + ran.stderr });
   };
-  await Promise.all(replicatedIn(cluster).flatMap((each) => each.replicas.map((replica) => probe(each, replica))));
+  await Promise.all(
+    replicatedServices(cluster).flatMap((each) => each.replicas.map((replica) => probe(each, replica))),
+  );
   return { commands, results };
 }
 
@@ -63,9 +65,9 @@ export async function checkReplicas(
   record: PatchRecord,
   commands: ReadyCommands,
 ): Promise<void> {
-  const services = replicatedIn(cluster);
+  const services = replicatedServices(cluster);
   const names = services.map(({ service }) => service);
-  const required = (recordIn(cluster.cib)?.ready ?? []).filter((name) => servicesOf(cluster).has(name));
+  const required = (readRecord(cluster.cib)?.ready ?? []).filter((name) => servicesOf(cluster).has(name));
   const unknown = [...commands.keys()].find((name) => !names.includes(name) && !required.includes(name));
   if (unknown !== undefined) {
     const expected = `a promoted primitive or bundle (${names.join(', ') || 'there is none'})`;

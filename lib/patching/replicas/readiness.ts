@@ -24,7 +24,7 @@ export interface Replicated {
   readonly replicas: readonly Instance[];
 }
 
-export const replicatedIn = (cluster: Cluster): Replicated[] =>
+export const replicatedServices = (cluster: Cluster): Replicated[] =>
   [...servicesOf(cluster)].flatMap(([service, instances]): Replicated[] => {
     const [first, ...others] = instances.filter(({ isPromoted }) => isPromoted);
     const replicas = instances.filter(({ isPromoted, score }) => !isPromoted && score >= 0);
@@ -34,7 +34,7 @@ export const replicatedIn = (cluster: Cluster): Replicated[] =>
 export const isPrimaryOn = ({ primaries }: Replicated, node: string): boolean =>
   primaries.some((each) => each.node === node);
 
-/** @param node only the replicas there @returns why some are not ready; undefined if all are */
+/** @param node checks only this node's replicas @returns why replicas are not ready; undefined if all are ready */
 export function unready(services: readonly Replicated[], readiness: Readiness, node?: string): string | undefined {
   const problems = services.flatMap(({ service, replicas }) =>
     replicas.flatMap((replica) => {

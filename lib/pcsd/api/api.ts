@@ -21,18 +21,18 @@ export async function handleApi(exchange: Exchange, path: string, user: User | u
   if (version !== 'v1' && version !== 'v2') return jsonResponse(404, { error: 'Not found' });
   if (!user) return jsonResponse(401, { notauthorized: 'true' });
   const text = exchange.request.method === 'GET' ? '{}' : await exchange.body();
-  let given: unknown;
+  let payload: unknown;
   try {
-    given = JSON.parse(text);
+    payload = JSON.parse(text);
   } catch {
-    given = undefined;
+    payload = undefined;
   }
-  const isObject = typeof given === 'object' && given !== null && !Array.isArray(given);
-  const data = isObject ? (given as Readonly<Record<string, unknown>>) : undefined;
+  const isObject = typeof payload === 'object' && payload !== null && !Array.isArray(payload);
+  const data = isObject ? (payload as Readonly<Record<string, unknown>>) : undefined;
   return version === 'v1' ? handleCommand(exchange.host, user, rest, data) : task(exchange, user, rest.join('/'), data);
 }
 
-/** Paths that do not follow from the command's name. A second version replaces the first. */
+/** Paths that cannot be derived from the command's name. A command's v2 path replaces its v1 path. */
 const IRREGULAR_PATHS: Readonly<Record<string, string>> = {
   'node-maintenance-unmaintenance/v1': 'node.maintenance_unmaintenance_list',
   'node-standby-unstandby/v1': 'node.standby_unstandby_list',
@@ -42,7 +42,7 @@ const IRREGULAR_PATHS: Readonly<Record<string, string>> = {
   'cluster-property-set-properties/v1': 'cluster_property.set_properties',
 };
 
-/** Namespaces of more than one word. A path does not show where they end. */
+/** Multi-word namespaces, listed because a path does not show where the namespace ends. */
 const NAMESPACES = ['fencing_topology', 'resource_agent', 'stonith_agent'];
 const CONSTRAINT_NAMESPACES = ['constraint.colocation', 'constraint.order', 'constraint.ticket'];
 
@@ -159,9 +159,9 @@ function effectiveUser(user: User, options: Data | null): User {
 }
 
 /** Never rejects: a task may have no waiting client, so errors become its outcome. */
-async function runTask(host: PcsdHost, user: User, name: string, given: Readonly<Record<string, unknown>>) {
+async function runTask(host: PcsdHost, user: User, name: string, payload: Readonly<Record<string, unknown>>) {
   try {
-    return (await runCommand(host, user, name, given)) ?? failed(`Unknown command '${name}'`, 'COMMAND_UNKNOWN');
+    return (await runCommand(host, user, name, payload)) ?? failed(`Unknown command '${name}'`, 'COMMAND_UNKNOWN');
   } catch (error) {
     if (error instanceof BadRequest) return failed(error.message, 'COMMAND_ARGUMENT_TYPE_MISMATCH');
     host.log('error', `${name}: ${(error as Error).stack}`);

@@ -79,7 +79,7 @@ function createLine(params: Parameters, noun: 'resource' | 'stonith', more: read
     return ['op', name, ...operation.rest()];
   });
   const options = [
-    // Without it, `group` is not a keyword, and `meta` after `clone` applies to the primitive.
+    // Without --future, `group` is not a keyword, and `meta` after `clone` applies to the primitive.
     ...option('future', isResource),
     ...forceIfAny(params, ...CREATION_OVERRIDES),
     ...option('agent-validation', params.flag('enable_agent_self_validation')),

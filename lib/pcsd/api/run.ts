@@ -34,7 +34,7 @@ export function report(level: string, text: string, code = 'GENERIC'): ReportDat
 }
 
 /** Continuation lines have no severity label. */
-function reportsIn(text: string): ReportData[] {
+function parseReports(text: string): ReportData[] {
   const lines = text.split('\n').filter(Boolean);
   return lines.map((line) => {
     const [label, level] = LABELS.find(([start]) => line.startsWith(start)) ?? ['', 'INFO'];
@@ -53,13 +53,13 @@ export async function runCommand(
   host: PcsdHost,
   user: User,
   name: string,
-  given: Readonly<Record<string, unknown>>,
+  params: Readonly<Record<string, unknown>>,
 ): Promise<CommandOutcome | undefined> {
   const command = Object.hasOwn(API_COMMANDS, name) ? API_COMMANDS[name] : undefined;
   if (!command) return undefined;
   const settings = host.read(PATHS.settings)?.toString('utf8');
   if (!isAllowed(user, command.needs, settings)) return NOT_AUTHORIZED;
-  const parameters = new Parameters(given);
+  const parameters = new Parameters(params);
   host.log('info', `${user.name}: ${name}`);
   if ('run' in command) {
     try {
@@ -76,5 +76,5 @@ export async function runCommand(
   const { status, output, stdout = output } = await runPcs(host, user, [...options, '--', ...words]);
   const succeeded = status === 0;
   const result = succeeded && command.result ? command.result(stdout) : null;
-  return { succeeded, reports: reportsIn(output.slice(stdout.length)), result };
+  return { succeeded, reports: parseReports(output.slice(stdout.length)), result };
 }

@@ -39,7 +39,7 @@ export const COROSYNC_ROUTES: Routes = {
     run: async (_, host) => {
       const { status, output } = await host.run('corosync-quorumtool', ['-p', '-s']);
       const isStopped = status !== 0 && status !== 2 && !(await host.state('corosync')).running;
-      // Clients take this text for a stopped node.
+      // Clients recognize a stopped node by this text.
       return ok(isStopped ? 'Cannot initialize CMAP service' : output);
     },
   },

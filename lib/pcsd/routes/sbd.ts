@@ -11,7 +11,7 @@ async function watchdogsOf(host: PcsdHost): Promise<string[]> {
   return [...output.matchAll(/^\[\d+\] (.+)$/gm)].map(([, path = '']) => path);
 }
 
-function disksIn(form: Form): string[] {
+function parseDeviceList(form: Form): string[] {
   try {
     const devices: unknown = JSON.parse(form.get('device_list') ?? '[]');
     return Array.isArray(devices) ? devices.map(String) : [];
@@ -28,7 +28,7 @@ const check: Route = {
     return json({
       sbd: await host.state('sbd'),
       ...(watchdog !== '' && { watchdog: { path: watchdog, exist: exists, is_supported: exists } }),
-      device_list: disksIn(form).map((path) => {
+      device_list: parseDeviceList(form).map((path) => {
         const kind = host.kind(path);
         return { path, exist: kind !== undefined, block_device: kind === 'device' };
       }),
@@ -57,7 +57,10 @@ export const SBD_ROUTES: Routes = {
   check_sbd: check,
   get_sbd_config: { needs: 'read', run: async (_, host) => ok((await settingsOn(accessTo(host))).text) },
   // Root opens the block devices that the caller names.
-  get_sbd_state: { needs: 'full', run: async (form, host) => json(await readSbd(accessTo(host), disksIn(form))) },
+  get_sbd_state: {
+    needs: 'full',
+    run: async (form, host) => json(await readSbd(accessTo(host), parseDeviceList(form))),
+  },
   remove_stonith_watchdog_timeout: watchdogTimeout(''),
   sbd_disable: setAtBoot('disable'),
   sbd_enable: setAtBoot('enable'),

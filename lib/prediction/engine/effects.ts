@@ -25,7 +25,7 @@ export interface Effects extends Outages {
   readonly restarted: readonly { readonly resource: string; readonly nodes: readonly string[] }[];
 }
 
-/** The nodes on which each service was started. A live migration is no start. */
+/** The nodes on which each service was started. A live migration does not count as a start. */
 export function startsOf({ transitions }: Outcome): ReadonlyMap<string | undefined, readonly string[]> {
   const starts = new Map<string | undefined, string[]>();
   for (const { primitive, node, task, fault } of transitions.flatMap(({ operations }) => operations)) {
@@ -76,9 +76,9 @@ const shiftOf = (resource: string, before: readonly string[], after: readonly st
   to: without(after, before),
 });
 
-/** Each of the others removes one occurrence. */
-function without(list: readonly string[], others: readonly string[]): string[] {
-  const rest = [...others];
+/** Multiset difference: each item of `removed` removes one occurrence from `list`. */
+function without(list: readonly string[], removed: readonly string[]): string[] {
+  const rest = [...removed];
   return list.filter((each) => {
     const at = rest.indexOf(each);
     if (at >= 0) rest.splice(at, 1);

@@ -18,28 +18,28 @@ import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } f
 import { assumeScores } from './promotion.js';
 import type { QuorumState } from './quorum.js';
 import { probeFinds } from './reconnection.js';
-import { leaveStrays } from './strays.js';
+import { recordStrays } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 export type TicketChange = 'grant' | 'revoke' | 'standby' | 'activate';
 
-/** Nodes and primitives are those of the cluster that the event happens to. */
+/** An event's nodes and primitives must belong to the cluster to which it is applied. */
 export type ClusterEvent =
   | { readonly kind: 'node-fails' | 'node-returns' | 'shutdown'; readonly node: Node }
   /** A remote node loses or regains its network. */
   | { readonly kind: 'remote-isolated' | 'remote-reachable'; readonly node: Node }
-  /** A node of another side joins, with the state that it has there. */
+  /** A node joins from another partition, bringing its `node_state` from that partition. */
   | { readonly kind: 'node-merges'; readonly node: Node; readonly state: Element }
-  /** Another side has stopped an instance on a remote node. */
+  /** Another partition has stopped an instance on a remote node. */
   | { readonly kind: 'stopped'; readonly primitive: Primitive; readonly node: Node }
   | { readonly kind: 'quorum'; readonly change: Partial<QuorumState> }
   | { readonly kind: 'configuration'; readonly configuration: Element }
   /** A transient attribute is set or deleted. */
   | { readonly kind: 'attribute'; readonly node: Node; readonly name: string; readonly value: string | undefined }
-  /** An active instance ends, and its monitor reports that. If that is permanent, it cannot start there again. */
+  /** An instance crashes, and its monitor fails. With `isPermanent`, later starts on that node fail too. */
   | { readonly kind: 'crash'; readonly primitive: Primitive; readonly isPermanent: boolean }
   | { readonly kind: 'fault'; readonly fault: Fault }
-  /** The faults of a primitive end, or its failures are cleaned up. */
+  /** `repair` removes a primitive's injected faults; `cleanup` clears its recorded failures. */
   | { readonly kind: 'repair' | 'cleanup'; readonly primitive: Primitive }
   | { readonly kind: 'ticket'; readonly ticket: string; readonly change: TicketChange }
   /** `now` is in milliseconds since 1970. */
@@ -58,7 +58,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       requestShutdown(world, event.node);
       break;
     case 'remote-isolated':
-      leaveStrays(world, cluster, event.node);
+      recordStrays(world, cluster, event.node);
       world.facts.isolated = [...world.facts.isolated, event.node.name];
       failNode(world, event.node);
       break;
@@ -142,7 +142,7 @@ function merge(world: World, node: Node, state: Element): void {
   world.facts.off.delete(node.name);
 }
 
-/** The probes find the instances that kept running. */
+/** Reconnects a remote node, and probes the instances that kept running on it. */
 function reconnect(world: World, node: Node): void {
   const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
   world.powerOn(node);
@@ -180,7 +180,7 @@ export function crash(world: World, primitive: Resource, isPermanent: boolean): 
   const { nodesByName, options } = primitive.cluster;
   const remote = primitive.isRemoteConnection && nodesByName.get(primitive.id.toLowerCase());
   if (remote && !options.fencingEnabled && !world.facts.off.has(remote.name))
-    leaveStrays(world, primitive.cluster, remote);
+    recordStrays(world, primitive.cluster, remote);
   // No monitor runs in maintenance mode, but a lost connection is noticed anyway.
   if ((primitive.maintenance || node.maintenance) && !remote) return;
   const intervalMs = monitorOf(primitive)?.intervalMs ?? ASSUMED_MONITOR_INTERVAL_MS;

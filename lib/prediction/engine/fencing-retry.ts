@@ -1,4 +1,7 @@
-/** After `stonith-max-attempts`, the DC fences again only in a new transition. A repair does not start one. */
+/**
+ * After `stonith-max-attempts`, the DC retries fencing only in a new transition, which repairing a device does not
+ * trigger.
+ */
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { faultsAfterRepair } from './events.js';
 import type { Outcome } from './predict.js';
@@ -12,7 +15,10 @@ const hasFailCount = ({ cluster, xml }: Primitive): boolean =>
       online && [...attributes.keys()].some((name) => name.startsWith(`fail-count-${xml.id}#`)),
   );
 
-/** The further results of cleaning up a fence device that has no recorded failure, which does not change the CIB. */
+/**
+ * The alternative outcomes in which the DC does not retry fencing after a device is repaired. They are possible if the
+ * device has no fail count, because its cleanup then leaves the CIB unchanged.
+ */
 export function withoutFencingRetry(before: Outcome, sides: readonly SideEvents[]): Situation[] {
   const devices = (sides[0]?.events ?? []).flatMap((event) =>
     event.kind === 'repair' && event.primitive.fenceDevice ? event.primitive : [],

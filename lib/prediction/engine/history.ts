@@ -1,4 +1,4 @@
-/** Keeps the resource history as a controller does, so that the next scheduler run reads what a real one would. */
+/** Records resource history as a controller does, so that the next scheduler run gets realistic input. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
@@ -60,13 +60,13 @@ export function record(
   }
 }
 
-/** An entry is reused for later operations. An old digest on it would read as a change of the parameters. */
+/** History entries are reused for later operations, and a stale digest would look like a parameter change. */
 function setDigest(entry: Element, { primitive, node, task, intervalMs }: Operation): void {
   entry.set('op-digest', calculateDigests(primitive, node, { task, intervalMs }).all);
   for (const name of ['op-restart-digest', 'op-secure-digest']) entry.unset(name);
 }
 
-/** The agent has reloaded the current parameters, and has kept its role. */
+/** Records a reload: updates the digests to the current parameters, and keeps the role. */
 export function recordReload(world: World, operation: Operation): void {
   for (const entry of historyOf(world, operation.primitive, operation.node).elements()) {
     if (intervalOf(entry) === 0) setDigest(entry, { ...operation, task: entry.get('operation') ?? 'start' });
@@ -86,7 +86,7 @@ export function eraseHistory(
 
 export const isFailureEntry = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
 
-/** @param least the fail count is at least this afterwards */
+/** @param least the minimum for the new fail count */
 export function raiseFailCount(world: World, { primitive, node, task, intervalMs }: Operation, least = 1): void {
   const suffix = `${historyName(primitive)}#${task}_${intervalMs}`;
   const text = world.simulated.attribute(world.stateOf(node), `fail-count-${suffix}`);
@@ -127,7 +127,7 @@ export function setShutdownLock(world: World, { primitive, node }: Operation, si
 /** The OCF results for invalid parameters, and for a missing feature, privilege or program. */
 const HARD_ERRORS: ReadonlySet<number> = new Set([2, 3, 4, 5, 6]);
 
-/** The failures in a status that no reboot or cleanup cures. */
+/** The hard errors in the status section, as faults that persist after a reboot or cleanup. */
 export function hostFaults({ cib, assumptions }: World, cluster: Cluster): Fault[] {
   return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
     (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>

@@ -1,6 +1,7 @@
 /**
- * The DC goes idle after a transition that nothing has aborted, even if the scheduler would plan more. That waits for
- * the next event or recheck. The prediction plays it at once, unless that would hide an outage or never end.
+ * The DC goes idle after a transition that was not aborted, even if another scheduler run would plan more actions.
+ * Those actions wait for the next event or recheck. The prediction simulates them at once, unless doing so would hide
+ * an outage or loop forever.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
@@ -8,18 +9,19 @@ import { placementOf, promotedOf, servesClients, serviceOf } from '../../../cib/
 import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
 
-const abortsBy = ({ fault, primitive, task }: PlayedOperation): boolean =>
+const abortsTransition = ({ fault, primitive, task }: PlayedOperation): boolean =>
   fault !== undefined ||
   ['clear_failcount', 'delete', 'lrm_delete'].includes(task) ||
   (primitive.isRemoteConnection && task !== 'stop') ||
   (task !== 'monitor' && attributeOf(primitive) !== undefined);
 
 const isAborted = ({ changesNodes, hasNewState = false, operations }: PlayedTransition): boolean =>
-  changesNodes || hasNewState || operations.some(abortsBy);
+  changesNodes || hasNewState || operations.some(abortsTransition);
 
 /**
  * @param next the scheduler's result after the transitions
- * @param playsLateStarts for a cluster that has never run, or where such a start can be a double run
+ * @param playsLateStarts also simulate deferred starts. Set if the cluster has never run, or if a deferred start could
+ * make a resource active twice.
  * @returns the assumption under which the prediction ends here, if it does
  */
 export function whyIdle(
@@ -27,19 +29,19 @@ export function whyIdle(
   next: Cluster,
   playsLateStarts: boolean,
 ): string | undefined {
-  const quiet = transitions.slice(transitions.findLastIndex(isAborted) + 1);
-  if (quiet.length === 0 || next.changes.length === 0) return undefined;
+  const sinceLastAbort = transitions.slice(transitions.findLastIndex(isAborted) + 1);
+  if (sinceLastAbort.length === 0 || next.changes.length === 0) return undefined;
   const late = playsLateStarts ? [] : lateServices(next);
   if (late.length > 0)
     return `${late.join(', ')} stays down until the next event or cluster-recheck-interval makes the scheduler run again`;
-  const keys = quiet.map(({ operations }) =>
+  const keys = sinceLastAbort.map(({ operations }) =>
     operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).join(),
   );
   if (new Set(keys).size === keys.length) return undefined;
   return `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`;
 }
 
-/** The services that have no instance, or no primary, and would get one. */
+/** The services that would get their first instance, or their first primary, in the next transition. */
 function lateServices(cluster: Cluster): string[] {
   const placement = placementOf(cluster);
   return [

@@ -1,4 +1,4 @@
-/** Plays the fencing, unfencing and shutdown of nodes. */
+/** Simulates the fencing, unfencing and shutdown of nodes. */
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -7,7 +7,7 @@ import { int } from '../../../cib/number/int.js';
 import type { ActionResult } from '../../simulation/execute.js';
 import { crash } from './events.js';
 import type { PlayedTransition } from './play.js';
-import { leaveStrays } from './strays.js';
+import { recordStrays } from './strays.js';
 import type { FencingAnswer, World } from './world.js';
 
 /** Undefined unless the action asks the fencer to fence a node. */
@@ -85,7 +85,7 @@ function changeNode(
     if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);
     if (answer) played.fencings.push({ target: node.name, ...answer.delay });
     world.endStrays(node);
-  } else if (!world.facts.off.has(node.name)) leaveStrays(world, played.cluster, node);
+  } else if (!world.facts.off.has(node.name)) recordStrays(world, played.cluster, node);
   if (task === 'do_shutdown' && node.kind === 'cluster') world.shutDown(node);
   else world.confirmDown(node);
   // A lost node reports no failure of its connection. A new history entry would make it unclean again.

@@ -1,6 +1,6 @@
 /**
- * Predicts the failure of a resource on the part of the configuration that is tied to it, so that an audit's time grows
- * with the number of resources and not with its square. The other resources count only in the nodes' load.
+ * Predicts a resource failure by simulating only the related part of the configuration, so that an audit takes
+ * linear instead of quadratic time. Unrelated resources contribute only to the nodes' load.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -17,11 +17,11 @@ const NO_REBALANCING =
 export const failPermanently = (start: Outcome, primitive: Primitive): Outcome =>
   predict(start, [{ kind: 'crash', primitive, isPermanent: true }]);
 
-/** @returns `failPermanently` for primitives of that cluster. Its outcome may omit unaffected resources. */
+/** @returns a faster `failPermanently` for the primitives of `start`. Its outcome may omit unaffected resources. */
 export function failureByParts(start: Outcome): (primitive: Primitive) => Outcome {
   const cluster = start.cluster;
   const all = primitivesOf(cluster);
-  const mayRebalance = all.some((each) => !each.fenceDevice && followsLoad(each));
+  const mayRebalance = all.some((each) => !each.fenceDevice && isPlacedByLoad(each));
   const isSettled = cluster.changes.length === 0 && start.stalled === undefined;
   if (cluster.options.placementStrategy !== 'default' || !isSettled || (mayRebalance && all.length <= MAX_REBALANCED))
     return (primitive) => failPermanently(start, primitive);
@@ -33,16 +33,16 @@ export function failureByParts(start: Outcome): (primitive: Primitive) => Outcom
   return (primitive) => {
     const part = partOf.get(primitive.xml.id ?? '');
     if (!part) return failPermanently(start, primitive);
-    const small = starts.get(part) ?? restrict({ ...start, assumptions }, new Set([...shared, ...part]), loads);
-    starts.set(part, small);
-    const own = primitivesOf(small.cluster).find(({ id }) => id === primitive.id);
-    const outcome = own && small.transitions.length === 0 && failPermanently(small, own);
+    const restricted = starts.get(part) ?? restrict({ ...start, assumptions }, new Set([...shared, ...part]), loads);
+    starts.set(part, restricted);
+    const counterpart = primitivesOf(restricted.cluster).find(({ id }) => id === primitive.id);
+    const outcome = counterpart && restricted.transitions.length === 0 && failPermanently(restricted, counterpart);
     return outcome && staysWithin(outcome, part, cluster) ? outcome : failPermanently(start, primitive);
   };
 }
 
-/** Only the nodes' load keeps it where it is. */
-function followsLoad(primitive: Primitive): boolean {
+/** Whether the primitive's node scores are tied, so that a change in the nodes' load could move it. */
+function isPlacedByLoad(primitive: Primitive): boolean {
   const { assigned, candidates } = primitive;
   const score = assigned && candidates.scoreOn(assigned);
   if (score === undefined || (score > 0 && !cloneOf(primitive)?.unique)) return false;
@@ -50,7 +50,7 @@ function followsLoad(primitive: Primitive): boolean {
 }
 
 interface Load {
-  /** Per node: the resources that were assigned before a top-level resource's turn, and during it. */
+  /** Resource counts per node: assigned before a top-level resource, and added by assigning it. */
   readonly before: readonly number[];
   readonly added: readonly number[];
 }
@@ -81,7 +81,7 @@ function restrict(start: Outcome, ids: ReadonlySet<string>, loads: ReadonlyMap<s
   );
 }
 
-/** False if the failure has reached a node, or a resource that others rely on. */
+/** False if the failure affects a node's state, or a resource outside the part other than a fence device. */
 function staysWithin({ transitions, unfenced, cluster }: Outcome, part: ReadonlySet<string>, before: Cluster): boolean {
   const keepsNodes = ({ nodes }: Cluster): boolean =>
     nodes.every(

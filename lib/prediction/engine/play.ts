@@ -1,6 +1,7 @@
 /**
- * Executes one transition as the DC, the fencer and the executors would. `crm_simulate` (../../simulation/transition.ts) has to
- * write what Pacemaker's does instead: there, all fencing succeeds, and cancellations and cleanups have no effect.
+ * Executes one transition as the DC, the fencer and the executors would. This is separate from `crm_simulate`
+ * (../../simulation/transition.ts), which must match Pacemaker's output: there, all fencing succeeds, and
+ * cancellations and cleanups have no effect.
  */
 
 import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
@@ -46,7 +47,7 @@ export interface PlayedTransition {
   changesNodes: boolean;
   /** A probe has found an instance, or a promotion score has changed. */
   hasNewState?: boolean;
-  /** With each target's minimum and maximum delay in seconds. */
+  /** The fenced nodes, each with its minimum and maximum fencing delay in seconds. */
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
@@ -141,14 +142,14 @@ function faultOf(
   );
 }
 
-function fail(world: World, given: Operation, fault: Fault): void {
-  const operation = given.task === 'migrate_from' ? { ...given, task: 'start' } : given;
+function fail(world: World, attempted: Operation, fault: Fault): void {
+  const operation = attempted.task === 'migrate_from' ? { ...attempted, task: 'start' } : attempted;
   const { task, primitive, node } = operation;
   const { migrationThreshold, cluster } = primitive;
   record(world, operation, fault.exit ?? Exit.error, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
   if (['stop', 'promote', 'demote'].includes(task)) keepActive(world, primitive, node, task === 'demote');
-  // Endless attempts to start a connection or a fence device keep no service down.
+  // Treat a failed start of a connection or fence device as fatal: endless retries would not keep any service down.
   const isFatal =
     task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
   // Each retry would fail too, until the threshold is reached.
@@ -181,19 +182,20 @@ function succeed(world: World, operation: Operation, expected: number): void {
     case 'reload-agent':
       recordReload(world, operation);
       break;
-    // The scheduler orders the halves of a migration by time, which stands still here. A start and a stop say the same.
+    // The scheduler orders migrate_to and migrate_from by timestamp, but simulated time does not advance. So record the
+    // migration as an equivalent start and stop.
     case 'migrate_to':
       break;
     case 'migrate_from':
     case 'start':
       record(world, { ...operation, task: 'start' }, expected, expected);
-      noteStart(world, operation);
+      handleStart(world, operation);
       break;
     case 'stop':
-      // It supersedes all earlier results but a failure, which counts until it is cleaned up.
+      // A stop supersedes all earlier results except a failure, which counts until it is cleaned up.
       eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
       record(world, operation, expected, expected);
-      noteStop(world, operation);
+      handleStop(world, operation);
       break;
     default:
       if (task === 'promote' || task === 'demote') endStray(world, primitive, node);
@@ -202,7 +204,7 @@ function succeed(world: World, operation: Operation, expected: number): void {
   }
 }
 
-function noteStop(world: World, operation: Operation): void {
+function handleStop(world: World, operation: Operation): void {
   const { primitive, node } = operation;
   endStray(world, primitive, node);
   if (primitive.lockNode === node) setShutdownLock(world, operation, primitive.lockTime);
@@ -212,7 +214,7 @@ function noteStop(world: World, operation: Operation): void {
   world.stateOf(remote).set('node_fenced', '0');
 }
 
-function noteStart(world: World, operation: Operation): void {
+function handleStart(world: World, operation: Operation): void {
   const { primitive, node } = operation;
   setShutdownLock(world, operation, 0);
   world.facts.crashed.delete(instanceKey(primitive, node));

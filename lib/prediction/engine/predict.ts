@@ -24,7 +24,7 @@ import { assumeScores } from './promotion.js';
 import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
 import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
 
-/** A start that fails everywhere takes a transition for each node in addition. */
+/** The base limit. One transition per node is added, because a start may fail on each node in turn. */
 const MAX_TRANSITIONS = 16;
 
 export const NO_STATUS = 'all nodes are online, since the CIB has no status';
@@ -34,7 +34,7 @@ export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.chil
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Outcome extends WorldState {
   readonly cluster: Cluster;
-  /** Before the events. */
+  /** The placement before the events. */
   readonly before: Placement;
   readonly placement: Placement;
   /** The instances that may be active, such as after a blocked stop. `placement` does not have them. */
@@ -45,7 +45,7 @@ export interface Outcome extends WorldState {
   readonly unfenced: readonly string[];
   /** Why fencing left these nodes running. */
   readonly fencingProblems: ReadonlyMap<string, string>;
-  /** At any time since the events. */
+  /** The resources that were multiply active at any time since the events. */
   readonly twice: readonly DoubleRun[];
   /** The cluster nodes that run. */
   readonly members: readonly string[];
@@ -56,7 +56,7 @@ export interface Outcome extends WorldState {
 }
 
 /**
- * The cluster after the actions that are due anyway. If it has never run, all its nodes start first.
+ * The cluster after its pending actions have completed. If it has never run, all its nodes start first.
  * @param cluster the result of a scheduler run
  */
 export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outcome {
@@ -107,10 +107,10 @@ export function predict(from: Outcome, events: readonly ClusterEvent[], isFencin
   world.isFencingPending = isFencingPending;
   const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
   const outcome = playUntilIdle(world, cluster, from.placement, world.schedule());
-  const fencesLiving = outcome.transitions.some(({ fencings }) =>
+  const fencesLiveNode = outcome.transitions.some(({ fencings }) =>
     fencings.some(({ target }) => !dead.includes(target)),
   );
-  if (isFencingPending || !fencesLiving) return outcome;
+  if (isFencingPending || !fencesLiveNode) return outcome;
   // A resource that does not require fencing starts while its old node still runs.
   const early = predict(from, events, true).twice.filter(({ resource }) => !world.twice.has(resource));
   return { ...outcome, twice: [...outcome.twice, ...early] };
@@ -118,12 +118,13 @@ export function predict(from: Outcome, events: readonly ClusterEvent[], isFencin
 
 function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
   const transitions: PlayedTransition[] = [];
-  // Each start and stop of these can abort a transition, as can each fault.
+  // Allow for aborted transitions: each fault can cause one, as can each start or stop of an `attribute` resource or
+  // promotable instance.
   const aborts =
     primitivesOf(first).filter((each) => each.agent.type === 'attribute' || cloneOf(each)?.promotable).length +
     world.facts.faults.length;
   for (let cluster = first; ; cluster = world.schedule()) {
-    for (const last of transitions.slice(-1)) noteDoubleRuns(world, cluster, last);
+    for (const last of transitions.slice(-1)) recordDoubleRuns(world, cluster, last);
     if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
       return outcomeOf(world, cluster, {
         before,
@@ -144,7 +145,7 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
   }
 }
 
-/** A transition can be left with the monitors of resources that do not start. That alone does no harm. */
+/** Describes a stalled transition. Blocked monitors of resources that do not start are harmless, and are ignored. */
 function stallText(cluster: Cluster): string | undefined {
   const stall = stallOf(cluster);
   return [...(stall?.actions ?? [])].some(({ pseudo, task }) => !pseudo && task !== 'monitor')
@@ -164,30 +165,32 @@ const isAlive = (world: World, resource: Resource, node: Node): boolean =>
   isRunning(world, node) && (world.facts.crashed.size === 0 || !world.facts.crashed.has(instanceKey(resource, node)));
 
 /** Unlike the cluster, the prediction knows what runs on an unreachable node. */
-function reallyActive(world: World, cluster: Cluster, counts: (instance: Instance) => boolean): Placement {
+function reallyActive(world: World, cluster: Cluster, isIncluded: (instance: Instance) => boolean): Placement {
   const known = placementOf(cluster, (primitive) =>
-    instancesWithin(primitive).filter((instance) => counts(instance) && isAlive(world, primitive, instance.place)),
+    instancesWithin(primitive).filter((instance) => isIncluded(instance) && isAlive(world, primitive, instance.place)),
   );
-  const strays = world.facts.strays.filter(counts);
+  const strays = world.facts.strays.filter(isIncluded);
   if (strays.length === 0) return known;
   const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
   return unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]);
 }
 
 /** @param cluster as it is after the transition */
-function noteDoubleRuns(world: World, cluster: Cluster, { operations }: PlayedTransition): void {
-  const raised = operations.filter(({ task, fault }) => !fault && (task === 'start' || task === 'promote'));
-  for (const { resource, nodes } of raised.length > 0 ? doubleRunsIn(reallyActive(world, cluster, () => true)) : [])
-    if (raised.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
+function recordDoubleRuns(world: World, cluster: Cluster, { operations }: PlayedTransition): void {
+  const activations = operations.filter(({ task, fault }) => !fault && (task === 'start' || task === 'promote'));
+  for (const { resource, nodes } of activations.length > 0
+    ? doubleRunsIn(reallyActive(world, cluster, () => true))
+    : [])
+    if (activations.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
 }
 
 function outcomeOf(
   world: World,
   cluster: Cluster,
-  course: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
+  history: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
 ): Outcome {
   const placement = reallyActive(world, cluster, ({ state }) => state !== 'failed');
-  for (const [service, instances] of course.before) {
+  for (const [service, instances] of history.before) {
     const lost = instances.find(
       ({ node, isPromoted }) => isPromoted && !nodesOf(promotedOf(placement.get(service))).includes(node),
     );
@@ -200,7 +203,7 @@ function outcomeOf(
     run,
     infrastructure,
     facts,
-    ...course,
+    ...history,
     cluster,
     placement,
     doubtful: () => reallyActive(world, cluster, ({ state }) => state === 'failed'),

@@ -1,4 +1,4 @@
-/** Stands in for the agents of promotable clones, whose future scores no CIB shows. */
+/** Simulates how the agents of promotable clones set promotion scores, since the CIB has only the current scores. */
 
 import { switchesAfterCrash, switchoverCaveat } from '../../../cib/cluster/agent-caveats.js';
 import { parameters } from '../../../cib/cluster/meta.js';
@@ -12,7 +12,7 @@ import { parseScore } from '../../../cib/number/score.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';
 
-/** More than 1, which is what the scheduler leaves a primary whose dependants cannot run beside it. */
+/** Must exceed 1, the score to which the scheduler reduces a primary whose dependents cannot run on its node. */
 const FIRST_SCORE = 10;
 
 interface Score {

@@ -7,14 +7,17 @@ interface Contender {
 }
 
 export interface RaceResult {
-  /** Several if they fence each other at the same time. */
+  /** The partitions that fence first; more than one if they fence each other simultaneously. */
   readonly first: readonly Contender[];
   /** Set if another result is possible. */
   readonly condition?: string;
   readonly assumption?: string | undefined;
 }
 
-/** A side has won only when its last target is fenced, but can stop another side with its first. */
+/**
+ * A partition wins only once its last target is fenced, but its first fencing action can already stop another
+ * partition.
+ */
 const earliest = ({ fencings }: Contender): number => Math.min(...fencings.map(({ min }) => min));
 const latest = ({ fencings }: Contender): number => Math.max(...fencings.map(({ max }) => max));
 

@@ -8,7 +8,7 @@ import { endStray } from './strays.js';
 import { instanceKey, NOT_RESTORED, type World } from './world.js';
 
 /**
- * The stop of a connection deletes its node's fail counts and promotion scores. That of a guest also ends the unmanaged
+ * Stopping a connection deletes its node's fail counts and promotion scores. Stopping a guest also kills the unmanaged
  * resources in it. A live migration does neither.
  * @param earlier the operations of this transition
  */

@@ -13,7 +13,7 @@ const sectionsOf = (cib: Element): Element[] => cib.child('configuration')?.elem
 const objectsOf = (cib: Element): Element[] =>
   sectionsOf(cib).flatMap((section) => (SECTIONS.has(section.name) ? section.elements() : []));
 
-/** It provides fencing, a node or a node attribute, or can refer to any resource. */
+/** Whether an element provides fencing, a node or a node attribute, or can refer to any resource. */
 const affectsAll = (element: Element): boolean =>
   element.name === 'nvpair'
     ? element.get('name') === 'remote-node'
@@ -23,25 +23,26 @@ const affectsAll = (element: Element): boolean =>
       /^(?:master|fail-count|last-failure)-/.test(element.get('attribute') ?? element.get('score-attribute') ?? '') ||
       element.has('rsc-pattern');
 
-function idsIn(element: Element, found: string[] = []): string[] {
+function collectIds(element: Element, found: string[] = []): string[] {
   const { flat } = element;
   for (let at = 0; at < flat.length; at += 2)
     if (ID_ATTRIBUTES.has(flat[at] as string)) found.push(flat[at + 1] as string);
   if (element.get('name') === 'container') found.push(element.get('value') ?? '');
-  for (const child of element.children) if (child.kind === 'element') idsIn(child, found);
+  for (const child of element.children) if (child.kind === 'element') collectIds(child, found);
   return found;
 }
 
-/** @returns a function that adds to some objects all that refer to them, or that they refer to */
-function tiesAmong(all: readonly Element[]): (objects: readonly Element[]) => Element[] {
+/** @returns a function that computes the transitive closure of some objects over ID references, in both directions */
+function referenceClosure(all: readonly Element[]): (objects: readonly Element[]) => Element[] {
   const users = new Map<string, Element[]>();
-  for (const object of all) for (const id of idsIn(object)) if (!users.get(id)?.push(object)) users.set(id, [object]);
+  for (const object of all)
+    for (const id of collectIds(object)) if (!users.get(id)?.push(object)) users.set(id, [object]);
   return (objects) => {
     const found = new Set(objects);
-    const ids = new Set(objects.flatMap((object) => idsIn(object)));
+    const ids = new Set(objects.flatMap((object) => collectIds(object)));
     for (const id of ids) {
       for (const user of users.get(id) ?? []) {
-        if (!found.has(user)) for (const next of idsIn(user)) ids.add(next);
+        if (!found.has(user)) for (const next of collectIds(user)) ids.add(next);
         found.add(user);
       }
     }
@@ -49,19 +50,19 @@ function tiesAmong(all: readonly Element[]): (objects: readonly Element[]) => El
   };
 }
 
-/** The IDs of the objects that all others rely on, and of each set of other objects that nothing ties to the rest. */
+/** Partitions the IDs into the shared objects, which can affect any resource, and mutually independent parts. */
 export function independentParts(cib: Element): { shared: ReadonlySet<string>; parts: ReadonlySet<string>[] } {
   const all = objectsOf(cib);
-  const tiedTo = tiesAmong(all);
-  const left = new Set(all);
-  const take = (objects: readonly Element[]): Set<string> => {
-    const tied = tiedTo(objects);
-    for (const object of tied) left.delete(object);
-    return new Set(tied.flatMap((object) => idsIn(object)));
+  const closureOf = referenceClosure(all);
+  const remaining = new Set(all);
+  const extractPart = (objects: readonly Element[]): Set<string> => {
+    const tied = closureOf(objects);
+    for (const object of tied) remaining.delete(object);
+    return new Set(tied.flatMap((object) => collectIds(object)));
   };
   const settings = sectionsOf(cib).filter(({ name }) => !SECTIONS.has(name) && !IRRELEVANT.has(name));
-  const shared = take([...settings, ...all.filter((object) => object.some(affectsAll))]);
-  return { shared, parts: Array.from(left.values(), (object) => take([object])) };
+  const shared = extractPart([...settings, ...all.filter((object) => object.some(affectsAll))]);
+  return { shared, parts: Array.from(remaining.values(), (object) => extractPart([object])) };
 }
 
 /**
@@ -82,22 +83,22 @@ export function relatedIds(before: Element, after: Element): ReadonlySet<string>
     return !(old && equal(old, object) && replaced.delete(object.id));
   });
   const all = [...current, ...replaced.values()];
-  const tiedTo = tiesAmong(all);
-  const changed = tiedTo([...added, ...replaced.values()]);
+  const closureOf = referenceClosure(all);
+  const changed = closureOf([...added, ...replaced.values()]);
   if (changed.some((object) => object.some(affectsAll))) return undefined;
-  const shared = tiedTo([...later, ...all.filter((object) => object.some(affectsAll))]);
-  return new Set([...changed, ...shared].flatMap((object) => idsIn(object)));
+  const shared = closureOf([...later, ...all.filter((object) => object.some(affectsAll))]);
+  return new Set([...changed, ...shared].flatMap((object) => collectIds(object)));
 }
 
-/** A view of a CIB without the other objects and their history. It shares elements with the CIB. */
+/** A view of a CIB with only the given objects and their history. It shares elements with the CIB. */
 export function restrictedTo(cib: Element, ids: ReadonlySet<string>): Element {
-  const others = objectsOf(cib).filter(({ id }) => !ids.has(id ?? ''));
+  const excluded = objectsOf(cib).filter(({ id }) => !ids.has(id ?? ''));
   const dropped = new Set<string | undefined>();
   const drop = (object: Element): void => {
     dropped.add(object.id);
     if (COLLECTIVES.has(object.name)) object.elements().forEach(drop);
   };
-  others.forEach(drop);
+  excluded.forEach(drop);
   const view = (element: Element): Element => {
     const copy = element.cloneShallow();
     const isList = SECTIONS.has(element.name) || element.name === 'lrm_resources';

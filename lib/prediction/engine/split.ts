@@ -11,9 +11,12 @@ import { machineOf } from './world.js';
 
 /** One possible state of a cluster. */
 export interface Situation {
-  /** The partitions that have a running node, or else any one. The first is where an operator would work. */
+  /**
+   * The partitions that have a running node; one partition remains if all nodes are down. Operator commands apply to
+   * the first.
+   */
   readonly sides: readonly [Outcome, ...Outcome[]];
-  /** All sides together; the CIB is that of the first. */
+  /** The combined outcome of all partitions, with the first partition's CIB. */
   readonly whole: Outcome;
   /** The race results that lead to this state. */
   readonly conditions: readonly string[];
@@ -54,7 +57,7 @@ export function isolate(from: Outcome, names: readonly string[]): Situation[] {
   );
 }
 
-/** @param sides all members; each side reaches the quorum device, which prefers the largest */
+/** @param sides the members of each partition. All partitions reach the quorum device, which prefers the largest. */
 export function split(from: Outcome, sides: readonly (readonly string[])[]): Situation[] {
   const { votes, isDeviceDown } = from.facts.quorum;
   const largest = sides.filter((side) => sides.every((other) => other.length <= side.length));
@@ -75,7 +78,7 @@ function divide(
   sides: readonly (readonly string[])[],
   withDevice: readonly string[] | undefined,
   withoutDevice: QuorumState['deviceVote'] = 'taken',
-  more: readonly ClusterEvent[] = [],
+  extraEvents: readonly ClusterEvent[] = [],
 ): Situation[] {
   return predictSides(
     from,
@@ -90,7 +93,7 @@ function divide(
         members,
         events: [
           ...lost,
-          ...more,
+          ...extraEvents,
           { kind: 'quorum', change: { deviceVote: members === withDevice ? 'granted' : withoutDevice } },
         ],
       };
@@ -99,9 +102,9 @@ function divide(
 }
 
 interface Side extends SideEvents {
-  /** Before any fencing has completed. */
+  /** The outcome before any fencing has completed. */
   readonly early: Outcome;
-  /** If no other side interferes. */
+  /** The outcome if no other partition interferes. */
   readonly alone: Outcome;
 }
 
@@ -109,29 +112,29 @@ const survivorsOf = ({ members, events }: SideEvents): string[] =>
   members.filter((name) => !events.some((event) => event.kind === 'node-fails' && event.node.name === name));
 
 /** When the side with the quorum device's vote loses its last node, the next side that reaches the device gets it. */
-function withFreedDevice(sides: readonly SideEvents[]): readonly SideEvents[] {
-  const having = (vote: QuorumState['deviceVote']): SideEvents | undefined =>
+function reassignDeviceVote(sides: readonly SideEvents[]): readonly SideEvents[] {
+  const sideWithVote = (vote: QuorumState['deviceVote']): SideEvents | undefined =>
     sides.find((side) => side.from.facts.quorum.deviceVote === vote && survivorsOf(side).length > 0);
-  const successor = having('granted') ? undefined : having('taken');
+  const successor = sideWithVote('granted') ? undefined : sideWithVote('taken');
   const grant: ClusterEvent = { kind: 'quorum', change: { deviceVote: 'granted' } };
   return sides.map((side) => (side === successor ? { ...side, events: [...side.events, grant] } : side));
 }
 
 /** @param before the whole cluster */
-export function predictSides(before: Outcome, given: readonly SideEvents[]): Situation[] {
-  const sides = withFreedDevice(given).map((side): Side => {
+export function predictSides(before: Outcome, partitions: readonly SideEvents[]): Situation[] {
+  const sides = reassignDeviceVote(partitions).map((side): Side => {
     const alone = predict(side.from, side.events);
-    const isRace = given.length > 1 && alone.transitions.some(({ fencings }) => fencings.length > 0);
+    const isRace = partitions.length > 1 && alone.transitions.some(({ fencings }) => fencings.length > 0);
     return { ...side, alone, early: isRace ? predict(side.from, side.events, true) : alone };
   });
   const [only, second] = sides;
   if (only && !second) return [undivided(only.alone)];
-  const rivalsOf = (side: Side): string[] => sides.flatMap((other) => (other === side ? [] : other.members));
+  const nodesOutside = (side: Side): string[] => sides.flatMap((other) => (other === side ? [] : other.members));
   const contenders = sides.map((side) => ({
     side,
     fencings: side.alone.transitions
       .flatMap(({ fencings }) => fencings)
-      .filter(({ target }) => rivalsOf(side).includes(target)),
+      .filter(({ target }) => nodesOutside(side).includes(target)),
   }));
   return firstToFence(contenders).flatMap(({ first, condition, assumption }) => {
     const dead = new Set(first.flatMap(({ fencings }) => fencings.map(({ target }) => target)));
@@ -161,7 +164,7 @@ function afterFencing(
   dead: ReadonlySet<string>,
   stops: readonly ClusterEvent[],
 ): Outcome {
-  const more = [
+  const extraEvents = [
     ...stops,
     ...nodeEvents(
       from,
@@ -169,12 +172,12 @@ function afterFencing(
       members.filter((name) => dead.has(name)),
     ),
   ];
-  return more.length > 0 ? predict(from, [...events, ...more]) : alone;
+  return extraEvents.length > 0 ? predict(from, [...events, ...extraEvents]) : alone;
 }
 
 function combine(
   before: Outcome,
-  given: readonly Side[],
+  partitions: readonly Side[],
   results: readonly Outcome[],
   dead: ReadonlySet<string>,
   assumption: string | undefined,
@@ -184,12 +187,12 @@ function combine(
   const [main, ...rest] = results.toSorted((a, b) => rank(b) - rank(a)) as [Outcome, ...Outcome[]];
   const sides = [main, ...rest.filter(({ members }) => members.length > 0)] as const;
   const placement = unionOf(sides.map((side) => side.placement));
-  // Nothing makes a start on one side wait for a stop on another.
-  const overlaps = given.map((side) =>
-    unionOf([side.early.placement, ...given.filter((other) => other !== side).map(heldBy)]),
+  // A start in one partition does not wait for a stop in another, so the instances can overlap.
+  const overlaps = partitions.map((side) =>
+    unionOf([side.early.placement, ...partitions.filter((other) => other !== side).map(survivingPlacement)]),
   );
   const twice = [...results.flatMap((side) => side.twice), ...[...overlaps, placement].flatMap(doubleRunsIn)];
-  const lastFailures = given
+  const lastFailures = partitions
     .filter(({ members }) => members.every((name) => dead.has(name)))
     .flatMap(({ early }) => early.transitions.filter(({ operations }) => operations.some(({ fault }) => fault)));
   const whole: Outcome = {
@@ -208,8 +211,8 @@ function combine(
   return { sides, whole };
 }
 
-/** The instances on a side's nodes when its events began, unless they cut those nodes' power. */
-function heldBy(side: Side): Outcome['placement'] {
+/** The instances that ran in a partition before its events, except on nodes that the events power off. */
+function survivingPlacement(side: Side): Outcome['placement'] {
   const alive = survivorsOf(side);
   return new Map(
     [...side.from.placement].map(([service, instances]) => [
@@ -219,7 +222,7 @@ function heldBy(side: Side): Outcome['placement'] {
   );
 }
 
-/** Ends a split. The configuration is that of the first side. */
+/** Merges the partitions, keeping the first partition's configuration. */
 export function heal({ sides: [main, ...others], whole }: Situation): Outcome {
   const merges = others.flatMap(({ cib, members, cluster }) =>
     cluster.nodes.flatMap((node): ClusterEvent[] => {

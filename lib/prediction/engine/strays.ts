@@ -1,4 +1,4 @@
-/** Instances that run where the cluster cannot see them, and the double runs that result. */
+/** Tracks strays (instances that run without the cluster's knowledge), and detects multiply active resources. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -7,8 +7,8 @@ import { hostOf, type Instance, instancesWithin } from '../../../cib/cluster/pla
 import { type Placement, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import { instanceKey, machineOf, type World } from './world.js';
 
-/** The cluster is about to lose a node that keeps running. */
-export function leaveStrays({ facts }: World, cluster: Cluster, node: Node): void {
+/** Records a node's instances as strays, when the cluster loses contact with a node that keeps running. */
+export function recordStrays({ facts }: World, cluster: Cluster, node: Node): void {
   const running = primitivesOf(cluster)
     .flatMap(instancesWithin)
     .filter(
@@ -40,7 +40,7 @@ export function endStray({ facts }: World, primitive: Primitive, node: Node): bo
   return facts.strays.length < length;
 }
 
-/** An instance that several placements have counts once, in its highest role. */
+/** Merges placements. An instance that occurs in several counts once, in its highest role. */
 export function unionOf(placements: readonly Placement[]): Placement {
   const services = new Set(placements.flatMap((placement) => [...placement.keys()]));
   return new Map(

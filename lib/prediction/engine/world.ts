@@ -17,7 +17,7 @@ export interface FencingAnswer {
   readonly effect: 'fences' | 'nothing' | 'impossible';
   /** The target runs the device itself, so the DC gets no result. */
   readonly isUnconfirmed?: boolean;
-  /** Why it is not `fences`. */
+  /** The reason, if `effect` is not `fences`. */
   readonly reason?: string | undefined;
   /** Seconds until the target is fenced. */
   readonly delay: { readonly min: number; readonly max: number };
@@ -32,7 +32,7 @@ export interface Infrastructure {
   isDiskless(works: World['works']): boolean;
   /** With sbd and `no-quorum-policy=fence`, a node that loses quorum resets at once. */
   readonly panics: boolean;
-  /** @param works whether a node can use a device that its configuration gives it */
+  /** @param works whether a configured device works on a node */
   fencing(
     target: string,
     survivors: readonly string[],
@@ -75,7 +75,7 @@ export interface WorldState {
   readonly run: RunOptions;
   readonly infrastructure: Infrastructure;
   readonly facts: Readonly<Facts>;
-  /** Where the outcome depends on facts that are not in the CIB. */
+  /** The assumptions made about facts that are not in the CIB. */
   readonly assumptions: readonly string[];
 }
 

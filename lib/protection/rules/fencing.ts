@@ -1,4 +1,4 @@
-/** Can every node be fenced by the nodes that survive it? */
+/** Checks that every node can be fenced by the surviving nodes. */
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
 import { fencingProperty, pcs, setParameter, setProperty } from '../fixes.js';

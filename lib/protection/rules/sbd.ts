@@ -1,4 +1,4 @@
-/** Would sbd reset a node whose fencing relies on it? */
+/** Checks that sbd would reset each node whose fencing relies on it. */
 
 import type { NodeSbd, SbdSetup } from '../../clients/sbd/description.js';
 import { type Device, includesName } from '../../fencing/device.js';

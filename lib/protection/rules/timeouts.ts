@@ -1,4 +1,4 @@
-/** The timeouts of SBD and fencing against each other. */
+/** Checks that the SBD and fencing timeouts are consistent with each other. */
 import {
   fencingTimeoutFor,
   judgeWatchdogTimeout,
@@ -27,7 +27,10 @@ export function* checkTimeouts(protection: Protection, plans: readonly FencingPl
   yield* checkPriorityDelay(protection, plans);
 }
 
-/** The sender reads `msgwait` from the header, but the target sets its watchdog at start, by its first disk. */
+/**
+ * The fencing node reads `msgwait` from each disk's header, but the target's watchdog timeout is set when its sbd
+ * starts, from its first disk.
+ */
 function* checkDisks({ sbd }: Protection): Iterable<ProtectionFinding> {
   const consequence = 'fencing can be confirmed before the node resets';
   const fixFor = (watchdog: number): string => crm('sbd', 'configure', `msgwait-timeout=${msgwaitFor(watchdog)}`);
@@ -82,23 +85,26 @@ function* checkWatchdog(
   yield finding(code, text, { node, fix: setProperty(property, `${selfFencingTime(reset)}s`) });
 }
 
-/** The fencer adds its own delays to the timeout, so only what the agent waits for counts. */
+/** The fencer extends the timeout by its own delays, so only the agent's `delay` and `msgwait` must fit in it. */
 function* checkDevice(
   { cluster }: Protection,
   { device, agentDelay, msgwait }: FencingStep,
 ): Iterable<ProtectionFinding> {
   const { fencingAction, fencingTimeoutMs } = cluster.options;
-  const own = configuredTimeout(device, fencingAction);
-  const timeout = own ?? fencingTimeoutMs / 1000;
+  const deviceTimeout = configuredTimeout(device, fencingAction);
+  const timeout = deviceTimeout ?? fencingTimeoutMs / 1000;
   const wait = agentDelay + msgwait;
   if (timeout >= withMargin(wait)) return;
-  const name = own === undefined ? fencingProperty(cluster, 'timeout') : `pcmk_${fencingAction}_timeout`;
+  const name = deviceTimeout === undefined ? fencingProperty(cluster, 'timeout') : `pcmk_${fencingAction}_timeout`;
   const value = `${fencingTimeoutFor(wait)}s`;
   const causes = [...(agentDelay > 0 ? ['delay'] : []), ...(msgwait > 0 ? ['msgwait'] : [])].join(' and ');
   yield finding(
     timeout <= wait ? 'fencing-timeout-short' : 'fencing-timeout-tight',
     `${name} is ${timeout}s, but ${device.id} waits ${wait}s (${causes}) before it confirms fencing`,
-    { resource: device.id, fix: own === undefined ? setProperty(name, value) : setParameter(device.id, name, value) },
+    {
+      resource: device.id,
+      fix: deviceTimeout === undefined ? setProperty(name, value) : setParameter(device.id, name, value),
+    },
   );
 }
 

@@ -1,4 +1,4 @@
-/** Does a split leave exactly one side active? */
+/** Checks that a network split leaves exactly one partition active. */
 import { afterAllJoined, defaultVotes, disklessSbdResets, type QuorumVotes, totalVotes } from '../../corosync/votes.js';
 import type { FencingPlan } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
@@ -25,13 +25,13 @@ export function* checkVotes(protection: Protection, plans: readonly FencingPlan[
     yield* checkDiskless(afterAllJoined(configuredVotes));
 }
 
-/** The votes that one side of a split can have. */
-function possibleSums(nodes: QuorumVotes['nodes'], leastNodes = 0): number[] {
-  const mostNodes = new Map([[0, 0]]);
+/** The possible vote totals of a partition with at least `minNodes` nodes. */
+function possibleSums(nodes: QuorumVotes['nodes'], minNodes = 0): number[] {
+  const maxNodesBySum = new Map([[0, 0]]);
   for (const { votes } of nodes)
-    for (const [sum, count] of [...mostNodes])
-      mostNodes.set(sum + votes, Math.max(count + 1, mostNodes.get(sum + votes) ?? 0));
-  return [...mostNodes].flatMap(([sum, count]) => (count >= leastNodes ? sum : []));
+    for (const [sum, count] of [...maxNodesBySum])
+      maxNodesBySum.set(sum + votes, Math.max(count + 1, maxNodesBySum.get(sum + votes) ?? 0));
+  return [...maxNodesBySum].flatMap(([sum, count]) => (count >= minNodes ? sum : []));
 }
 
 /** Nodes that start during a split have never seen the other side's votes. */
@@ -46,7 +46,7 @@ function* checkExpected({ nodes, expected, device, twoNode }: QuorumVotes): Iter
   }
 }
 
-/** Corosync rounds half of the votes down, and counts the other side's nodes to tell whether that has quorum. */
+/** Corosync rounds half of the votes down, and judges the other partition's quorum by its node count, not its votes. */
 function* checkTieBreaker({ nodes, expected, tieBreaker }: QuorumVotes): Iterable<ProtectionFinding> {
   const winner = nodes.find(({ name }) => name === tieBreaker);
   if (!winner || expected % 2 === 0 || expected !== totalVotes(nodes)) return;

@@ -123,8 +123,8 @@ function handleConfig(resource: Resource, node: Node, operation: Element): boole
   }
   const restarted = intervalMs === 0 && /^(?:monitor|migrate_from|promote)$/.test(task) ? 'start' : task;
   const digest = compareDigests(resource, node, operation);
-  // The executor reports only changes, so a monitor whose failure has expired unrecovered must report anew. Pacemaker
-  // intends that too, but misses it once it has calculated the digest for the monitor's earlier success.
+  // The executor reports only changed results, so restart a monitor whose failure expired without recovery. Pacemaker
+  // intends the same, but skips the restart if it has already calculated the digest for the monitor's earlier success.
   const verdict = cluster.safeguards && cluster.expiredOperations.has(operation) ? 'restart' : digest.verdict;
   if (cluster.run.sanitized && verdict !== 'match' && digest.secure !== undefined) {
     if (digest.secure === operation.get('op-secure-digest')) {

@@ -67,7 +67,9 @@ function isKnownOn(resource: Resource, node: Node): boolean {
   return probed.has(node) || (isPrimitive(resource) && isAnonymousClone(parent) && parent.probed.has(node));
 }
 
-/** Implied actions are blocked with a guest's fencing. Pacemaker keeps them in the graph, which then stalls. */
+/**
+ * Blocks the implied actions if a guest's fencing is unrunnable. Pacemaker keeps them in the graph, which then stalls.
+ */
 function afterFencingOf(target: Node, cluster: Cluster): number {
   const blocks = isGuest(target) && cluster.safeguards;
   return OrderingFlag.guestAllowed | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0);
@@ -76,14 +78,14 @@ function afterFencingOf(target: Node, cluster: Cluster): number {
 function implyStops(resource: Resource, fencing: Action, target: Node, waits: boolean): void {
   const stops = findActions(resource, 'stop', target);
   if (stops.length === 0) return;
-  const whole = waits ? latestAction(topResource(resource), 'stop') : undefined;
+  const topStop = waits ? latestAction(topResource(resource), 'stop') : undefined;
   for (const stop of stops) {
     stop.pseudo = true;
     stop.runnable = true;
     if (waits) {
       // The parent's stop already orders a bundled resource; this ordering would create a cycle.
       if (!bundleOf(resource)) orderActions(fencing, stop, afterFencingOf(target, resource.cluster));
-      orderActions(fencing, whole, OrderingFlag.guestAllowed);
+      orderActions(fencing, topStop, OrderingFlag.guestAllowed);
     }
     logImplied(resource, stop, target, waits ? 'after' : 'because');
     if (resource.notify) notifyAfterFencing(stop, resource, fencing);
@@ -134,7 +136,7 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
 
 /**
  * The container is stopped, or its history is gone and only probes reveal its state. The connection's stop waits
- * for those. After a controller has respawned, the connection's history is gone too, while the guest still runs.
+ * for the probes. After a controller respawn, the connection's history is gone too, while the guest still runs.
  */
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
   const { container } = connection;

@@ -21,28 +21,28 @@ interface NodeShutdowns {
 
 /** Schedules fencing and shutdowns. The DC goes last, to avoid extra elections. */
 export function scheduleNodeActions(cluster: Cluster): void {
-  const manages = cluster.resources.some(anyManaged);
-  if (!manages) note(cluster, 'notice', SOURCE, 'No fencing will be done until there are resources to manage');
+  const hasManaged = cluster.resources.some(anyManaged);
+  if (!hasManaged) note(cluster, 'notice', SOURCE, 'No fencing will be done until there are resources to manage');
   const scheduled: NodeShutdowns = { fencing: [], shutdowns: [], dc: undefined };
-  let lost = false;
+  let hasUnfenced = false;
   for (const node of cluster.nodes) {
     if (isGuest(node)) {
-      if (node.remoteReset && manages && canFence(cluster, node)) fenceGuest(node, node.remote, cluster);
-    } else if (!fenceOrShutDown(node, cluster, manages, scheduled) && node.unclean) {
-      lost = true;
+      if (node.remoteReset && hasManaged && canFence(cluster, node)) fenceGuest(node, node.remote, cluster);
+    } else if (!fenceOrShutDown(node, cluster, hasManaged, scheduled) && node.unclean) {
+      hasUnfenced = true;
       configWarning(cluster, SOURCE, `Node ${node.name} is unclean but cannot be fenced`);
     }
   }
-  if (lost) warnOfUnfencedNodes(cluster);
+  if (hasUnfenced) warnOfUnfencedNodes(cluster);
   orderNodeShutdowns(cluster, scheduled);
 }
 
 const anyManaged = ({ managed, children }: Resource): boolean => managed || children.some(anyManaged);
 
 /** Returns whether the node will be fenced. */
-function fenceOrShutDown(node: Node, cluster: Cluster, manages: boolean, scheduled: NodeShutdowns): boolean {
+function fenceOrShutDown(node: Node, cluster: Cluster, hasManaged: boolean, scheduled: NodeShutdowns): boolean {
   const isDc = node === cluster.dc;
-  if (manages && node.unclean && canFence(cluster, node)) {
+  if (hasManaged && node.unclean && canFence(cluster, node)) {
     const fencing = fenceAction(node, cluster, { optional: false, reason: 'node is unclean' });
     note(cluster, 'warning', 'schedule_fencing', `Scheduling node ${node.name} for fencing`);
     orderAroundFencing(fencing, cluster);

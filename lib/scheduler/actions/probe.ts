@@ -86,7 +86,7 @@ function needsProbe(primitive: Resource, node: Node): boolean {
 /** An unrunnable probe blocks a start, but does not stop an active resource. */
 function orderProbe(primitive: Resource, probe: Action, started: Resource): void {
   const { cluster } = primitive;
-  // A probe on a remote node may yet be blocked with its connection.
+  // A probe on a remote node can still become unrunnable if its connection is blocked.
   const mayNotRun = !probe.runnable || isConnected(probe.node as Node);
   const blocks = mayNotRun && started.activeNodes.length === 0;
   const flags = OrderingFlag.ordered | (blocks ? OrderingFlag.unrunnableFirstBlocks : OrderingFlag.none);

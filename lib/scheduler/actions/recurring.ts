@@ -57,9 +57,9 @@ function readRecurring(resource: Resource, config: OperationConfig): Recurring |
   const source = 'is_recurring_history';
   if (!id) return ignore(source, 'Ignoring resource history entry without ID');
   if (CANNOT_RECUR.test(name)) return ignore(source, `Ignoring ${id} because ${name} action cannot be recurring`);
-  const twice = duplicateOf(config, configuredOperations(resource));
-  if (twice) {
-    const [first, second] = twice;
+  const duplicate = duplicateOf(config, configuredOperations(resource));
+  if (duplicate) {
+    const [first, second] = duplicate;
     const text = `Operation ${second} is duplicate of ${first} (do not use same name and interval combination more than once per resource)`;
     return ignore('is_op_dup', text);
   }
@@ -113,8 +113,8 @@ function monitorActive(resource: Resource, start: Action, node: Node | undefined
     if (!optional) return;
     cancelForRole(resource, recurring, node);
     const key = `${resource.id}_${name}_${intervalMs}`;
-    const of = roleName(role === Role.unknown ? Role.unpromoted : role);
-    const text = `Cancelling recurring action ${key} because ${id} configured for ${of} role (not ${roleName(nextRole)})`;
+    const roleText = roleName(role === Role.unknown ? Role.unpromoted : role);
+    const text = `Cancelling recurring action ${key} because ${id} configured for ${roleText} role (not ${roleName(nextRole)})`;
     note(cluster, 'info', 'recurring_op_for_active', text);
     return;
   }
@@ -130,15 +130,15 @@ function monitorActive(resource: Resource, start: Action, node: Node | undefined
 
 function orderMonitor(resource: Resource, monitor: Action): void {
   const { cluster, nextRole, role } = resource;
-  const binding = OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks;
-  addOrdering(cluster, { resource, task: 'start' }, monitor, binding);
-  addOrdering(cluster, { resource, task: 'reload-agent' }, monitor, binding);
+  const mandatory = OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks;
+  addOrdering(cluster, { resource, task: 'start' }, monitor, mandatory);
+  addOrdering(cluster, { resource, task: 'reload-agent' }, monitor, mandatory);
   const task = nextRole === Role.promoted ? 'promote' : role === Role.promoted ? 'demote' : undefined;
   if (!task) return;
   // The demotion of `on-fail=demote` cancels the monitor. Pacemaker starts it again only in a later transition.
   const isRenewed = resource.failed && role === nextRole && cluster.safeguards;
   const order = OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks;
-  addOrdering(cluster, { resource, task }, monitor, isRenewed ? binding : order);
+  addOrdering(cluster, { resource, task }, monitor, isRenewed ? mandatory : order);
 }
 
 /** Cancels the monitor of the current role before a role change. */
@@ -164,23 +164,23 @@ function monitorInactive(resource: Resource, node: Node | undefined, recurring: 
     return;
   }
   const key = taskKey(name, intervalMs);
-  for (const elsewhere of cluster.nodes) {
-    if (elsewhere === node) {
+  for (const otherNode of cluster.nodes) {
+    if (otherNode === node) {
       cancelIfRunning(resource, node, recurring);
       continue;
     }
-    const optional = findActionsOn(resource, key, elsewhere).length > 0;
-    const monitor = resourceAction(resource, name, elsewhere, optional, { intervalMs });
+    const optional = findActionsOn(resource, key, otherNode).length > 0;
+    const monitor = resourceAction(resource, name, otherNode, optional, { intervalMs });
     monitor.setMeta('op_target_rc', EXPECT_STOPPED);
     if (resource.managed) {
-      for (const probe of findActions(resource, 'monitor', elsewhere)) {
+      for (const probe of findActions(resource, 'monitor', otherNode)) {
         orderActions(probe, monitor, OrderingFlag.unrunnableFirstBlocks);
       }
     }
-    orderAfterStops(resource, elsewhere, monitor);
-    if (!elsewhere.online || elsewhere.unclean) monitor.runnable = false;
+    orderAfterStops(resource, otherNode, monitor);
+    if (!otherNode.online || otherNode.unclean) monitor.runnable = false;
     if (monitor.runnable && !monitor.optional) {
-      const text = `Start recurring ${formatInterval(intervalMs)}-interval ${monitor.task} for Stopped ${resource.id} on ${elsewhere.name}`;
+      const text = `Start recurring ${formatInterval(intervalMs)}-interval ${monitor.task} for Stopped ${resource.id} on ${otherNode.name}`;
       note(cluster, 'notice', 'recurring_op_for_inactive', text);
     }
   }

@@ -23,30 +23,30 @@ export function utilizationValue(text: string | undefined): number {
 }
 
 /** The index of each utilization attribute in the capacity arrays. */
-const numbers = new Map<string, number>();
+const attributeIndexes = new Map<string, number>();
 
 /** Free capacity as numbers, kept in sync with the displayed strings. */
 const capacities = new WeakMap<Node['utilization'], number[]>();
 
-function numberOf(name: string): number {
-  const known = numbers.get(name);
+function attributeIndex(name: string): number {
+  const known = attributeIndexes.get(name);
   if (known !== undefined) return known;
-  numbers.set(name, numbers.size);
-  return numbers.size - 1;
+  attributeIndexes.set(name, attributeIndexes.size);
+  return attributeIndexes.size - 1;
 }
 
 function capacityOf(utilization: Node['utilization']): number[] {
   const known = capacities.get(utilization);
   if (known) return known;
-  const room: number[] = [];
-  for (const [name, text] of utilization) setCapacity(room, numberOf(name), utilizationValue(text));
-  capacities.set(utilization, room);
-  return room;
+  const capacity: number[] = [];
+  for (const [name, text] of utilization) setCapacity(capacity, attributeIndex(name), utilizationValue(text));
+  capacities.set(utilization, capacity);
+  return capacity;
 }
 
-function setCapacity(room: number[], number: number, value: number): void {
-  while (room.length <= number) room.push(0);
-  room[number] = value;
+function setCapacity(capacity: number[], index: number, value: number): void {
+  while (capacity.length <= index) capacity.push(0);
+  capacity[index] = value;
 }
 
 /** Negative if the first node has more free capacity in more attributes than the second. */
@@ -63,17 +63,19 @@ export function compareCapacities(a: Node, b: Node): number {
 }
 
 /** Subtracts a resource's utilization from a node's free capacity. */
-export const consume = (room: Map<string, string>, resource: Resource): void => change(room, resource, -1);
+export const consume = (capacity: Map<string, string>, resource: Resource): void =>
+  adjustCapacity(capacity, resource, -1);
 
 /** Adds a resource's utilization back to a node's free capacity. */
-export const release = (room: Map<string, string>, resource: Resource): void => change(room, resource, 1);
+export const release = (capacity: Map<string, string>, resource: Resource): void =>
+  adjustCapacity(capacity, resource, 1);
 
-function change(room: Map<string, string>, { utilization }: Resource, sign: number): void {
-  const values = capacityOf(room);
+function adjustCapacity(capacity: Map<string, string>, { utilization }: Resource, sign: number): void {
+  const values = capacityOf(capacity);
   for (const [name, text] of utilization) {
-    const value = clip(utilizationValue(room.get(name)) + sign * utilizationValue(text));
-    room.set(name, String(value));
-    setCapacity(values, numberOf(name), value);
+    const value = clip(utilizationValue(capacity.get(name)) + sign * utilizationValue(text));
+    capacity.set(name, String(value));
+    setCapacity(values, attributeIndex(name), value);
   }
 }
 

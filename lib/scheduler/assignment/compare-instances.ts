@@ -14,12 +14,12 @@ export const sortInstances = (instances: Resource[]): Resource[] => sortAsList(i
 
 /** A comparator for a single sort. It caches the colocation scores, which are expensive. */
 export function byInstance(): Compare {
-  const known = new Map<Resource, number>();
+  const cache = new Map<Resource, number>();
   const score = (instance: Resource, node: Node): number => {
-    let found = known.get(instance);
+    let found = cache.get(instance);
     if (found === undefined) {
       found = colocatedScore(instance, node);
-      known.set(instance, found);
+      cache.set(instance, found);
     }
     return found;
   };
@@ -49,7 +49,7 @@ function compareInstances(a: Resource, b: Resource, score: (instance: Resource, 
   return score(b, nodeB) - score(a, nodeA) || compareNumbers(a, b);
 }
 
-/** By the number of an instance of a clone or replica of a bundle. */
+/** Compares clone instances or bundle replicas by their number. */
 export const compareNumbers = (a: Resource, b: Resource): number => instanceNumber(a) - instanceNumber(b);
 
 function instanceNumber({ id }: Resource): number {
@@ -76,8 +76,8 @@ function colocatedScore(instance: Resource, node: Node): number {
   for (const colocation of colocationsWithThis(instance)) {
     if (!influences(colocation, instance)) continue;
     const { dependent } = colocation;
-    const follow = { nonNegative: true };
-    addToTable(table, instance, dependent, colocation, follow);
+    const options = { nonNegative: true };
+    addToTable(table, instance, dependent, colocation, options);
   }
   return table.scores[0] ?? 0;
 }

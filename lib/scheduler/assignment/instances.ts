@@ -32,12 +32,12 @@ export function assignInstances(collective: Resource, instances: readonly Resour
     const node = instance.unassigned ? nodeToStayOn(instance, optimal) : undefined;
     if (node && stayOn(instance, node, limits.perNode, limits.total - assigned)) assigned++;
   }
-  // A blocked instance cannot leave its node. Pacemaker relies on its fail count to ban a spare instance, but that
-  // may arrive after the failure.
+  // Assign blocked instances first, because they cannot leave their nodes. Pacemaker relies on the fail count to keep
+  // a spare instance off such a node, but the fail count may reach the CIB later than the failed result.
   const blocked = collective.cluster.safeguards ? instances.filter(isBlocked) : [];
   for (const instance of [...blocked, ...instances]) {
     if (!instance.unassigned) continue;
-    noteForbiddenNode(instance);
+    logForbiddenNode(instance);
     if (assigned >= limits.total) forbidEverywhere(instance, { source: 'limit', id: 'total' });
     else if (assignInstance(instance, undefined, limits.perNode)) assigned++;
   }
@@ -45,13 +45,13 @@ export function assignInstances(collective: Resource, instances: readonly Resour
 
 const isBlocked = (instance: Resource): boolean => [...within(instance)].some(({ blocked }) => blocked);
 
-/** The node that a healthy instance is active on, unless that has its share of instances. */
+/** A healthy instance's current node, unless the node already has its share of instances. */
 function nodeToStayOn(instance: Resource, optimal: number): Node | undefined {
   if (instance.activeNodes.length === 0 || instance.failed) return undefined;
   const { node } = whereActive(instance);
   if (!node || node.score < 0 || !isUp(node)) return undefined;
-  const above = parentCandidate(instance, node);
-  return above && above.count >= optimal ? undefined : node;
+  const inParent = parentCandidate(instance, node);
+  return inParent && inParent.count >= optimal ? undefined : node;
 }
 
 /**
@@ -86,18 +86,18 @@ function stayOn(instance: Resource, node: Node, perNode: number, available: numb
   return chosen !== undefined;
 }
 
-/** An early assignment (with `stay`) can be reverted. */
-function assignInstance(instance: Resource, stay: Node | undefined, perNode: number): Node | undefined {
+/** With `preferred`, the assignment is provisional, so the instance is not stopped if no node is available. */
+function assignInstance(instance: Resource, preferred: Node | undefined, perNode: number): Node | undefined {
   if (instance.assigning) return undefined;
   forbidFull(instance, perNode);
-  const chosen = kindOf(instance).assign(instance, stay, stay === undefined);
+  const chosen = kindOf(instance).assign(instance, preferred, preferred === undefined);
   if (chosen) countInstance(instance, chosen);
   return chosen;
 }
 
 function countInstance(instance: Resource, node: Node): void {
-  const above = parentCandidate(instance, node);
-  if (above) above.count++;
+  const inParent = parentCandidate(instance, node);
+  if (inParent) inParent.count++;
 }
 
 /** Bans an instance from nodes that are unavailable or at their instance limit. */
@@ -106,24 +106,24 @@ function forbidFull(instance: Resource, perNode: number): void {
   const { nodes, scores } = candidates;
   for (let i = 0; i < nodes.length; i++) {
     const node = nodes[i] as Node;
-    if (canTake(instance, node, perNode)) continue;
+    if (canRunInstance(instance, node, perNode)) continue;
     if (cluster.scoreTrace) {
       const cause: Cause = { source: 'limit', id: limitOf(instance, node) };
       cluster.scoreTrace.addWithin(instance, node, -INFINITY_SCORE, cause);
     }
     scores[i] = -INFINITY_SCORE;
     for (const child of children) {
-      const place = child.candidates.placeOf(node);
-      if (place !== undefined) child.candidates.scores[place] = -INFINITY_SCORE;
+      const index = child.candidates.placeOf(node);
+      if (index !== undefined) child.candidates.scores[index] = -INFINITY_SCORE;
     }
   }
 }
 
-function canTake(instance: Resource, node: Node, perNode: number): boolean {
+function canRunInstance(instance: Resource, node: Node, perNode: number): boolean {
   if (instance.removed || !isUp(node)) return false;
   const { candidates } = instance.parent ?? instance;
-  const place = candidates.placeOf(node);
-  if (place !== undefined) return (candidates.scores[place] as number) >= 0 && candidates.countAt(place) < perNode;
+  const index = candidates.placeOf(node);
+  if (index !== undefined) return (candidates.scores[index] as number) >= 0 && candidates.countAt(index) < perNode;
   note(instance.cluster, 'warning', 'can_run_instance', `${instance.id} cannot run on ${node.name}: node not allowed`);
   return false;
 }
@@ -131,11 +131,11 @@ function canTake(instance: Resource, node: Node, perNode: number): boolean {
 /** The limit that keeps an instance off a node. */
 function limitOf(instance: Resource, node: Node): string {
   if (instance.removed || !isUp(node)) return 'node';
-  const above = parentCandidate(instance, node);
-  return above && above.score >= 0 ? 'per node' : 'collective';
+  const inParent = parentCandidate(instance, node);
+  return inParent && inParent.score >= 0 ? 'per node' : 'collective';
 }
 
-function noteForbiddenNode(instance: Resource): void {
+function logForbiddenNode(instance: Resource): void {
   if (instance.activeNodes.length === 0) return;
   const { node } = whereActive(instance);
   if (!node || parentCandidate(instance, node)) return;

@@ -32,15 +32,15 @@ export function addLocationScores(
   const { probe } = location;
   if (!applies(resource, location)) return;
   const { candidates } = resource;
-  for (const given of nodes) {
-    let place = candidates.placeOf(given.node);
-    if (place !== undefined) candidates.scores[place] = addScores(candidates.scores[place] as number, given.score);
+  for (const candidate of nodes) {
+    let index = candidates.placeOf(candidate.node);
+    if (index !== undefined) candidates.scores[index] = addScores(candidates.scores[index] as number, candidate.score);
     else {
-      place = candidates.size;
-      candidates.set(given.node, given);
+      index = candidates.size;
+      candidates.set(candidate.node, candidate);
     }
-    if (PROBE_ORDER[candidates.probeAt(place)] >= PROBE_ORDER[probe]) continue;
+    if (PROBE_ORDER[candidates.probeAt(index)] >= PROBE_ORDER[probe]) continue;
     if (probe === 'exclusive') resource.exclusiveProbes = true;
-    candidates.setProbe(place, probe);
+    candidates.setProbe(index, probe);
   }
 }

@@ -11,16 +11,16 @@ import { orderResourceActions } from '../orderings/order.js';
 
 /** Registers a colocation, unless its score is 0. */
 export function addColocation(
-  given: Partial<Colocation> & Pick<Colocation, 'id' | 'dependent' | 'primary' | 'score'>,
+  fields: Partial<Colocation> & Pick<Colocation, 'id' | 'dependent' | 'primary' | 'score'>,
 ): void {
-  if (given.score === 0) return;
+  if (fields.score === 0) return;
   const colocation: Colocation = {
     attribute: '#uname',
     dependentRole: Role.unknown,
     primaryRole: Role.unknown,
     influence: false,
     explicit: false,
-    ...given,
+    ...fields,
   };
   const { dependent, primary, score } = colocation;
   addTo(dependent.thisWithColocations, colocation, byPrimary);
@@ -33,19 +33,19 @@ export function addColocation(
 
 /** In an anti-colocation, one resource stops before the other starts on the same node. */
 function orderAntiColocation(first: Resource, firstRole: Role, then: Resource, thenRole: Role): void {
-  for (const firstTask of leaving(firstRole)) {
-    for (const thenTask of entering(thenRole)) {
+  for (const firstTask of tasksLeavingRole(firstRole)) {
+    for (const thenTask of tasksEnteringRole(thenRole)) {
       orderResourceActions(first, firstTask, then, thenTask, OrderingFlag.ifRequiredOnSameNode);
     }
   }
 }
 
-function leaving(role: Role): string[] {
+function tasksLeavingRole(role: Role): string[] {
   if (role === Role.promoted) return ['demote'];
   return role === Role.unpromoted ? ['stop', 'promote'] : ['stop'];
 }
 
-function entering(role: Role): string[] {
+function tasksEnteringRole(role: Role): string[] {
   if (role === Role.promoted) return ['promote'];
   return role === Role.unpromoted ? ['start', 'demote'] : ['start'];
 }

@@ -41,7 +41,7 @@ export function colocateMembers(rule: ColocationRule, set: Element): void {
       return;
     }
     if (score < 0) {
-      for (const other of apartFrom(cluster, resource, members)) {
+      for (const other of earlierMembers(cluster, resource, members)) {
         colocate(rule, setId, [resource, other], [role, role], score, hasInfluence(rule, resource));
       }
     } else if (last) {
@@ -53,9 +53,9 @@ export function colocateMembers(rule: ColocationRule, set: Element): void {
 }
 
 /** The members before a resource. If the set names it by a child's ID, all members, including itself. */
-function apartFrom(cluster: Cluster, resource: Resource, members: readonly (string | undefined)[]): Resource[] {
-  const own = members.indexOf(resource.id);
-  const others = own < 0 ? members : members.slice(0, own);
+function earlierMembers(cluster: Cluster, resource: Resource, members: readonly (string | undefined)[]): Resource[] {
+  const position = members.indexOf(resource.id);
+  const others = position < 0 ? members : members.slice(0, position);
   return others.flatMap((id) => constrained(cluster, id) ?? []);
 }
 

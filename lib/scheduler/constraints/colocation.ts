@@ -7,7 +7,7 @@ import { type ColocationRule, colocate, colocateMembers, colocateSets, hasInflue
 import { constrained } from './lookup.js';
 import { expandTags, setsOf } from './sets.js';
 
-/** An `rsc_colocation`, of two resources or of sets. */
+/** Unpacks an `rsc_colocation` between two resources or between resource sets. */
 export function unpackColocation(cluster: Cluster, constraint: Element): void {
   const { id = '' } = constraint;
   if (id === '') {

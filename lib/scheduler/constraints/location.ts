@@ -18,16 +18,16 @@ interface LocationOverrides {
   readonly submatches?: readonly (string | undefined)[];
 }
 
-/** An `rsc_location` of any form. */
+/** Unpacks an `rsc_location` for a resource, a pattern or resource sets. */
 export function unpackLocation(cluster: Cluster, constraint: Element): void {
   const expanded = expandTags(cluster, constraint, [{ attribute: 'rsc', moved: ['role', 'role'] }], false);
   if (!expanded) return;
-  let any = false;
+  let hasSets = false;
   for (const set of setsOf(cluster, expanded)) {
-    any = true;
+    hasSets = true;
     if (!set || !unpackSet(cluster, expanded, set)) return;
   }
-  if (any) return;
+  if (hasSets) return;
   const id = constraint.get('rsc');
   if (id !== undefined) unpackOne(cluster, constraint, constrained(cluster, id));
   const pattern = constraint.get('rsc-pattern');
@@ -39,14 +39,14 @@ function unpackSet(cluster: Cluster, constraint: Element, set: Element): boolean
     configError(cluster, 'unpack_location_set', `Ignoring resource_set without id in constraint '${constraint.id}'`);
     return false;
   }
-  const use = { role: set.get('role'), score: set.get('score') };
+  const overrides = { role: set.get('role'), score: set.get('score') };
   for (const id of membersOf(set)) {
     const resource = constrained(cluster, id);
     if (!resource) {
       configError(cluster, 'unpack_location_set', `${set.id}: No resource found for ${id}`);
       return false;
     }
-    unpackOne(cluster, constraint, resource, use);
+    unpackOne(cluster, constraint, resource, overrides);
   }
   return true;
 }
@@ -70,7 +70,7 @@ function unpackOne(
   cluster: Cluster,
   constraint: Element,
   resource: Resource | undefined,
-  use: LocationOverrides = {},
+  overrides: LocationOverrides = {},
 ): void {
   const { id = '' } = constraint;
   if (!resource) {
@@ -79,10 +79,10 @@ function unpackOne(
     return;
   }
   const name = constraint.get('node');
-  const score = use.score ?? constraint.get('score');
+  const score = overrides.score ?? constraint.get('score');
   if (name === undefined || score === undefined) {
-    // There can be several before schema 4.0, and the fencer does not upgrade the CIB.
-    for (const rule of constraint.elements('rule')) addLocationRule(resource, constraint, rule, use.submatches);
+    // Before schema 4.0 a constraint can have several rules, and the fencer does not upgrade the CIB.
+    for (const rule of constraint.elements('rule')) addLocationRule(resource, constraint, rule, overrides.submatches);
     return;
   }
   const node = findNode(cluster, name);
@@ -95,7 +95,7 @@ function unpackOne(
     configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${score}' is not a valid score`);
     return;
   }
-  const roleText = use.role ?? constraint.get('role');
+  const roleText = overrides.role ?? constraint.get('role');
   const role = locationRole(cluster, roleText);
   if (role === undefined) {
     configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${roleText}' is not a valid role`);

@@ -13,7 +13,7 @@ import { inverseOf, type OrderKind, orderFlags, orderKind, symmetryOf } from './
 import { orderMembers, orderSets } from './order-sets.js';
 import { expandTags, setsOf } from './sets.js';
 
-/** An `rsc_order`, of two resources or of sets. */
+/** Unpacks an `rsc_order` between two resources or between resource sets. */
 export function unpackOrder(cluster: Cluster, constraint: Element): void {
   const known = cluster.orderings.length;
   addOrderings(cluster, constraint);

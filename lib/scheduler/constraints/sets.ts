@@ -5,10 +5,10 @@ import { resolveReference } from '../../../cib/rules/reference.js';
 import { Element } from '../../../cib/xml/element.js';
 import { constrainedOrTag, isTag } from './lookup.js';
 
-/** A constraint attribute that names a resource, and the attribute that moves to a set that replaces it. */
+/** A constraint attribute that names a resource. If it names a tag or template, a resource set replaces it. */
 export interface ResourceReference {
   readonly attribute: string;
-  /** Attribute of the constraint, and the name it has in a set. */
+  /** A related attribute that moves to the new set: its name in the constraint, and its name in the set. */
   readonly moved?: readonly [from: string, to: string] | undefined;
 }
 

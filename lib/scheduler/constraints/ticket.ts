@@ -11,7 +11,7 @@ import { scheduleFencing } from '../actions/fence.js';
 import { constrained, constraintRole, membersOf } from './lookup.js';
 import { expandTags, setsOf } from './sets.js';
 
-/** An `rsc_ticket`, of one resource or of sets. */
+/** Unpacks an `rsc_ticket` for a resource or for resource sets. */
 export function unpackTicketConstraint(cluster: Cluster, constraint: Element): void {
   const { id = '' } = constraint;
   const name = constraint.get('ticket');

@@ -78,7 +78,7 @@ function colocated(
   return { on: primary, promoted, ...(!isImplicit && { constraint: id }), text };
 }
 
-/** Where a resource will be, and the causes that are its own rather than inherited from another. */
+/** Describes a resource's next placement and its direct causes, omitting causes inherited through colocation. */
 function reasonsOf(subject: Subject, promoted: boolean): string[] {
   const places = subject.primitives.flatMap((each) => destinationOf(each) ?? []);
   const nodes = new Set(places.filter(({ role }) => !promoted || role === Role.promoted).map(({ node }) => node.name));

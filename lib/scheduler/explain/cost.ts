@@ -13,7 +13,7 @@ const COSTS: Readonly<Partial<Record<Verb, string>>> = {
   Demote: 'be demoted on',
 };
 
-/** For example `db would stop on n1`. It leaves out what would happen anyway. */
+/** For example `db would stop on n1`. Omits actions that are scheduled even without the change. */
 export function costOf(subject: Subject, before: Cluster, after: Cluster): string[] {
   const own = new Set(subject.primitives.map(({ id }) => withoutInstance(id)));
   const interruptions = ({ changes }: Cluster): string[] =>
@@ -24,6 +24,6 @@ export function costOf(subject: Subject, before: Cluster, after: Cluster): strin
       if (blocked || own.has(resource) || !COSTS[change]) return [];
       return `${resource} would ${COSTS[change]} ${origin}${destination && destination !== origin ? ` to ${destination}` : ''}`;
     });
-  const anyway = new Set(interruptions(before));
-  return interruptions(after).filter((text) => !anyway.has(text));
+  const alreadyScheduled = new Set(interruptions(before));
+  return interruptions(after).filter((text) => !alreadyScheduled.has(text));
 }

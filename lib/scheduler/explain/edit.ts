@@ -81,7 +81,7 @@ export const removeConstraint = ({ id = '', name }: Element): Edit => ({
   },
 });
 
-const isOf = (name: string, resource: string): boolean => withoutInstance(name) === resource;
+const isInstanceOf = (name: string, resource: string): boolean => withoutInstance(name) === resource;
 const FAILURE = /^(?:fail-count|last-failure)-(.+)#[^#]*$/;
 
 /** Cleans up a primitive's fail counts and failed operations, on one node or all. */
@@ -99,8 +99,8 @@ export const clearFailures = (resource: string, node: string | undefined): Edit 
 });
 
 function isFailure(element: Element, resource: string): boolean {
-  if (element.name === 'nvpair') return isOf(FAILURE.exec(element.get('name') ?? '')?.[1] ?? '', resource);
-  if (element.name !== 'lrm_rsc_op' || !isOf(element.parent?.id ?? '', resource)) return false;
+  if (element.name === 'nvpair') return isInstanceOf(FAILURE.exec(element.get('name') ?? '')?.[1] ?? '', resource);
+  if (element.name !== 'lrm_rsc_op' || !isInstanceOf(element.parent?.id ?? '', resource)) return false;
   if (element.id?.includes('_last_failure_') || isMaskedProbe(element)) return true;
   const expected = element.get('transition-key')?.split(':')[2];
   return element.get('rc-code') !== (expected ?? '0') && !/_monitor_0$/.test(element.get('operation_key') ?? '');

@@ -20,7 +20,7 @@ export interface ExplainOptions {
   readonly remedy?: boolean;
   /** The front end's command for a correction; that of `crm` by default. */
   readonly commandOf?: (correction: Correction) => string;
-  /** The same without the program name. If given, the remedy has `arguments`. */
+  /** Like `commandOf`, without the program name. If given, the remedy has `arguments`. */
   readonly argumentsOf?: (correction: Correction) => string;
 }
 
@@ -44,7 +44,7 @@ export function explain(
   const all = accountsOf(subject, cluster.nodes);
   // Spare instances of a running clone have no node, which is not a problem.
   const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
-  const findings = { subject, node, runs, accounts: relevant(all, node), obstacles };
+  const findings = { subject, node, runs, accounts: requestedFirst(all, node), obstacles };
   const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
   const isWanted = options.remedy !== false && !isHealthy && !areTransient(obstacles);
   const remedy = isWanted
@@ -70,7 +70,7 @@ export const areTransient = (obstacles: Explanation['obstacles']): boolean =>
   obstacles.length > 0 && obstacles.every(({ kind }) => kind === 'joining');
 
 /** Puts the requested node first. */
-const relevant = <T extends { readonly node: string }>(accounts: readonly T[], node: string | undefined): T[] => [
+const requestedFirst = <T extends { readonly node: string }>(accounts: readonly T[], node: string | undefined): T[] => [
   ...accounts.filter((each) => each.node === node),
   ...accounts.filter((each) => each.node !== node),
 ];

@@ -74,7 +74,7 @@ export interface Obstacle {
     | 'fencing'
     /** A node that is joining may run it already. */
     | 'joining'
-    /** One of `blocksOf`. */
+    /** A scheduler safeguard blocks the resource; see `blocksOf`. */
     | 'safeguard'
     /** A promotable clone runs, and no instance will be promoted. */
     | 'unpromoted'

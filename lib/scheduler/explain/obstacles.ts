@@ -105,8 +105,8 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   } else if (!managed && !maintenance && (cluster.haveFencing || !cluster.options.fencingEnabled)) {
     yield { kind: 'unmanaged', resource: id, text: `${id} is unmanaged (is-managed=false)` };
   }
-  for (const up of withAncestors(primitive)) {
-    for (const { ticket, id: constraint } of up.tickets) {
+  for (const ancestor of withAncestors(primitive)) {
+    for (const { ticket, id: constraint } of ancestor.tickets) {
       if (ticket.granted && !ticket.standby) continue;
       const how = ticket.granted ? 'in standby' : 'not granted';
       yield { kind: 'ticket', resource: id, text: `ticket ${ticket.id} is ${how} (constraint ${constraint})` };
@@ -119,7 +119,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       const shutdown = held.node.shutdown ? `, so the shutdown of ${held.node.name} waits too` : '';
       yield { kind: 'held', resource: id, text: `${id} cannot stop before ${holder.id}, which is ${state}${shutdown}` };
     }
-  } else if (managed && !removed && limit !== Role.stopped) yield* waits(primitive);
+  } else if (managed && !removed && limit !== Role.stopped) yield* startObstacles(primitive);
 }
 
 function removedText(primitive: Primitive): string {
@@ -138,13 +138,13 @@ function blockedText(primitive: Primitive): string {
   return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up`;
 }
 
-function* waits(primitive: Primitive): IterableIterator<Obstacle> {
+function* startObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   const { id, assigned } = primitive;
   if (!assigned) {
     const any = [...primitive.candidates.values()].some(isAvailable);
     if (!any) yield { kind: 'no-node', resource: id, text: `no node can run ${id}` };
     // An interleaved instance is unassigned if the other clone has no matching instance.
-    else yield* absentObstacles(primitive);
+    else yield* prerequisiteObstacles(primitive);
     return;
   }
   const start = latestAction(primitive, 'start', assigned);
@@ -160,7 +160,7 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
   const roots = rootsOf(start, new Set());
   for (const root of roots) yield orderingObstacle(primitive, root);
   if (roots.length > 0 || lacksQuorum(primitive.cluster)) return;
-  const absent = [...absentObstacles(primitive)];
+  const absent = [...prerequisiteObstacles(primitive)];
   yield* absent;
   if (absent.length > 0) return;
   const text = `${id} cannot be started on ${assigned.name}${start.reason === undefined ? '' : ` (${start.reason})`}`;
@@ -182,7 +182,7 @@ function rootsOf(action: Action, seen: Set<Action>): Action[] {
   return roots;
 }
 
-function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
+function* prerequisiteObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   for (const first of inactivePrerequisites(primitive)) {
     const why = targetRole(first) === Role.stopped ? ': its target-role is Stopped' : '';
     const text = `${primitive.id} is ordered after ${first.id}, which will not run${why}`;
@@ -217,12 +217,12 @@ function orderingObstacle({ id }: Primitive, root: Action): Obstacle {
     const text = `${root.node.name} is joining: ${id} starts after it is probed there`;
     return { kind: 'joining', resource: id, text };
   }
-  const of = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';
+  const target = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';
   const why = whyUnrunnable(root);
   return {
     kind: 'ordering',
     resource: id,
-    text: `${id} is ordered after ${root.task}${of}, which is unrunnable${why}`,
+    text: `${id} is ordered after ${root.task}${target}, which is unrunnable${why}`,
   };
 }
 

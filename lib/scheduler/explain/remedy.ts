@@ -29,10 +29,10 @@ import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
 
-/** Each costs a run of the scheduler. */
+/** Each attempt costs a scheduler run. */
 const MAX_ATTEMPTS = 60;
-/** Leaves attempts for other changes in a large cluster. */
-const MAX_GUARDED_NODES = 4;
+/** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
+const MAX_EDITED_NODES = 4;
 
 /** The findings from which candidate remedies are derived. */
 export interface Findings {
@@ -106,16 +106,16 @@ function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edi
   yield* ownStateEdits(findings);
   // Prefer repairing a dependency to removing a constraint, which is intentional.
   yield* dependencyEdits(cluster, findings.subject);
-  yield* ruleAttributes(cluster, findings);
+  yield* ruleAttributeEdits(cluster, findings);
   if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
   yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
   yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
-  yield* nodeStates(cluster, findings);
-  yield* orderings(cluster.cib, findings.subject);
-  yield* ticketsOf(findings.subject);
+  yield* nodeStateEdits(cluster, findings);
+  yield* orderingRemovals(cluster.cib, findings.subject);
+  yield* ticketEdits(findings.subject);
   yield* stickinessEdits(findings);
-  yield* options(cluster, findings);
-  yield* moreInstances(findings);
+  yield* optionEdits(cluster, findings);
+  yield* cloneMaxEdits(findings);
   if (findings.node === undefined) return;
   const move = moveTo(outermostId(findings.subject.resource), findings.node);
   yield move;
@@ -166,12 +166,12 @@ function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator
 function* constraintRemovals(
   cib: Element,
   { accounts }: Findings,
-  counts: (score: number) => boolean,
+  matches: (score: number) => boolean,
 ): IterableIterator<Edit> {
   for (const sources of [['location'], ['colocation', 'dependent', 'discovery']]) {
     for (const { contributions } of accounts) {
       for (const { source, id, score } of contributions) {
-        if (!sources.includes(source) || id === undefined || !counts(score)) continue;
+        if (!sources.includes(source) || id === undefined || !matches(score)) continue;
         const constraint = constraintOf(cib, id);
         if (constraint) yield removeConstraint(constraint);
       }
@@ -179,10 +179,13 @@ function* constraintRemovals(
   }
 }
 
-/** A rule on a node attribute is a guard: the node should meet it, rather than the guard be removed. */
-function* ruleAttributes(cluster: Cluster, { accounts, node: asked }: Findings): IterableIterator<Edit> {
-  const usable = accounts.filter(({ node, unavailable }) => unavailable.length === 0 && node === (asked ?? node));
-  for (const { node, contributions } of usable.slice(0, MAX_GUARDED_NODES)) {
+/**
+ * Edits of node attributes that lift a rule's ban. The rule is a safety check, so satisfying it is better than removing
+ * it.
+ */
+function* ruleAttributeEdits(cluster: Cluster, { accounts, node: requested }: Findings): IterableIterator<Edit> {
+  const usable = accounts.filter(({ node, unavailable }) => unavailable.length === 0 && node === (requested ?? node));
+  for (const { node, contributions } of usable.slice(0, MAX_EDITED_NODES)) {
     for (const { source, id, score } of contributions)
       if (source === 'location' && id && score < 0) yield* attributeEdits(cluster, id, node);
   }
@@ -200,9 +203,9 @@ function* movePrimaries({ primitives }: Subject, node: string): IterableIterator
   }
 }
 
-function* nodeStates(cluster: Cluster, { node: asked }: Findings): IterableIterator<Edit> {
+function* nodeStateEdits(cluster: Cluster, { node: requested }: Findings): IterableIterator<Edit> {
   for (const { name, standby, maintenance, attributes } of cluster.nodes) {
-    if (asked !== undefined && name !== asked) continue;
+    if (requested !== undefined && name !== requested) continue;
     if (standby)
       yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, { kind: 'end-standby', node: name });
     if (maintenance) {
@@ -217,7 +220,7 @@ function* nodeStates(cluster: Cluster, { node: asked }: Findings): IterableItera
   }
 }
 
-function* orderings(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {
+function* orderingRemovals(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {
   const ids = new Set([resource, ...primitives].flatMap((each) => [...withAncestors(each)].map(({ xml }) => xml.id)));
   for (const constraint of cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? []) {
     const names = [constraint.get('then'), ...[...constraint.walk()].slice(1).map(({ id }) => id)];
@@ -225,7 +228,7 @@ function* orderings(cib: Element, { resource, primitives }: Subject): IterableIt
   }
 }
 
-function* ticketsOf({ primitives }: Subject): IterableIterator<Edit> {
+function* ticketEdits({ primitives }: Subject): IterableIterator<Edit> {
   for (const primitive of primitives) {
     for (const each of withAncestors(primitive)) {
       for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield enableTicket(ticket);
@@ -261,15 +264,15 @@ function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
 
 /** Edits that enable or clean up dependencies. */
 function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
-  const others = dependenciesOf(cluster, subject);
-  const disabled = [...others].flatMap((each) => [...within(each)]).filter(isDisabled);
+  const dependencies = dependenciesOf(cluster, subject);
+  const disabled = [...dependencies].flatMap((each) => [...within(each)]).filter(isDisabled);
   // The target-role may be inherited, or set on a single member.
   for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
     const id = each.xml.id ?? each.id;
     yield setMeta(id, 'target-role', 'Started', 'start');
   }
   const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
-  for (const each of others) {
+  for (const each of dependencies) {
     for (const part of within(each)) {
       const id = withoutInstance(part.id);
       if (isPrimitive(part) && failed.has(id)) yield clearFailures(id, undefined);
@@ -277,7 +280,7 @@ function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<
   }
 }
 
-function* options(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
+function* optionEdits(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
   const { options: set } = cluster;
   if (set.stopAll) yield setOption('stop-all-resources', 'false');
   if (set.maintenanceMode) yield setOption('maintenance-mode', 'false');
@@ -287,7 +290,7 @@ function* options(cluster: Cluster, { accounts }: Findings): IterableIterator<Ed
   }
 }
 
-function* moreInstances({ subject }: Findings): IterableIterator<Edit> {
+function* cloneMaxEdits({ subject }: Findings): IterableIterator<Edit> {
   const clone = cloneOf(subject.resource);
   if (!clone) return;
   const id = clone.xml.id ?? clone.id;

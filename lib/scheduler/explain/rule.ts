@@ -40,7 +40,7 @@ export function conditionText(part: Element): string {
     .join(' ');
 }
 
-/** Values with which a rule might no longer ban a node. */
+/** Edits that try attribute values with which a rule might no longer ban the node. */
 export function* attributeEdits(cluster: Cluster, id: string, node: string): IterableIterator<Edit> {
   for (const part of partsOf(cluster, id).toSorted((a, b) => Number(b.has('value')) - Number(a.has('value')))) {
     const [name, value = '1'] = [part.get('attribute'), part.get('value')];

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
-import { recordIn, resumed } from '../../../lib/patching/record.js';
+import { readRecord, resumed } from '../../../lib/patching/record.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { runCrm } from '../../harness/crm.js';
 import { CHECKOUT } from '../../harness/examples.js';
@@ -24,7 +24,7 @@ t.test('recorded renames, a fenced boot and a patch record', async (t) => {
 
   const cib = (await client.call({ operation: 'query' })).output as Element;
   t.equal(cib.child('status')?.child('fenced_boot', '2')?.get('boot-id'), '5d1c0a52-7e0b-4c57-9a44-0d5f6b1e2c33');
-  const record = resumed(recordIn(cib)!, { command: 'true', isReboot: false }, new Date(0), ['node1', 'node2']);
+  const record = resumed(readRecord(cib)!, { command: 'true', isReboot: false }, new Date(0), ['node1', 'node2']);
   t.match(record, {
     id: '2026-12-28T12:00:00.000Z',
     done: ['node1'],

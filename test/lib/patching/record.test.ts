@@ -1,7 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { newRecord, type PatchRecord, recordIn, recordXml, resumed } from '../../../lib/patching/record.js';
+import { newRecord, type PatchRecord, readRecord, recordXml, resumed } from '../../../lib/patching/record.js';
 import { cibWith } from '../../harness/cib.js';
 
 const PATCH = { command: 'install --token=secret', isReboot: true };
@@ -11,9 +11,9 @@ const RECORD: PatchRecord = { ...newRecord(PATCH, new Date(1000), ['b', 'c']), d
 const stored = (record: unknown) => parseXml(cibWith({ crm_config: serialize(recordXml(record as PatchRecord)) }));
 
 t.test('the CIB holds the record, but not the command', async (t) => {
-  t.strictSame(recordIn(stored(RECORD)), RECORD);
+  t.strictSame(readRecord(stored(RECORD)), RECORD);
   t.notMatch(serialize(stored(RECORD)), 'secret');
-  t.equal(recordIn(parseXml(cibWith({}))), undefined);
+  t.equal(readRecord(parseXml(cibWith({}))), undefined);
 });
 
 t.test('a damaged record is refused', async (t) => {
@@ -25,7 +25,7 @@ t.test('a damaged record is refused', async (t) => {
     { former: { ...former, standby: 1 } },
   ];
   for (const record of [null, 'text', ...damages.map((damage) => ({ ...RECORD, ...damage }))])
-    t.throws(() => recordIn(stored(record)), /Invalid property 'cluster-patch'/);
+    t.throws(() => readRecord(stored(record)), /Invalid property 'cluster-patch'/);
 });
 
 t.test('resuming', async (t) => {

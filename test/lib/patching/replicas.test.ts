@@ -1,5 +1,5 @@
 import t from 'tap';
-import { NOT_PROBED, readinessPlan, replicatedIn, unready } from '../../../lib/patching/replicas/readiness.js';
+import { NOT_PROBED, readinessPlan, replicatedServices, unready } from '../../../lib/patching/replicas/readiness.js';
 import { pairs } from '../../harness/cib.js';
 import { DATABASE, World } from './world.js';
 
@@ -11,7 +11,7 @@ function servicesWith(agent: string, attributes: Values = {}, parameters: Values
     '</primitive>',
     `${pairs('instance_attributes', 'params', parameters)}$&`,
   );
-  return replicatedIn(
+  return replicatedServices(
     new World({ nodes: { a: { 'master-db': 20_000 }, b: { 'master-db': 1, ...attributes } }, resources }).cluster,
   );
 }

@@ -34,10 +34,10 @@ export function createNotifications(clone: Clone): void {
   for (const task of ['start', 'stop', 'promote', 'demote'] as const) {
     const notification = clone.notifications.get(task);
     if (!notification) continue;
-    const isDone = task === 'stop' ? notifyMeta.get('notify_stop_resource') !== ' ' : activity[task].length > 0;
-    if (isDone) {
+    const isScheduled = task === 'stop' ? notifyMeta.get('notify_stop_resource') !== ' ' : activity[task].length > 0;
+    if (isScheduled) {
       const { pre, preDone, post, postDone } = notification;
-      for (const point of [pre, preDone, post, postDone]) if (point) point.optional = false;
+      for (const marker of [pre, preDone, post, postDone]) if (marker) marker.optional = false;
     }
     notify(clone, { ...notification, notifyMeta, changes: activity });
   }
@@ -106,8 +106,8 @@ function notifyUp(resource: Resource, message: NotificationDetails): void {
 }
 
 function notifyPost(resource: Resource, node: Node, { post, postDone, notifyMeta }: NotificationDetails): void {
-  const made = notifyInstance(resource, node, post, postDone, notifyMeta);
-  if (made) made.priority = INFINITY_SCORE;
+  const notifyAction = notifyInstance(resource, node, post, postDone, notifyMeta);
+  if (notifyAction) notifyAction.priority = INFINITY_SCORE;
   if (!postDone) return;
   for (let i = resource.actions.length - 1; i >= 0; i--) {
     const action = resource.actions[i] as Action;
@@ -120,16 +120,16 @@ function notifyPost(resource: Resource, node: Node, { post, postDone, notifyMeta
 function notifyInstance(
   resource: Resource,
   node: Node,
-  point: Action | undefined,
+  marker: Action | undefined,
   done: Action | undefined,
   notifyMeta: NotifyMeta,
 ): Action | undefined {
-  if (!point || !done || !node.online || !point.runnable) return undefined;
-  const name = `${point.meta.get('notify_type')}_notify_${point.meta.get('notify_operation')}`;
-  const action = resourceAction(resource, point.task, node, point.optional, { name });
-  action.meta = mergedMeta(point.meta, action.meta);
+  if (!marker || !done || !node.online || !marker.runnable) return undefined;
+  const name = `${marker.meta.get('notify_type')}_notify_${marker.meta.get('notify_operation')}`;
+  const action = resourceAction(resource, marker.task, node, marker.optional, { name });
+  action.meta = mergedMeta(marker.meta, action.meta);
   action.notifyMeta = notifyMeta;
-  orderActions(point, action, OrderingFlag.ordered);
+  orderActions(marker, action, OrderingFlag.ordered);
   orderActions(action, done, OrderingFlag.ordered);
   return action;
 }

@@ -111,5 +111,5 @@ const order = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
 const namesOf = (nodes: readonly Node[]): string => names(nodes.map(({ name }) => name));
 
-/** Agents get a space if there are none. */
+/** An empty list is passed to agents as a single space. */
 const names = (list: readonly string[]): string => list.join(' ') || ' ';

@@ -64,17 +64,19 @@ function postNotification(
   return { post, postDone };
 }
 
-/** @param of the action being notified, whose task is part of the key */
+/** @param notified the action being notified, whose task is part of the key */
 function notifyPseudoAction(
   resource: Resource,
-  of: Action,
+  notified: Action,
   action: 'notify' | 'notified',
   type: string,
   task: string,
 ): Action {
-  const created = resourceAction(resource, action, undefined, of.optional, { name: `${type}_notify_${of.task}` });
+  const created = resourceAction(resource, action, undefined, notified.optional, {
+    name: `${type}_notify_${notified.task}`,
+  });
   created.pseudo = true;
-  created.meta = mergedMeta(created.meta, notifyPseudoMeta(type, of.task, task));
+  created.meta = mergedMeta(created.meta, notifyPseudoMeta(type, notified.task, task));
   return created;
 }
 

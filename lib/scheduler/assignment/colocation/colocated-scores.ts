@@ -22,29 +22,29 @@ export const factorOf = ({ score }: Colocation): number => fround(fround(score) 
 export function addColocatedScores(
   source: Resource,
   target: Resource | undefined,
-  given: ScoreTable | undefined,
+  table: ScoreTable | undefined,
   colocation: Colocation | undefined,
   factor: number,
-  follow: ColocatedScoreOptions,
+  options: ColocatedScoreOptions,
 ): ScoreTable | undefined {
   // Colocations may form a cycle.
-  if (source.updatingCandidates) return given;
+  if (source.updatingCandidates) return table;
   source.updatingCandidates = true;
-  const work = given ?? tableOf(source.cluster, source.candidates);
+  const work = table ?? tableOf(source.cluster, source.candidates);
   const before = work.scores;
-  const goal = given ? target : source;
-  const { nonNegative = false } = follow;
-  if (given && colocation) {
+  const goal = table ? target : source;
+  const { nonNegative = false } = options;
+  if (table && colocation) {
     const additions = additionsTo(work, source, goal ?? source, colocation, factor);
     if (work.effect) work.effect.add(additions);
     else addMatching(work, additions, nonNegative);
   }
   const isUsable = work.effect !== undefined || anyAvailable(work);
-  if (isUsable) followColocations(source, goal, work, factor, follow.active ? follow : { ...follow, active: true });
+  if (isUsable) followColocations(source, goal, work, factor, options.active ? options : { ...options, active: true });
   source.updatingCandidates = false;
-  if (!isUsable && follow.active) {
+  if (!isUsable && options.active) {
     work.scores = before;
-    return given;
+    return table;
   }
   if (nonNegative && work.scores.includes(UNUSABLE)) {
     work.scores = work.scores.map((score) => (score === UNUSABLE ? 1 : score));
@@ -57,13 +57,13 @@ function followColocations(
   target: Resource | undefined,
   work: ScoreTable,
   factor: number,
-  follow: ColocatedScoreOptions,
+  options: ColocatedScoreOptions,
 ): void {
-  for (const next of follow.thisWith ? colocationsOf(source) : colocationsWithThis(source)) {
-    if (!follow.thisWith && !influences(next)) continue;
-    const other = follow.thisWith ? next.primary : next.dependent;
+  for (const next of options.thisWith ? colocationsOf(source) : colocationsWithThis(source)) {
+    if (!options.thisWith && !influences(next)) continue;
+    const other = options.thisWith ? next.primary : next.dependent;
     const attenuated = fround(fround(factor * fround(next.score)) / INFINITY_SCORE);
-    kindOf(other).addScores(other, target, work, next, attenuated, follow);
+    kindOf(other).addScores(other, target, work, next, attenuated, options);
   }
 }
 
@@ -171,8 +171,8 @@ function isAllowedOnOne({ candidates }: Resource): boolean {
 export function addDependent(colocation: Colocation, primary: Resource): void {
   const { dependent } = colocation;
   if (!influences(colocation)) return;
-  const follow = { active: true, nonNegative: isClone(primary) };
-  addTo(primary, dependent, colocation, follow);
+  const options = { active: true, nonNegative: isClone(primary) };
+  addTo(primary, dependent, colocation, options);
 }
 
 /** Add another resource's scores to those of a resource. */
@@ -180,11 +180,11 @@ export function addTo(
   resource: Resource,
   other: Resource,
   colocation: Colocation,
-  follow: ColocatedScoreOptions,
+  options: ColocatedScoreOptions,
 ): void {
   const table = tableOf(resource.cluster, resource.candidates);
   const unchanged = table.scores;
-  addToTable(table, resource, other, colocation, follow);
+  addToTable(table, resource, other, colocation, options);
   if (table.scores === unchanged) return;
   const { scoreTrace } = resource.cluster;
   const before = scoreTrace?.scoresOf(resource);
@@ -198,7 +198,7 @@ export function addToTable(
   resource: Resource,
   other: Resource,
   colocation: Colocation,
-  follow: ColocatedScoreOptions,
+  options: ColocatedScoreOptions,
 ): void {
   const { addScores } = kindOf(other);
   const factor = factorOf(colocation);
@@ -208,5 +208,5 @@ export function addToTable(
   });
   const sums = effect?.addedTo(table);
   if (sums) table.scores = sums;
-  else addScores(other, resource, table, colocation, factor, follow);
+  else addScores(other, resource, table, colocation, factor, options);
 }

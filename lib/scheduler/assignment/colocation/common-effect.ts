@@ -35,7 +35,7 @@ export class Effect {
     this.isCommon = false;
   }
 
-  /** Instances of clones may change as others are placed. */
+  /** A clone instance's scores can change as other instances are assigned, so its effect cannot be shared. */
   noteSource(source: Resource): void {
     if (isInsideClone(source)) this.differ();
   }
@@ -65,18 +65,18 @@ export class Effect {
     let isAnyLeft = false;
     for (let i = 0; i < scores.length; i++) {
       const score = scores[i] as number;
-      const place = nodes === this.nodes ? i : this.candidates.placeOf(nodes[i] as Node);
-      if (place === undefined) return undefined;
-      const limit = infinite[place] as number;
+      const index = nodes === this.nodes ? i : this.candidates.placeOf(nodes[i] as Node);
+      if (index === undefined) return undefined;
+      const limit = infinite[index] as number;
       if (score <= -INFINITY_SCORE || limit < 0) {
         results.push(-INFINITY_SCORE);
         continue;
       }
-      const least = score + (lowest[place] as number);
+      const least = score + (lowest[index] as number);
       if (least <= -INFINITY_SCORE) return undefined;
       if (least >= 0 && up[i]) isAnyLeft = true;
-      const isUnlimited = limit > 0 || score + (highest[place] as number) >= INFINITY_SCORE;
-      results.push(isUnlimited ? INFINITY_SCORE : score + (sums[place] as number));
+      const isUnlimited = limit > 0 || score + (highest[index] as number) >= INFINITY_SCORE;
+      results.push(isUnlimited ? INFINITY_SCORE : score + (sums[index] as number));
     }
     return isAnyLeft ? results : undefined;
   }
@@ -88,7 +88,7 @@ interface CacheEntry {
   readonly effects: Map<Colocation, Effect>;
 }
 
-const known = new WeakMap<Resource, CacheEntry>();
+const cache = new WeakMap<Resource, CacheEntry>();
 
 /**
  * The cached effect of a clone's colocation on an instance or one of its members.
@@ -105,16 +105,16 @@ export function commonEffect(
   // During this update, colocations that lead back to the clone are skipped, so the effect differs.
   if (clone.updatingCandidates) return undefined;
   const { placements } = clone.cluster;
-  let own = known.get(clone);
-  if (own?.at !== placements) {
-    own = { at: placements, effects: new Map() };
-    known.set(clone, own);
+  let entry = cache.get(clone);
+  if (entry?.at !== placements) {
+    entry = { at: placements, effects: new Map() };
+    cache.set(clone, entry);
   }
-  let effect = own.effects.get(colocation);
+  let effect = entry.effects.get(colocation);
   if (effect?.nodes !== instance.candidates.nodes) {
     effect = new Effect(instance.candidates);
     record(effect);
-    own.effects.set(colocation, effect);
+    entry.effects.set(colocation, effect);
   }
   return effect.isCommon ? effect : undefined;
 }
