@@ -7,15 +7,15 @@ import { endpoint } from '../../lib/ipvs/table.js';
  * name or FQDN, optionally followed by its port.
  */
 export async function isInMaintenance(directory: string, address: string, port: number): Promise<boolean> {
-  const files = filesIn(directory);
-  const isNamed = (name: string): boolean => files.includes(name) || files.includes(`${name}:${port}`);
-  if (isNamed(endpoint(address, 0).slice(0, -2))) return true;
+  const files = listFiles(directory);
+  const hasFile = (name: string): boolean => files.includes(name) || files.includes(`${name}:${port}`);
+  if (hasFile(endpoint(address, 0).slice(0, -2))) return true;
   // A slow name server would delay every check, so resolve only if a file name may be a host name
-  const name = files.some((file) => /^[\w-]*[a-z]/i.test(file)) ? await nameOf(address, port) : undefined;
-  return name !== undefined && [name, name.replace(/\..*/s, '')].some(isNamed);
+  const name = files.some((file) => /^[\w-]*[a-z]/i.test(file)) ? await reverseLookup(address, port) : undefined;
+  return name !== undefined && [name, name.replace(/\..*/s, '')].some(hasFile);
 }
 
-function filesIn(directory: string): string[] {
+function listFiles(directory: string): string[] {
   try {
     return readdirSync(directory);
   } catch {
@@ -23,7 +23,7 @@ function filesIn(directory: string): string[] {
   }
 }
 
-async function nameOf(address: string, port: number): Promise<string | undefined> {
+async function reverseLookup(address: string, port: number): Promise<string | undefined> {
   try {
     return (await lookupService(address, port)).hostname;
   } catch {

@@ -7,20 +7,20 @@ import { serviceKey, type Table, type TableChange } from '../../lib/ipvs/table.j
  * not cost one process each. Services have separate batches, so that a rejected one does not affect the others.
  */
 export class TableWriter {
-  private readonly waiting = new Map<string, TableChange[]>();
+  private readonly pendingBatches = new Map<string, TableChange[]>();
   private last: Promise<void> = Promise.resolve();
 
   constructor(
     private readonly engine: Pick<Engine, 'read' | 'apply'>,
-    private readonly failed: (error: CibError) => void,
+    private readonly onError: (error: CibError) => void,
   ) {}
 
   write(changes: readonly TableChange[]): void {
     for (const change of changes) {
       const key = serviceKey(change.service);
-      const batch = this.waiting.get(key) ?? [];
+      const batch = this.pendingBatches.get(key) ?? [];
       batch.push(change);
-      this.waiting.set(key, batch);
+      this.pendingBatches.set(key, batch);
       if (batch.length === 1) this.last = this.last.then(() => this.apply(key, batch));
     }
   }
@@ -41,12 +41,12 @@ export class TableWriter {
   }
 
   private async apply(key: string, batch: readonly TableChange[]): Promise<void> {
-    this.waiting.delete(key);
+    this.pendingBatches.delete(key);
     try {
       await this.engine.apply(batch);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.failed(error);
+      this.onError(error);
     }
   }
 }

@@ -14,7 +14,7 @@ export interface AgentProcess {
 
 const ACTIONS = /^(?:start|stop|promote|demote|migrate_to|migrate_from|reload|reload-agent|notify)$/;
 const PARAMETER_PREFIX = 'OCF_RESKEY_';
-/** The default timeout of an operation. An init script does not get its own. */
+/** The default operation timeout. It applies to init scripts, whose environment does not contain their timeout. */
 const DEFAULT_TIMEOUT_MS = 20_000;
 
 /**
@@ -29,7 +29,7 @@ export function findAgentProcesses(env: Environment): AgentProcess[] {
       const action = isSpawnedLikeAgent(pid) && actionOf(pid, env);
       return action ? [{ action, pid, start: startTimeOf(pid) }] : [];
     } catch {
-      // It has exited.
+      // The process has exited.
       return [];
     }
   });
@@ -43,7 +43,7 @@ function isSpawnedLikeAgent(pid: number): boolean {
   return Number(session) === pid && readlinkSync(`${directory}/ns/pid`) === readlinkSync('/proc/self/ns/pid');
 }
 
-/** A shell moves its output to another descriptor during a redirection. */
+/** Checks all descriptors, because a shell moves its stdout to another descriptor during a redirection. */
 function hasPipe(pid: number): boolean {
   return readdirSync(`/proc/${pid}/fd`).some((fd) =>
     statSync(`/proc/${pid}/fd/${fd}`, { throwIfNoEntry: false })?.isFIFO(),

@@ -69,12 +69,12 @@ function startProgramAgent(
 ): RunningOperation {
   const { agent, resource, timeout } = action;
   const parameters = new Map(Object.entries(action.parameters));
-  const unreadable = revealSecrets(parameters, resource, action.action, env);
+  const secretsFailure = revealSecrets(parameters, resource, action.action, env);
   // The scheduler treats a probe's "invalid parameter" as "stopped", but the agent has not run.
   // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
-  if (unreadable && isProbe(action.action, action.interval))
-    return alreadyEnded(missingAgentResult(agent, env) ?? { ...unreadable, status: 'noSecrets', exit: Exit.error });
-  if (unreadable) return alreadyEnded(unreadable);
+  if (secretsFailure && isProbe(action.action, action.interval))
+    return alreadyEnded(missingAgentResult(agent, env) ?? { ...secretsFailure, status: 'noSecrets', exit: Exit.error });
+  if (secretsFailure) return alreadyEnded(secretsFailure);
   const operation = {
     action: action.action,
     parameters,

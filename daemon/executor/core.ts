@@ -118,7 +118,7 @@ interface Timer {
 
 const isCurrent = (timer: Timer): boolean => timer === timer.resource.timer;
 /** This many obsolete timers are tolerated before the heap is rebuilt. */
-const SPARE_TIMERS = 16;
+const MAX_OBSOLETE_TIMERS = 16;
 
 const OCF = { success: 0, genericError: 1, notRunning: 7, promoted: 8 } as const;
 const CANCELLED: RunResult = { status: 'cancelled', exitStatus: 0, exitReason: '', output: '' };
@@ -135,7 +135,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly byRun = new Map<number, Resource>();
   private readonly timers = new Heap<Timer>((a, b) => a.at < b.at);
   private readonly survivors = new Survivors();
-  /** By resource, the last action, if it has lost its executor or its client. */
+  /** Each resource's last action, if its executor exited or its client disconnected before the result. */
   private readonly interrupted = new Map<string, ResourceAction>();
   /** The runs during which a surviving agent of their resource may have exited. */
   private readonly overlapped = new Set<number>();
@@ -147,14 +147,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     return known?.forgotten ? undefined : known?.agent;
   }
 
-  /** The actions whose results a client that listens from now on will never get. */
+  /** Interrupted actions that are no longer queued or running, so a new client will never receive their results. */
   get unreported(): ResourceAction[] {
     return [...this.interrupted.values()].filter(
       (action) => !unfinished(this.resources.get(action.resource)).some((call) => call.action === action),
     );
   }
 
-  /** Whether the next executor must still learn of this agent after its exit. */
+  /** Whether the agent's journal entry must be kept for the next executor, even after the agent has exited. */
   needsRecordOf(survivor: Survivor): boolean {
     return this.survivors.isUnconfirmed(survivor);
   }
@@ -170,19 +170,19 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   step(event: CoreEvent | Tick, now: number): readonly CoreEffect[] {
     this.effects = [];
     this.handle(event, now);
-    for (const resource of this.affectedBy(event)) if (resource) this.proceed(resource, now);
+    for (const resource of this.affectedBy(event)) if (resource) this.advance(resource, now);
     if ((this.survivors.deadline ?? Infinity) <= now) {
       for (const survivor of this.survivors.expire(now)) this.effects.push({ kind: 'kill-survivor', survivor });
-      for (const resource of this.resources.values()) this.proceed(resource, now);
+      for (const resource of this.resources.values()) this.advance(resource, now);
     }
     if (event.kind === 'ended') this.byRun.delete(event.run);
     for (let timer = this.timers.first; timer; timer = this.timers.first) {
       if (isCurrent(timer) && timer.at > now) break;
       this.timers.removeFirst();
-      if (isCurrent(timer)) this.proceed(timer.resource, now);
+      if (isCurrent(timer)) this.advance(timer.resource, now);
     }
     // An obsolete timer would otherwise stay until it is due, which can take weeks.
-    if (this.timers.size > 2 * this.resources.size + SPARE_TIMERS) this.timers.retain(isCurrent);
+    if (this.timers.size > 2 * this.resources.size + MAX_OBSOLETE_TIMERS) this.timers.retain(isCurrent);
     return this.effects;
   }
 
@@ -266,7 +266,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         }
         return;
       case 'ended':
-        this.ended(event, now);
+        this.handleRunEnded(event, now);
         return;
       case 'recheck':
         for (const { agent, scheduled } of this.resources.values())
@@ -302,7 +302,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         (other) => !other.cancelled && matches(other.action, action),
       );
       if (same) {
-        // Its next result counts as its first. With the old timestamp, a failure could expire as soon as it is recorded.
+        // Treat the next result as the first. With the old timestamp, a failure could expire as soon as it is recorded.
         const reset = { lastReported: undefined, ranAt: 0 };
         Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...reset });
         if (scheduled.includes(same)) same.notBefore = now;
@@ -316,27 +316,30 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     resource.queue.push(call);
   }
 
-  /** Monitors do not count: `cluster-delay` allows for them, and nearly every action could follow one. */
+  /**
+   * The longest time that a new action may be queued. Monitors are excluded: nearly every action can queue behind a
+   * monitor, and `cluster-delay` already allows for that.
+   */
   private longestWait(resource: Resource, action: ResourceAction, now: number): number {
     const earlier = unfinished(resource).filter((call) => hasLastingEffect(call.action));
     return earlier.reduce((sum, call) => sum + call.action.timeout, this.survivors.longestWait(action, now));
   }
 
   /** @returns whether any call was cancelled. A non-recurring action cannot be cancelled once it runs. */
-  private cancelWhere(resource: Resource, now: number, wanted: (call: Call) => boolean): boolean {
-    const dropped = [...resource.queue, ...resource.scheduled].filter(wanted);
+  private cancelWhere(resource: Resource, now: number, selector: (call: Call) => boolean): boolean {
+    const dropped = [...resource.queue, ...resource.scheduled].filter(selector);
     resource.queue = resource.queue.filter((call) => !dropped.includes(call));
     resource.scheduled = resource.scheduled.filter((call) => !dropped.includes(call));
     for (const call of dropped) this.report(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
     const { running } = resource;
-    if (!running || running.call.cancelled || running.call.action.interval === 0 || !wanted(running.call))
+    if (!running || running.call.cancelled || running.call.action.interval === 0 || !selector(running.call))
       return dropped.length > 0;
     running.call.cancelled = true;
     this.effects.push({ kind: 'kill', run: running.run });
     return true;
   }
 
-  private ended(event: CoreEvent & { readonly kind: 'ended' }, now: number): void {
+  private handleRunEnded(event: CoreEvent & { readonly kind: 'ended' }, now: number): void {
     const resource = this.byRun.get(event.run);
     const call = resource?.running?.call;
     invariant(resource && call, 'a run ends once, and its resource is kept until then');
@@ -346,16 +349,17 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.report(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
       return;
     }
-    // The survivor may have started the service after this agent had checked it. A failure would get the node fenced.
+    // A surviving agent may have started the service after this run checked it. Run the action again, because reporting
+    // a failure would get the node fenced.
     if (isOverlapped && reportsStopped(call.action, event.outcome)) {
-      // Not through the queue: a call that has begun outlasts a cleanup or a change of agent.
+      // Bypass the queue, so that a cleanup or a change of agent cannot cancel a call that has already started.
       this.run(resource, call, now);
       return;
     }
     if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)
       this.interrupted.delete(resource.id);
     const { startedAt, endedAt } = event;
-    const outcome = this.resultToReport(call, this.survivors.judge(call.action, event.outcome), now);
+    const outcome = this.resultToReport(call, this.survivors.adjustResult(call.action, event.outcome), now);
     if (outcome) {
       if (call.ranAt === 0) call.changedAt = startedAt;
       else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;
@@ -401,8 +405,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     this.effects.push({ kind: 'report', client: call.options.private ? call.client : undefined, result });
   }
 
-  private proceed(resource: Resource, now: number): void {
-    this.beginDue(resource, now);
+  private advance(resource: Resource, now: number): void {
+    this.startDueCalls(resource, now);
     const { running, scheduled, queue } = resource;
     let at = Infinity;
     for (const { notBefore } of running ? scheduled : scheduled.concat(this.unblocked(queue)))
@@ -418,7 +422,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   }
 
   /** Queues the recurring calls that are due, and starts the next call if the resource is idle. */
-  private beginDue(resource: Resource, now: number): void {
+  private startDueCalls(resource: Resource, now: number): void {
     const due = resource.scheduled.filter(({ notBefore }) => notBefore <= now);
     if (due.length > 0) {
       resource.scheduled = resource.scheduled.filter((call) => !due.includes(call));
@@ -443,7 +447,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   }
 }
 
-/** A remote connection is closed at a timeout, and a fence device's errors are not OCF's. */
+/**
+ * The action's `max-fail-ignore` limit. It does not apply to remote connections, which a timeout closes, or to fence
+ * devices, which do not return OCF exit codes.
+ */
 function ignoredFailuresOf({ action, interval, agent, parameters }: ResourceAction): number {
   if (action !== 'monitor' || interval === 0 || isRemoteNode(agent) || agent.standard === 'stonith') return 0;
   return failIgnoreLimit(parameters['CRM_meta_max_fail_ignore']);
@@ -467,5 +474,5 @@ function headOfQueue(queue: readonly Call[]): readonly Call[] {
 const unfinished = (resource: Resource | undefined): readonly Call[] =>
   resource?.running ? [resource.running.call, ...resource.queue] : (resource?.queue ?? []);
 
-const matches = (action: ResourceAction, wanted: { readonly action: string; readonly interval: number }): boolean =>
-  action.action === wanted.action && action.interval === wanted.interval;
+const matches = (action: ResourceAction, selector: { readonly action: string; readonly interval: number }): boolean =>
+  action.action === selector.action && action.interval === selector.interval;

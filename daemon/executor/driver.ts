@@ -60,14 +60,14 @@ export class ExecutorDriver implements Service {
   private readonly survivors = new Set<SurvivingAgent>();
   /** Survivors that have exited, and still have a record. */
   private readonly exited = new Set<SurvivingAgent>();
-  private lastNumber = 0;
+  private lastId = 0;
   private lastAlert = 0;
 
   constructor(private readonly options: DriverOptions) {
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
   }
 
-  /** Watches agents that no run waits for. Those of a previous executor must precede the first request. */
+  /** Tracks orphaned agents. A previous executor's agents must be adopted before the first request is served. */
   adopt(survivors: readonly SurvivingAgent[]): void {
     const { clock, log } = this.options;
     for (const survivor of survivors) {
@@ -119,13 +119,13 @@ export class ExecutorDriver implements Service {
         return undefined;
       case 'execute': {
         checkAgent(request.action.agent);
-        const call = ++this.lastNumber;
+        const call = ++this.lastId;
         this.machine.post({ kind: 'execute', call, client, action: request.action, options: request.options });
         return call;
       }
       case 'cancel':
         return new Promise<boolean>((resolve) => {
-          const number = ++this.lastNumber;
+          const number = ++this.lastId;
           this.requests.set(number, resolve);
           this.machine.post({ ...request, request: number });
         });
@@ -184,7 +184,10 @@ export class ExecutorDriver implements Service {
     for (const caller of this.listeners.keys()) caller.send(event);
   }
 
-  /** The connection may have no monitor, and the actions that it carried will have no results. */
+  /**
+   * Reports a lost remote connection. Clients need an explicit event: the connection may have no monitor, and actions
+   * that were forwarded over it will never return a result.
+   */
   loseRemote(node: string): void {
     this.recheck(['ocf'], 'remote');
     this.broadcast({ kind: 'disconnected', node });
@@ -217,7 +220,7 @@ export class ExecutorDriver implements Service {
 
   private clientIdOf(caller: Caller): number {
     let number = this.clients.get(caller);
-    if (number === undefined) this.clients.set(caller, (number = ++this.lastNumber));
+    if (number === undefined) this.clients.set(caller, (number = ++this.lastId));
     return number;
   }
 

@@ -11,7 +11,7 @@ const KILLED: Execution = { status: 'cancelled', exit: 0 };
 const NO_FENCER: Execution = { status: 'error', exit: 1, reason: 'No connection to fencer' };
 
 const RETRY_INTERVAL_MS = 200;
-/** Only a start needs to wait longer: without a fencer, no device is registered. */
+/** Only a start retries beyond this timeout. Other actions need not wait: without a fencer, no device is registered. */
 const CONNECT_TIMEOUT_MS = 5000;
 /** How long a one-time action may wait for its turn. The DC gives up after `cluster-delay`, by default 60 s. */
 const MAX_QUEUE_TIME_MS = 50_000;
@@ -30,7 +30,7 @@ export class FenceDevices {
     /** @throws CibError */
     private readonly connect: () => Promise<Fencer>,
     /** Called when the connection to the fencer is lost, so that the monitors run at once. */
-    private readonly lost: () => void,
+    private readonly onDisconnect: () => void,
   ) {}
 
   start(action: ResourceAction): RunningOperation {
@@ -42,7 +42,7 @@ export class FenceDevices {
     let cancel = () => {};
     const ended = new Promise<Execution>((resolve) => {
       const reason = `Fence agent did not complete within ${formatInterval(timeout)}`;
-      cancel = this.watch(action, () => resolve({ status: 'timeout', exit: 1, reason }));
+      cancel = this.startTimeout(action, () => resolve({ status: 'timeout', exit: 1, reason }));
       kill = () => resolve(KILLED);
       void this.perform(action).catch(failureOf).then(resolve);
     });
@@ -60,12 +60,12 @@ export class FenceDevices {
    * The fencer enforces the timeout from when the agent runs, which may be after a long fencing by the same device.
    * So a recurring monitor times out here only if the fencer stops responding.
    */
-  private watch({ action, interval, timeout }: ResourceAction, timedOut: () => void): Cancel {
+  private startTimeout({ action, interval, timeout }: ResourceAction, timedOut: () => void): Cancel {
     if (interval === 0) return this.clock.after(timeout + (action === 'stop' ? 0 : MAX_QUEUE_TIME_MS), timedOut);
     let hasResponded = true;
     const ping = (): void => {
       hasResponded = false;
-      // A lost connection ends the monitor itself.
+      // Ignore errors: if the connection is lost, the monitor's own request fails.
       void this.fencer
         ?.then((fencer) => fencer?.devices())
         .then(
@@ -106,7 +106,9 @@ export class FenceDevices {
     }
   }
 
-  /** A registration ends with its fencer, so a lost fencer is no reason for a failed stop, and so for fencing. */
+  /**
+   * Succeeds even if the fencer has exited, since its registrations are gone too. A failed stop would cause fencing.
+   */
   private async stop(id: string): Promise<Execution> {
     try {
       await (await this.connection())?.deregister(id);
@@ -129,7 +131,7 @@ export class FenceDevices {
         fencer.onClosed(() => {
           this.fencer = undefined;
           for (const id of this.started.keys()) this.started.set(id, 'unconfirmed');
-          this.lost();
+          this.onDisconnect();
         });
         return fencer;
       } catch (error) {

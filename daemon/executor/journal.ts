@@ -24,7 +24,7 @@ interface Entry extends Partial<AgentProcess> {
  * Monitors get none, and nothing is synced: a reboot ends all agents.
  */
 export class ActionJournal {
-  /** An action has ended although its agent has not exited: it is blocked in a system call, such as a mount. */
+  /** Called when an action has timed out but its agent is still blocked in a system call, such as a mount. */
   onAbandoned = (_agent: SurvivingAgent): void => {};
   private readonly boot: string;
   private readonly prefix = `${process.pid}-${startTimeOf(process.pid)}`;
@@ -42,7 +42,7 @@ export class ActionJournal {
 
   /** @returns the actions that previous executors did not see end */
   open(): SurvivingAgent[] {
-    const names = attempt(() => readdirSync(this.directory));
+    const names = ignoreErrors(() => readdirSync(this.directory));
     const recorded: SurvivingAgent[] = [];
     const pids = new Set<number | undefined>();
     for (const name of names ?? []) {
@@ -50,18 +50,18 @@ export class ActionJournal {
       const entry = readEntry(file);
       pids.add(entry?.boot === this.boot ? entry.pid : undefined);
       if (entry?.boot === this.boot) recorded.push(survivorOf(entry, file));
-      else attempt(() => unlinkSync(file));
+      else ignoreErrors(() => unlinkSync(file));
     }
     // The previous executor kept no journal, or could not complete an entry.
     const unrecorded = !names || pids.has(undefined) ? findAgentProcesses(this.env) : [];
-    attempt(() => mkdirSync(this.directory, { recursive: true, mode: 0o755 }));
+    ignoreErrors(() => mkdirSync(this.directory, { recursive: true, mode: 0o755 }));
     const found = unrecorded.filter(({ pid }) => !pids.has(pid));
-    // An empty entry makes the next executor search, too.
+    // An empty entry makes the next executor scan the process table too.
     if (found.length > 0) this.append(this.nextFile(), {});
     return [...recorded, ...found.map((agent) => survivorOf(agent))];
   }
 
-  /** Runs an action, with an entry for as long as it lasts. */
+  /** Runs an action, and keeps a journal entry until it ends. */
   track(action: ResourceAction, start: (onSpawn?: (pid: number) => void) => RunningOperation): RunningOperation {
     if (!hasLastingEffect(action)) return start();
     const file = this.nextFile();
@@ -74,15 +74,15 @@ export class ActionJournal {
     const end = ({ status }: Partial<Execution> = {}): void => {
       const agent = status === 'timeout' ? survivorOf({ ...spawned, action }, file) : undefined;
       if (agent?.isRunning()) this.onAbandoned(agent);
-      else attempt(() => unlinkSync(file));
+      else ignoreErrors(() => unlinkSync(file));
     };
     running.ended.then(end, () => end());
     return running;
   }
 
-  /** Removes an empty journal, since the next executor may be of a release that keeps none. */
+  /** Removes the directory if it is empty, because the next executor may be an older release without a journal. */
   close(): void {
-    attempt(() => rmdirSync(this.directory));
+    ignoreErrors(() => rmdirSync(this.directory));
   }
 
   private nextFile(): string {
@@ -101,7 +101,7 @@ export class ActionJournal {
   }
 }
 
-function attempt<Result>(operation: () => Result): Result | undefined {
+function ignoreErrors<Result>(operation: () => Result): Result | undefined {
   try {
     return operation();
   } catch {
@@ -110,8 +110,8 @@ function attempt<Result>(operation: () => Result): Result | undefined {
 }
 
 function readEntry(file: string): Entry | undefined {
-  const lines = attempt(() => readFileSync(file, 'utf8').split('\n')) ?? [];
-  const entry: Partial<Entry> = Object.assign({}, ...lines.map((line) => attempt(() => JSON.parse(line))));
+  const lines = ignoreErrors(() => readFileSync(file, 'utf8').split('\n')) ?? [];
+  const entry: Partial<Entry> = Object.assign({}, ...lines.map((line) => ignoreErrors(() => JSON.parse(line))));
   return entry.action && (entry as Entry);
 }
 
@@ -126,10 +126,10 @@ function survivorOf({ action, pid, start }: Omit<Entry, 'boot'>, file?: string):
     kill() {
       // Once the agent has exited, the rest of its process group is the service.
       if (pid === undefined || !isRunning()) return;
-      attempt(() => process.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
+      ignoreErrors(() => process.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
     },
     release() {
-      if (file !== undefined) attempt(() => unlinkSync(file));
+      if (file !== undefined) ignoreErrors(() => unlinkSync(file));
     },
   };
 }

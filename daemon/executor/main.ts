@@ -103,8 +103,8 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
         const remote = await connectRemoteExecutor({ name: node, ...endpoint, key: readKey() }, process.env, name);
         try {
           // Imported lazily: it loads the CIB client, which most executors never need.
-          const { applyStartState, clearWatchdogPromise } = await import('./start-state.js');
-          if (!remote.isResumed) await clearWatchdogPromise(node, process.env);
+          const { applyStartState, clearWatchdogAttribute } = await import('./start-state.js');
+          if (!remote.isResumed) await clearWatchdogAttribute(node, process.env);
           if (remote.startState) await applyStartState(node, remote.startState, log);
         } catch (error) {
           remote.close();
@@ -127,7 +127,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     journal.onAbandoned = (agent) => driver.adopt([agent]);
     driver.adopt(journal.open());
     const close = await open(settings, driver, directory);
-    standIns?.followConditions(driver);
+    standIns?.watchInjectedFaults(driver);
     return async () => {
       log('notice', 'stopping');
       await close();

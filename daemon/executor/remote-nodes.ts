@@ -5,7 +5,7 @@ import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../../lib/clients/exec
 import { REMOTE_PORT, type RemoteExecutor } from '../../lib/clients/executor/remote.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
-/** Between connection attempts: the node may still be booting. */
+/** The delay between connection attempts. The node may still be booting. */
 const RETRY_INTERVAL_MS = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
 const RESUMED: Execution = { ...OK, stdout: ConnectionOutput.resumed };
@@ -36,7 +36,7 @@ export interface RemoteNodesOptions {
 /** Connections to remote nodes, as resources (`ocf:pacemaker:remote`). Each has the name of its node. */
 export class RemoteNodes {
   private readonly connected = new Map<string, RemoteExecutor>();
-  /** Lost without having been stopped. */
+  /** Nodes whose connection closed without a stop action. */
   private readonly lost = new Set<string>();
   /** Resources whose stop is running on this node. */
   private readonly stopping = new Set<string>();
@@ -70,7 +70,7 @@ export class RemoteNodes {
     return { ended, kill };
   }
 
-  /** Notes an action on another resource, which may be the container or virtual machine of a guest node. */
+  /** Tracks the stop of an ordinary resource, which may be the container or virtual machine of a guest node. */
   watchContainer({ resource, action }: ResourceAction, running: RunningOperation): RunningOperation {
     if (action === 'stop') {
       this.stopping.add(resource);
@@ -148,7 +148,8 @@ export class RemoteNodes {
     executor.onResult((result) => ended({ ...result, request: { ...result.request, node } }));
     executor.onQueued((action) => this.options.queued?.(action));
     executor.onShutdown(() => {
-      // The guest would wait for a transition that cannot begin before this stop has ended.
+      // If the guest's container is being stopped, disconnect at once. Otherwise the guest would wait for a transition
+      // that cannot begin until that stop has ended.
       if (container !== undefined && this.stopping.has(container)) executor.close();
       else leaving(node);
     });

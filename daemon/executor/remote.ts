@@ -26,12 +26,12 @@ export class RemoteService implements Service {
   /** The connected cluster nodes. Local clients are proxied to the last, which is the newest. */
   private readonly hosts: Caller[] = [];
   private readonly channels = new Map<number, { readonly connection: SocketConnection; readonly host: Caller }>();
-  /** Cluster nodes that acknowledge shutdown requests, and those that have yet to. */
-  private readonly greeted = new WeakSet<Caller>();
+  /** Cluster nodes that can acknowledge shutdown requests. `unacknowledged` holds the nodes whose reply is pending. */
+  private readonly supportsShutdownAck = new WeakSet<Caller>();
   private readonly unacknowledged = new WeakSet<Caller>();
   /** Called when local clients are proxied to another cluster node, or to none. */
   onHostChanged: (isConnected: boolean) => void = () => {};
-  private hasServed = false;
+  private hasHadListener = false;
   private lastChannel = 0;
   private onAllDisconnected: (() => void) | undefined;
 
@@ -50,14 +50,14 @@ export class RemoteService implements Service {
     this.unacknowledged.delete(caller);
     const kind = (body as { kind?: unknown } | null)?.kind;
     if (kind === 'greet') {
-      this.greeted.add(caller);
+      this.supportsShutdownAck.add(caller);
       return {
-        isResumed: this.hasServed,
-        isHandover: this.hasServed && this.hosts.length > 1,
-        startState: this.hasServed ? undefined : this.startState,
+        isResumed: this.hasHadListener,
+        isHandover: this.hasHadListener && this.hosts.length > 1,
+        startState: this.hasHadListener ? undefined : this.startState,
       } satisfies RemoteGreeting;
     }
-    if (kind === 'listen') this.hasServed = true;
+    if (kind === 'listen') this.hasHadListener = true;
     return this.driver.request(body, caller);
   }
 
@@ -121,14 +121,14 @@ export class RemoteService implements Service {
     });
   }
 
-  /** A cluster node that has lost power never closes its connection. */
+  /** Drops a cluster node that ignored the previous request: after a power loss, its connection is never closed. */
   private requestShutdown(host: Caller): void {
     if (this.unacknowledged.has(host)) {
       this.log('warning', 'A cluster node did not acknowledge the shutdown request; no longer waiting for it');
       this.gone(host);
       return;
     }
-    if (this.greeted.has(host)) this.unacknowledged.add(host);
+    if (this.supportsShutdownAck.has(host)) this.unacknowledged.add(host);
     host.send({ kind: 'shutdown' });
   }
 }

@@ -1,4 +1,4 @@
-/** The executor of a node in a copy of a cluster: it runs no program, and connects only to the lab's own nodes. */
+/** Simulated agents for a lab copy. They run no programs, and connect only to the lab's own nodes. */
 import { CibError } from '../../cib/result/error.js';
 import type { Execution } from '../../lib/agents/execute.js';
 import { agentName } from '../../lib/agents/name.js';
@@ -18,7 +18,7 @@ export class StandInAgents implements Agents {
   constructor(
     private readonly store: CopyStore,
     private readonly env: Environment,
-    private readonly others: Pick<OtherAgents, 'devices' | 'nodes'>,
+    private readonly builtInAgents: Pick<OtherAgents, 'devices' | 'nodes'>,
   ) {
     this.node = env['METRONOME_NODE'] ?? '';
   }
@@ -27,12 +27,15 @@ export class StandInAgents implements Agents {
     const { store, node } = this;
     this.standards.add(action.agent.standard);
     const ended = runStandIn({ ...action, store, node, complete: this.completionOf(action) });
-    return this.others.nodes.watchContainer(action, { ended, kill: () => {} });
+    return this.builtInAgents.nodes.watchContainer(action, { ended, kill: () => {} });
   };
 
-  /** Connections and fence devices have state in the daemons, which the probe of a copied instance has to create. */
+  /**
+   * Remote connections and fence devices keep state in the daemons, so their actions also run the real implementation.
+   * If such a resource was active in the copied cluster, its probe starts it to create that state.
+   */
   private completionOf(action: ResourceAction): (() => Promise<Execution>) | undefined {
-    const { nodes, devices } = this.others;
+    const { nodes, devices } = this.builtInAgents;
     const owner = isRemoteNode(action.agent) ? nodes : action.agent.standard === 'stonith' ? devices : undefined;
     if (!owner) return undefined;
     return async () => {
@@ -54,7 +57,7 @@ export class StandInAgents implements Agents {
   metadata: Agents['metadata'] = ({ standard, provider, type }) =>
     readMetadata(agentName(standard, provider, type), this.env);
 
-  executorOf: Agents['executorOf'] = (node) => this.others.nodes.executorOf(node);
+  executorOf: Agents['executorOf'] = (node) => this.builtInAgents.nodes.executorOf(node);
 
   /** @throws CibError if a retry may succeed; any other error ends the connection's start at once */
   endpointOf(remote: string): { readonly host: string; readonly port: number } {
@@ -66,11 +69,11 @@ export class StandInAgents implements Agents {
     throw store.conditions.staysOff ? new Error(reason) : new CibError('ENOTCONN', reason);
   }
 
-  /** Applies each change of the lab's conditions without waiting for the monitors' intervals. */
-  followConditions(driver: ExecutorDriver): void {
+  /** Applies each injected fault at once, without waiting for the next monitor. */
+  watchInjectedFaults(driver: ExecutorDriver): void {
     const { store, node } = this;
     store.watch(({ serial }) => {
-      this.others.nodes.disconnect((remote) => !store.reaches(node, remote));
+      this.builtInAgents.nodes.disconnect((remote) => !store.reaches(node, remote));
       driver.recheck([...this.standards]);
       setImmediate(() => store.acknowledge(node, serial));
     });

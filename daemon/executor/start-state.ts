@@ -17,8 +17,11 @@ export async function applyStartState(node: string, state: string, log: Log): Pr
   }
 }
 
-/** A restarted remote node may lack sbd: its old promise to self-fence must be removed first. @throws CibError */
-export async function clearWatchdogPromise(node: string, env: NodeJS.ProcessEnv): Promise<void> {
+/**
+ * Removes the attribute that marks a remote node as self-fencing: after a restart, the node may no longer run sbd.
+ * @throws CibError
+ */
+export async function clearWatchdogAttribute(node: string, env: NodeJS.ProcessEnv): Promise<void> {
   const cib = await openLive(env, 'pacemaker-execd', {});
   try {
     const { output } = await cib.call({ operation: 'query', section: 'nodes' });

@@ -7,9 +7,9 @@ import type { RunResult } from './core.js';
 /** An action whose agent may still be running: it has outlived a previous executor, or a SIGKILL from this one. */
 export interface Survivor {
   readonly action: ResourceAction;
-  /** Until its timeout; negative if that has passed. */
+  /** Time until the action times out; negative if it already has. */
   readonly timeLeftMs: number;
-  /** Its process is known to be the agent. Otherwise it only looks like one, and may be a service. */
+  /** True if the journal identifies the process. A process found by scanning /proc may be a service, not the agent. */
   readonly isIdentified: boolean;
 }
 
@@ -36,7 +36,7 @@ export const reportsStopped = ({ action, interval }: ResourceAction, { status, e
 /** Decides which actions wait for surviving agents, and which results are not trusted while those run. */
 export class Survivors {
   private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
-  /** They have outlasted their timeout, and cannot or must not be killed. */
+  /** Survivors that have exceeded their timeout, and cannot or must not be killed. */
   private readonly overdue = new Set<Survivor>();
   /**
    * The resources whose start may have been cut short, as by SIGPIPE at the agent's next output. Their service may still
@@ -66,7 +66,7 @@ export class Survivors {
     return STARTING_ACTIONS.includes(action) && this.unconfirmed.has(resource);
   }
 
-  /** Applies their timeouts. @returns those to kill */
+  /** Handles expired timeouts. @returns the survivors to kill */
   expire(now: number): Survivor[] {
     if ((this.holdsProbesUntil ?? 0) <= now) this.holdsProbesUntil = undefined;
     const expired = [...this.awaited].filter(([, { until }]) => until <= now);
@@ -78,7 +78,7 @@ export class Survivors {
     return expired.filter(([, { mayKill }]) => mayKill).map(([survivor]) => survivor);
   }
 
-  /** At first every probe waits, because the resource may have been renamed. */
+  /** Whether the action must wait. Initially all probes wait, because a survivor's resource may have been renamed. */
   blocks(request: ResourceAction): boolean {
     if (this.awaited.size === 0) return false;
     const isHeldProbe = this.holdsProbesUntil !== undefined && isProbe(request.action, request.interval);
@@ -92,7 +92,7 @@ export class Survivors {
   }
 
   /** A resource does not count as stopped while an overdue agent, or an agent's orphaned child, may yet start it. */
-  judge(request: ResourceAction, outcome: RunResult): RunResult {
+  adjustResult(request: ResourceAction, outcome: RunResult): RunResult {
     if (this.overdue.size === 0 && this.unconfirmed.size === 0) return outcome;
     const failure = (exitReason: string): RunResult => ({
       ...outcome,
@@ -115,7 +115,9 @@ export class Survivors {
   }
 }
 
-/** The process of an init script does not name its resource. */
+/**
+ * Whether any survivor acts on this resource. Init scripts are matched by type, because their resource id is unknown.
+ */
 export const concerns = (survivors: Iterable<Survivor>, { resource, agent }: ResourceAction): boolean =>
   [...survivors].some(({ action }) =>
     action.resource ? action.resource === resource : action.agent.type === agent.type,

@@ -29,7 +29,7 @@ export interface SystemdLink {
 
 /** The calls of one action to systemd. They are repeated while systemd is unreachable, until the action is over. */
 export class SystemdSession {
-  /** Why systemd is unreachable, while it is. */
+  /** The last connection error; undefined while systemd is reachable. */
   unreachableReason: string | undefined;
   /** Results of the jobs that have finished, by path. */
   readonly jobs = new Map<string, string>();
@@ -93,7 +93,7 @@ export class SystemdSession {
 /** Subscribes to systemd's signals, and again whenever it returns to the bus. @throws BusError */
 export async function subscribe(bus: Bus): Promise<void> {
   bus.onSignal(({ member, body }) => {
-    // It fails if the subscription has survived.
+    // Ignore errors: Subscribe fails if the old subscription is still active.
     if (member === 'NameOwnerChanged' && body[2] !== '') bus.call(MANAGER, 'Subscribe').catch(() => {});
   });
   await bus.call(BUS, 'AddMatch', `type='signal',sender='${SERVICE}',member='JobRemoved'`);

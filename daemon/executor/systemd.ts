@@ -9,7 +9,10 @@ import type { Clock } from '../../lib/os/time/clock.js';
 import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
-/** How long a stop waits for its turn in the shutdown of the host, at most. Only the local systemd is involved. */
+/**
+ * During host shutdown, how long a stop job may stay queued before it ignores its dependencies. Only the local systemd
+ * is involved.
+ */
 const SHUTDOWN_ORDER_TIMEOUT_MS = 15_000;
 /** systemd reports services of these types as started as soon as their process exists. */
 const UNCONFIRMED_TYPES: ReadonlySet<string> = new Set(['simple', 'exec', 'idle']);
@@ -92,7 +95,7 @@ export class SystemdUnits {
       switch (action) {
         case 'start':
         case 'stop':
-          await this.override(session, unitName(agent.type), action === 'start');
+          await this.setDropIn(session, unitName(agent.type), action === 'start');
           return await this.runJob(session, request).then((result) =>
             action === 'start' && result === OK ? this.confirmStart(session, request, begunAt) : result,
           );
@@ -142,12 +145,12 @@ export class SystemdUnits {
     return bus;
   }
 
-  /** Add or remove the drop-in. If /run is full or systemd refuses to reload, the action goes ahead without. */
-  private async override(session: SystemdSession, unit: string, isWanted: boolean): Promise<void> {
+  /** Adds or removes the drop-in. A failure, such as a full /run or a refused reload, is only logged. */
+  private async setDropIn(session: SystemdSession, unit: string, isWanted: boolean): Promise<void> {
     const { directory: parent = DROP_INS, log } = this.options;
     const directory = join(parent, `${unit}.d`);
     try {
-      // Never the parent, whose presence means that systemd is running.
+      // Never create the parent directory: its presence indicates that systemd is running.
       if (isWanted && !existsSync(directory)) mkdirSync(directory, { mode: 0o755 });
       if (isWanted) writeFileSync(join(directory, DROP_IN), dropIn(unit), { mode: 0o644 });
       else rmSync(join(directory, DROP_IN), { force: true });
@@ -189,8 +192,8 @@ export class SystemdUnits {
   }
 
   /**
-   * A start job is also `done` if a `Condition…=` has skipped the unit, or if its process exits at once. As a failed
-   * monitor, that would restart the unit on this node for ever.
+   * Checks that a started unit stays active. systemd also reports `done` if a `Condition…=` skipped the unit, or if its
+   * process exits at once. If only the monitor failed, the cluster would restart the unit on this node for ever.
    */
   private async confirmStart(session: SystemdSession, request: ResourceAction, begunAt: number): Promise<Execution> {
     const { clock } = this.options;
@@ -231,7 +234,7 @@ export class SystemdUnits {
     if (!this.watched.has(path)) {
       this.watched.set(path, type);
       const rule = `type='signal',interface='${PROPERTIES}',path='${path}',arg0='${SERVICE}.Unit'`;
-      // The bus limits the rules of a connection: without one, a change is noticed by the next monitor.
+      // D-Bus limits the match rules per connection. If this rule is refused, the next monitor detects any change.
       await session.call(BUS, 'AddMatch', rule).catch(() => {});
     }
     return path;

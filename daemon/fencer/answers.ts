@@ -13,7 +13,7 @@ export interface Answer {
   readonly devices: ReadonlyMap<string, CapableDevice>;
   /** Pairs of phase and device. */
   readonly used: Set<string>;
-  /** The peer has received an order. */
+  /** Whether this peer has already been asked to fence. */
   isTried: boolean;
 }
 

@@ -64,7 +64,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     return earliest(this.local.deadline, this.heartbeatDeadline);
   }
 
-  /** A heartbeat also precedes each timeout of an operation, which expires only when that heartbeat is back. */
+  /**
+   * When the next heartbeat is due. An operation's timeout also triggers a heartbeat, and takes effect only once that
+   * heartbeat has been delivered back to this node.
+   */
   private get heartbeatDeadline(): number | undefined {
     if (this.delivery.isHeartbeatInFlight) return undefined;
     return earliest(...[this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
@@ -107,7 +110,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         break;
       }
       case 'use':
-        this.use(event, now);
+        this.runDeviceAction(event, now);
         break;
       case 'list-pending':
         this.pendingTickets.push(event.ticket);
@@ -144,7 +147,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.peers.launchers = event.nodes;
         break;
       case 'group':
-        this.regroup(event);
+        this.handleGroupChange(event);
         break;
       case 'message':
         this.receive(event.message, event.from, now);
@@ -164,17 +167,17 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   /**
-   * An agent switches a node off only once the peers have been notified, so that they keep its operation pending. The
-   * round trip also shows a host that was paused what has happened meanwhile.
+   * Notifies the peers before an agent powers a node off, so that they keep the operation pending. If this host was
+   * paused, the round trip also delivers the events that it missed before the agent runs.
    */
   private announceSwitching(now: number): void {
     const { local, delivery, peers } = this;
     if (!local.needsAnnouncement && !delivery.isHeartbeatInFlight && peers.areInSync)
-      local.runAnnounced(this.refusalOf, now);
+      local.runAnnounced(this.refusalReason, now);
     if (local.needsAnnouncement) this.sendHistory(this.history.pending);
   }
 
-  private refusalOf = (operation: string): string | undefined => {
+  private refusalReason = (operation: string): string | undefined => {
     const owner = this.history.get(operation)?.owner;
     if (owner !== undefined && !this.peers.fencers.includes(owner)) return `Fencer of ${owner} was lost`;
     return this.interrupted.includes(operation) ? 'Quorum was lost' : undefined;
@@ -251,7 +254,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.send({ kind: 'finished', action: { ...action, ...end } });
   }
 
-  private use({ ticket, device, ...fields }: FencerEvent & { kind: 'use' }, now: number): void {
+  private runDeviceAction({ ticket, device, ...fields }: FencerEvent & { kind: 'use' }, now: number): void {
     const known = this.local.devices.get(device);
     if (!known || (fields.action === 'monitor' && !known.byClient)) {
       const reason = `'${device}' not ${known ? 'active' : 'found'}`;
@@ -262,16 +265,16 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.local.start(request, [device], (result) => this.reply(ticket, result), now);
   }
 
-  private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }): void {
+  private handleGroupChange({ nodes, joined, left }: FencerEvent & { kind: 'group' }): void {
     const { node } = this.settings;
     this.peers.regroup(nodes, joined);
     // One member sends the finished operations. All send the pending ones, in case that member fails first.
     const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
     if (joined.length > 0)
       this.sendHistory(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
-    // A heartbeat from before this change does not show its consequences, such as the loss of quorum.
+    // Send a new heartbeat: the earlier one could return before this change's effects, such as quorum loss, are known.
     else if (this.delivery.isHeartbeatInFlight) this.sendHistory(this.history.pending);
-    this.lose(left);
+    this.handleLostPeers(left);
   }
 
   private sendHistory(entries: readonly Entry[]): void {
@@ -287,7 +290,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     if (now < (this.peers.deadline ?? Infinity)) return;
     const silent = this.peers.countInterval(pending.length > 0);
     for (const peer of silent) this.log('warning', `The fencer of ${peer} does not respond; continuing without it`);
-    this.lose(silent);
+    this.handleLostPeers(silent);
   }
 
   private heartbeatReturned(now: number): void {
@@ -303,7 +306,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     }
   }
 
-  private lose(fencers: readonly string[]): void {
+  private handleLostPeers(fencers: readonly string[]): void {
     for (const operation of [...this.owned.values()]) operation.lost(fencers, this.now);
     this.concludeUnowned();
   }
@@ -317,7 +320,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
       const fail = (reason: string) => {
-        // The target cannot join while the operation is pending.
+        // Keep the operation pending while an agent may still power the target off, so that the target cannot rejoin.
         const mayStillSwitch = !this.peers.areInSync || this.peers.isSwitching(operation.id);
         if (!mayStillSwitch) this.conclude(operation, { isSuccess: false, status: 'invalid', reason });
       };
@@ -329,13 +332,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   /**
-   * A merged operation gets the result of the other. Its owner announces that: after partitions merge, nodes may
-   * disagree on which operations were merged.
+   * Gives a duplicate operation the result of the operation that it was merged into. Only the duplicate's owner
+   * announces this, because nodes may disagree on which operations were merged after a partition heals.
    */
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
     const { state, status, reason, completedAt, delegate, assumed } = other ?? LOST;
-    // The other may name no boot, and have ended an earlier one than this request has seen.
+    // Report the boot id of the operation that ran. It may have none, and may have fenced an earlier boot than the
+    // duplicate targets.
     const { boot } = other ?? operation;
     const end = { ...{ state, status, reason, completedAt, delegate, assumed, boot }, merged: true };
     this.send({ kind: 'finished', action: { ...pendingAction(operation), ...end } });
@@ -351,7 +355,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.owned.get(message.id)?.answer(from, message.devices, now);
         break;
       case 'perform':
-        // An order supersedes the earlier ones: the owner may have lost sight of the peer that still delays one.
+        // A new order cancels earlier ones: a peer that the owner considers lost may still have a delayed order queued.
         this.delegate.cancel(message.id);
         if (message.to === this.settings.node) this.perform(message);
         break;
@@ -359,11 +363,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.owned.get(message.id)?.performed(from, message.device, message.result, now);
         break;
       case 'finished':
-        this.finished(message.action);
+        this.handleFinished(message.action);
         break;
       case 'history':
         this.peers.historyReceived(from, message);
-        this.learn(message.entries);
+        this.mergeHistory(message.entries);
         if (from === this.settings.node && this.delivery.isLatest(message.serial)) this.heartbeatReturned(now);
         break;
       case 'forget-history':
@@ -382,7 +386,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       const other = `${equal.client}@${equal.origin}`;
       this.log('notice', `${text} with identical request from ${other} | original=${id} duplicate=${equal.id}`);
     } else if (owner === this.settings.node) this.launch(operation, now);
-    // Also if it is merged here: its owner may not know the other operation yet.
+    // Answer even if the operation was merged on this node: its owner may not know yet that it is a duplicate.
     this.delegate.answerQuery(operation);
   }
 
@@ -401,7 +405,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       isTargetPresent: () => this.peers.isPresent(target),
       levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
       device: (device) => this.local.describe(device, action, target),
-      watchdog: () => this.watchdogOf(target),
+      watchdog: () => this.watchdogTimeoutOf(target),
     });
     own.hasLostQuorum = this.clients.get(id)?.hadQuorum === true && !this.isQuorate;
     this.owned.set(id, own);
@@ -409,7 +413,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.readiness.whenCurrent(() => this.owned.has(id) && own.makePlan(this.now));
   }
 
-  private watchdogOf(target: string): number | undefined {
+  private watchdogTimeoutOf(target: string): number | undefined {
     const { watchdog } = this.configuration;
     const selfFences = watchdog && includesName(watchdog.nodes, target);
     return selfFences ? watchdog.timeout : undefined;
@@ -434,7 +438,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.send({ kind: 'finished', action });
   }
 
-  private finished(action: FencingAction): void {
+  private handleFinished(action: FencingAction): void {
     const { id, target, client, origin, delegate } = action;
     const entry = this.history.get(id);
     if (entry && entry.action.state !== 'pending') return;
@@ -454,7 +458,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       if (isSameName(own.operation.target, target) && own.operation.action !== 'on') own.confirmed();
   }
 
-  /** An operation has a result, perhaps from a peer that took this fencer for lost: stop it, and reply to its client. */
+  /**
+   * Stops a finished operation and replies to its client. The result may come from a peer that presumed this fencer
+   * lost.
+   */
   private close(action: FencingAction): void {
     invariant(action.state !== 'pending', 'a client is answered only with a final result');
     const ticket = this.clients.get(action.id)?.ticket;
@@ -464,7 +471,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     if (ticket !== undefined) this.reply(ticket, action);
   }
 
-  private learn(entries: readonly Entry[]): void {
+  private mergeHistory(entries: readonly Entry[]): void {
     const learnt = this.history.learn(entries);
     if (learnt.length > 0) this.notify({ kind: 'history' });
     for (const { operation, action } of learnt) {

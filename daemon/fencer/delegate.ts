@@ -11,7 +11,7 @@ export interface DelegateHost extends Pick<LocalOutput, 'log'> {
   send(message: Message): void;
 }
 
-/** A fencer's part in any owner's operations: it answers device queries and performs orders. */
+/** Answers device queries and runs fencing actions on behalf of an operation's owner. */
 export class Delegate {
   /** Orders that wait for the configuration or a device search. */
   private readonly waiting = new Set<Order>();

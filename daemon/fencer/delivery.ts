@@ -19,7 +19,10 @@ export class Delivery {
     return this.sentAt !== undefined;
   }
 
-  /** The last heartbeat may have waited in the queue of a paused host, so it says little about the present. */
+  /**
+   * True after the first slow round trip. That heartbeat may have been queued while this host was paused, so the local
+   * state may still be stale.
+   */
   get hasJustResumed(): boolean {
     return this.stalls === 1;
   }
@@ -40,7 +43,8 @@ export class Delivery {
     this.sentAt = undefined;
     this.stalls = roundTrip > MAX_ROUND_TRIP_MS ? this.stalls + 1 : 0;
     if (this.stalls === 0) return 0;
-    // A stall may begin a whole interval before a heartbeat. That counts once, so that time passes on a slow network.
+    // The stall may have begun up to one interval before the heartbeat. Add that interval only for the first slow round
+    // trip, so that timeouts still expire on a slow network.
     return roundTrip + (this.hasJustResumed ? HEARTBEAT_INTERVAL_MS : 0);
   }
 }

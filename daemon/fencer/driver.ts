@@ -31,7 +31,7 @@ export interface FencerHost extends Pick<FencerSettings, 'boot' | 'followsCib'> 
   panic(): void;
 }
 
-/** For each local `list` or `status` when a client asks which devices can fence a target. */
+/** The timeout of each local `list` or `status` action when a client asks which devices can fence a target. */
 const DEVICE_QUERY_TIMEOUT_MS = 60_000;
 
 /** Runs the fencer's state machine, and performs its effects. */

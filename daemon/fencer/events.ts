@@ -79,7 +79,7 @@ export interface FencerSettings {
   readonly node: string;
   /** Identifies this boot of the node. */
   readonly boot?: string | undefined;
-  /** It fences only once it has read the CIB. A stand-alone fencer has none. */
+  /** Whether fencing waits until the CIB has been read. A stand-alone fencer has no CIB. */
   readonly followsCib?: boolean | undefined;
   /** Milliseconds since 1970. */
   now(): number;

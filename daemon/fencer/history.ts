@@ -54,8 +54,8 @@ export class FencingHistory {
   }
 
   /**
-   * A pending operation to merge with. The device of one for an earlier boot may have switched before this boot began,
-   * and one whose owner is not among `fencers` is bound to fail.
+   * Finds a pending duplicate to merge with. Skips operations for an earlier boot of the target, whose device may have
+   * acted before the current boot. Also skips operations whose owner is not in `fencers`, which will fail.
    */
   findEqual(wanted: Operation, fencers: readonly string[]): Entry | undefined {
     return this.pending.find(
@@ -84,21 +84,21 @@ export class FencingHistory {
   }
 
   /** Merge a peer's history. @returns the entries that were added or updated */
-  learn(others: readonly Entry[]): readonly Entry[] {
-    const learnt = others.filter(({ operation, action }) => {
+  learn(peerEntries: readonly Entry[]): readonly Entry[] {
+    const updated = peerEntries.filter(({ operation, action }) => {
       const known = this.entries.get(operation.id);
       return !known || supersedes(action, known.action);
     });
-    for (const entry of learnt) this.add(entry);
-    return learnt;
+    for (const entry of updated) this.add(entry);
+    return updated;
   }
 }
 
-const CERTAINTY = { pending: 0, failed: 1, success: 2 } as const;
+const STATE_RANK = { pending: 0, failed: 1, success: 2 } as const;
 
 /** One partition may have presumed a failure where another has seen the success. */
 const supersedes = (a: FencingAction, b: FencingAction): boolean =>
-  CERTAINTY[a.state] > CERTAINTY[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));
+  STATE_RANK[a.state] > STATE_RANK[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));
 
 /** Whether two requests of different clients can share one result. */
 const isEqual = (a: Operation, b: Operation): boolean =>

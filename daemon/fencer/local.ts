@@ -66,9 +66,9 @@ interface Command extends DeviceRequest {
   startedAt: number;
   tries: number;
   run: number | undefined;
-  /** Its operation has finished or was ordered elsewhere: it is not retried. */
+  /** The operation has finished or was reassigned, so this command is not retried. */
   isObsolete?: boolean;
-  /** It holds one of the device's action slots, and runs once the peers have been notified. */
+  /** The command holds one of the device's action slots, and runs once the peers have been notified. */
   isAnnounced?: boolean;
 }
 
@@ -89,7 +89,7 @@ const VERIFYING_ACTIONS: ReadonlySet<string> = new Set(['list', 'monitor', 'stat
 /** The devices that are registered on this node, and their queued and running actions. */
 export class LocalDevices {
   readonly devices = new Map<string, Device>();
-  /** By target: the last operation for which a local device fenced it, and the milliseconds that took with its delays. */
+  /** For each target, the last operation that a local device completed, and its duration in ms including delays. */
   readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
   /** The peers have yet to be notified of a change of `switching`. */
@@ -107,11 +107,11 @@ export class LocalDevices {
     const old = this.devices.get(given.id);
     const traits = this.agents.traitsOf(given.agent);
     this.agents.read(given.agent);
-    // It is a meta-attribute, which the executor does not get when it starts the device.
+    // Keep the CIB's `provides`: it is a meta-attribute, so the executor's registration lacks it.
     const provides = from === 'client' && old?.inCib ? old.parameters['provides'] : undefined;
     const registered = provides === undefined ? given : { ...given, parameters: { ...given.parameters, provides } };
     const key = from === 'cib' ? 'inCib' : 'byClient';
-    if (old?.agent === registered.agent && isSame(old.parameters, registered.parameters)) {
+    if (old?.agent === registered.agent && sameParameters(old.parameters, registered.parameters)) {
       old[key] = true;
       return;
     }
@@ -119,7 +119,7 @@ export class LocalDevices {
     const device = { ...makeDevice(registered, traits), inCib, byClient, [key]: true };
     this.devices.set(device.id, device);
     if (traits !== UNKNOWN_AGENT) this.logRequirements(device);
-    this.output.log('notice', `Added '${device.id}' to device list (${this.count()})`);
+    this.output.log('notice', `Added '${device.id}' to device list (${this.deviceCountText()})`);
   }
 
   private logRequirements(device: Device): void {
@@ -129,7 +129,7 @@ export class LocalDevices {
       this.output.log('info', `Fencing device '${device.id}' requires actions (${onTarget}) to be executed on target`);
   }
 
-  private count(): string {
+  private deviceCountText(): string {
     return `${this.devices.size} active device${this.devices.size === 1 ? '' : 's'}`;
   }
 
@@ -142,7 +142,7 @@ export class LocalDevices {
       device.traits = traits;
       if (isFirst) this.logRequirements(device);
     }
-    for (const proceed of waiters) proceed(now);
+    for (const resume of waiters) resume(now);
     this.dispatch(now);
   }
 
@@ -158,11 +158,11 @@ export class LocalDevices {
     else Object.assign(device, { byClient: false, isVerified: false });
     if (device.inCib || device.byClient) return;
     this.devices.delete(id);
-    this.output.log('info', `Removed '${id}' from device list (${this.count()})`);
+    this.output.log('info', `Removed '${id}' from device list (${this.deviceCountText()})`);
     const orphans = this.commands.filter((command) => command.device === id && command.run === undefined);
     const reason = 'Device was removed before action could be executed';
     for (const command of orphans)
-      this.proceed(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
+      this.fallBackOrFinish(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
   }
 
   /** Drops an operation's actions, unless the agent has begun. @param keepsOn spares its `on` actions */
@@ -238,7 +238,10 @@ export class LocalDevices {
     return this.commands.filter((one) => switchesOff(one) && isActive(one)).flatMap(({ operation }) => operation ?? []);
   }
 
-  /** The announcement has been delivered. @param refusal why an operation may no longer fence, if so */
+  /**
+   * Runs the commands that the peers have been notified of.
+   * @param refusal returns a reason if the operation must no longer fence
+   */
   runAnnounced(refusal: (operation: string) => string | undefined, now: number): void {
     for (const command of this.commands.filter(({ isAnnounced }) => isAnnounced)) {
       const device = this.devices.get(command.device);
@@ -246,7 +249,7 @@ export class LocalDevices {
       const reason = refusal(command.operation);
       command.isAnnounced = false;
       if (reason === undefined) this.run(command, device, now);
-      else this.proceed(command, device, { status: 'error', exitStatus: 1, reason, output: '' }, now);
+      else this.fallBackOrFinish(command, device, { status: 'error', exitStatus: 1, reason, output: '' }, now);
     }
   }
 
@@ -306,11 +309,11 @@ export class LocalDevices {
       return;
     }
     if (isSuccess && device && VERIFYING_ACTIONS.has(command.action)) device.isVerified = true;
-    this.proceed(command, device, result, now);
+    this.fallBackOrFinish(command, device, result, now);
   }
 
   /** Go on to the next device, or report the result. */
-  private proceed(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
+  private fallBackOrFinish(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
     const isSuccess = succeeded(result);
     command.isAnnounced = false;
     this.needsAnnouncement ||= switchesOff(command);
@@ -392,7 +395,7 @@ function levelOf({ target }: DeviceRequest, isSuccess: boolean): LogLevel {
 
 type Parameters = FencingDevice['parameters'];
 
-const isSame = (a: Parameters, b: Parameters): boolean => {
+const sameParameters = (a: Parameters, b: Parameters): boolean => {
   const names = Object.keys(a);
   return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name]);
 };

@@ -49,7 +49,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     });
     log('notice', 'Pacemaker fencer successfully started and accepting connections');
     membership.onClosed(() => lifetime.lose('cluster layer'));
-    if (!standAlone) void followCib(driver, membership.self.name, log).then(() => lifetime.lose('the CIB manager'));
+    if (!standAlone) void watchCib(driver, membership.self.name, log).then(() => lifetime.lose('the CIB manager'));
     return () => {
       log('info', 'Shutting down fencer');
       close();
@@ -66,8 +66,8 @@ const RETRY_INTERVAL_MS = 2000;
 const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.after(milliseconds, resolve));
 
 /** Apply the CIB's fencing configuration and its changes. Resolves when the CIB manager exits. */
-async function followCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
-  // It imports the scheduler, which would delay start-up.
+async function watchCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
+  // Loaded lazily: this module imports the scheduler, which would delay start-up.
   const { FENCING, readConfiguration } = await import('../../lib/fencing/configuration.js');
   const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
   const client = await connectToCib();
@@ -108,7 +108,7 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
   await closed;
 }
 
-/** The status is most of a CIB, and decides nothing about fencing devices. */
+/** Omits the status section, which is most of the CIB and does not affect fencing devices. */
 async function queryWithoutStatus(client: LiveClient): Promise<Element | undefined> {
   const [{ output: root }, { output: configuration }] = await Promise.all([
     client.call({ operation: 'query', options: { noChildren: true } }),

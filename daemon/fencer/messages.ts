@@ -51,7 +51,7 @@ export type Message =
       readonly entries: readonly Entry[];
       readonly boot?: string | undefined;
       readonly sendsHeartbeats?: boolean | undefined;
-      /** Only its sender reads it. */
+      /** Lets the sender recognise its latest heartbeat. Peers ignore it. */
       readonly serial?: number | undefined;
       /** Ids of the operations for which the sender runs an `off` or `reboot`, or will once this is delivered. */
       readonly switching?: readonly string[] | undefined;

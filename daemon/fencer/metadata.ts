@@ -16,7 +16,7 @@ type Waiter = (now: number) => void;
 /** The metadata of the fence agents in use. A slow agent delays only its own devices, and only the first time. */
 export class AgentCatalog {
   private readonly traits = new Map<string, AgentTraits>();
-  private readonly readings = new Map<string, Waiter[]>();
+  private readonly pendingReads = new Map<string, Waiter[]>();
   private readonly retries = new Map<string, { readonly delay: number; at: number | undefined }>();
 
   constructor(private readonly emit: (effect: Describe) => void) {}
@@ -25,22 +25,22 @@ export class AgentCatalog {
     return this.traits.get(agent) ?? UNKNOWN_AGENT;
   }
 
-  /** Whether the first attempt to read it is still running. */
+  /** Whether the first read of the agent's metadata has yet to finish. */
   isAwaited(agent: string): boolean {
     return !this.traits.has(agent);
   }
 
-  /** Earlier metadata stays in use meanwhile. */
+  /** Starts reading an agent's metadata. Cached metadata stays in use until the read finishes. */
   read(agent: string, ...waiters: Waiter[]): void {
-    if (!this.readings.has(agent)) this.emit({ kind: 'describe', agent });
-    this.readings.set(agent, [...(this.readings.get(agent) ?? []), ...waiters]);
+    if (!this.pendingReads.has(agent)) this.emit({ kind: 'describe', agent });
+    this.pendingReads.set(agent, [...(this.pendingReads.get(agent) ?? []), ...waiters]);
   }
 
   /** @param traits undefined after a failure @returns the callbacks that waited for this agent */
   described(agent: string, traits: AgentTraits | undefined, now: number): readonly Waiter[] {
-    const waiters = this.readings.get(agent) ?? [];
+    const waiters = this.pendingReads.get(agent) ?? [];
     const delay = Math.min(2 * (this.retries.get(agent)?.delay ?? RETRY_DELAY_MS / 2), MAX_RETRY_DELAY_MS);
-    this.readings.delete(agent);
+    this.pendingReads.delete(agent);
     this.traits.set(agent, traits ?? this.traitsOf(agent));
     if (traits) this.retries.delete(agent);
     else this.retries.set(agent, { delay, at: now + delay });

@@ -63,14 +63,17 @@ const withMargin = (seconds: number): number => Math.trunc(seconds * 1.2);
 export class OwnedOperation {
   /** The boot of the target that the result is about. */
   boot: string | undefined;
-  /** The owner has lost quorum since the request. The others may have repeated it, and admitted the target again. */
+  /**
+   * The owner has lost quorum since the request. The quorate partition may already have fenced the target and let it
+   * rejoin.
+   */
   hasLostQuorum = false;
   private state: 'unplanned' | 'query' | 'executing' | 'over' = 'unplanned';
   private readonly plan: Plan;
   private delay: number;
   private answers: Answer[] = [];
   private readonly replied = new Set<string>();
-  /** The peers that were queried; later ones do not know of the query. */
+  /** The peers that received the device query. Peers that joined later are not awaited. */
   private queried: readonly string[] = [];
   /** The peer whose result is awaited. */
   private awaitedPeer: string | undefined;
@@ -84,7 +87,7 @@ export class OwnedOperation {
   private wasTargetPresent = false;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
-  /** It waits for an unfencing of its target, at most until its query times out. */
+  /** The operation waits for a pending unfencing of its target, at most until the device query times out. */
   private isHeld = false;
 
   constructor(
@@ -103,7 +106,7 @@ export class OwnedOperation {
     this.queried = this.host.peers();
   }
 
-  /** The owner's configuration is current. Until now, the operation has only collected answers. */
+  /** Called once the owner's configuration is up to date. Before that, the operation only collects query replies. */
   makePlan(now: number): void {
     const { target, timeout } = this.operation;
     this.state = 'query';
@@ -182,7 +185,10 @@ export class OwnedOperation {
     else if (wasAwaited || (nodes.length > 0 && this.needsPeer && !this.isWaiting())) this.request(now);
   }
 
-  /** Called after every event. Until the target left, it may have been feeding its watchdog. */
+  /**
+   * Called after every event. Restarts the watchdog wait when the target leaves, because the target may have fed its
+   * watchdog until then. Also resumes an operation that waited for unfencing.
+   */
   review(now: number): void {
     const hasLeft = this.wasTargetPresent && !this.host.isTargetPresent();
     this.wasTargetPresent = this.host.isTargetPresent();
@@ -192,9 +198,11 @@ export class OwnedOperation {
 
   private hasAllDevices(): boolean {
     const { current } = this;
-    const others = this.answers.filter((answer) => current.action === 'on' || !isTarget(answer, current));
+    const candidates = this.answers.filter((answer) => current.action === 'on' || !isTarget(answer, current));
     const wanted = [...(this.host.levels() ?? [])].flatMap(([, devices]) => devices);
-    return wanted.length > 0 && wanted.every((id) => others.some((answer) => usableDevice(answer, id, current, false)));
+    return (
+      wanted.length > 0 && wanted.every((id) => candidates.some((answer) => usableDevice(answer, id, current, false)))
+    );
   }
 
   private request(now: number, preferred?: Answer): void {
@@ -204,7 +212,7 @@ export class OwnedOperation {
       this.fail('error', 'Quorum was lost');
       return;
     }
-    // An earlier unfencing could take effect after this operation's device.
+    // Wait for any pending unfencing, which could otherwise complete later and undo this fencing.
     this.isHeld =
       action !== 'on' && this.state === 'query' && this.queryDeadline !== undefined && this.host.hasOppositePending();
     if (this.isHeld) return;
@@ -213,7 +221,7 @@ export class OwnedOperation {
       return;
     }
     let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choosePeer());
-    // Until the first order no device has switched, so a boot that was announced since the request counts.
+    // No device has acted yet, so the result will also apply to a boot that the target announced after the request.
     if (this.state === 'query' && this.boot === UNSEEN_BOOT) this.boot = this.host.targetBoot() ?? UNSEEN_BOOT;
     if (this.totalDeadline === undefined) {
       const total = withMargin(this.totalTimeout(answer));
@@ -362,7 +370,7 @@ export class OwnedOperation {
       );
       return;
     }
-    // That peer had timed out, and the order has gone to another.
+    // Ignore a late failure from a peer that timed out and was replaced.
     if (node !== this.awaitedPeer && !succeeded(result)) return;
     this.lastResult = result;
     this.delegate = node;
@@ -400,7 +408,7 @@ export class OwnedOperation {
     return earliest(this.queryDeadline, this.totalDeadline, this.peerDeadline, this.selfFencedAt);
   }
 
-  /** No reply could arrive for this many milliseconds. A watchdog runs regardless. */
+  /** Extends the deadlines by the duration of a cluster layer stall, in ms. The watchdog wait is not affected. */
   postpone(stall: number): void {
     if (this.queryDeadline !== undefined) this.queryDeadline += stall;
     if (this.totalDeadline !== undefined) this.totalDeadline += stall;

@@ -66,7 +66,7 @@ export class Peers {
     this.awaited = this.awaited?.filter((peer) => peer !== from);
   }
 
-  /** @param isFencingPending heartbeats are exchanged only then, and while histories are awaited */
+  /** Schedules the next heartbeat. Heartbeats are sent only while fencing is pending or histories are awaited. */
   schedule(isFencingPending: boolean, now: number): void {
     if (!isFencingPending) this.newcomers.clear();
     if (isFencingPending || this.awaited?.length) this.deadline ??= now + HEARTBEAT_INTERVAL_MS;
@@ -83,12 +83,15 @@ export class Peers {
     return before.filter((peer) => !this.fencers.includes(peer));
   }
 
-  /** Until then, an empty list of pending actions means "not known yet". */
+  /** Whether the peers' histories have arrived since start-up. Before that, pending actions may be unknown here. */
   get haveSentHistory(): boolean {
     return this.awaited?.length === 0;
   }
 
-  /** Until then, a peer may know that a pending operation has ended, or may be running an agent for it. */
+  /**
+   * Whether the histories of newly joined peers have arrived too. Such a peer may know that a pending operation has
+   * ended, or may be running an agent for it.
+   */
   get areInSync(): boolean {
     return this.haveSentHistory && !this.group.some((peer) => this.newcomers.has(peer) && !this.isSilent(peer));
   }

@@ -18,7 +18,7 @@ export class Plan {
   level = 0;
   /** The level's devices, and the remaining ones. */
   private levelDevices: readonly string[] = [];
-  private left: readonly string[] = [];
+  private remaining: readonly string[] = [];
   /** Devices that must be used to unfence, whatever the level. */
   required: readonly string[] = [];
 
@@ -32,7 +32,7 @@ export class Plan {
 
   /** The next device; undefined without a topology, where any capable device may be used. */
   get device(): string | undefined {
-    return this.left[0];
+    return this.remaining[0];
   }
 
   require(device: string): void {
@@ -52,7 +52,7 @@ export class Plan {
       return false;
     }
     [this.level, this.levelDevices] = next;
-    this.left = this.levelDevices;
+    this.remaining = this.levelDevices;
     if (this.levelDevices.length > 1 && this.action === 'reboot') {
       this.log(`Remapping multiple-device reboot targeting ${target} to 'off'`);
       this.phase = 'off';
@@ -63,14 +63,14 @@ export class Plan {
 
   /** The current device has succeeded or is skipped. @returns whether the level has another */
   advance(): boolean {
-    const [device, ...left] = this.left;
-    this.left = left;
+    const [device, ...remaining] = this.remaining;
+    this.remaining = remaining;
     if (this.phase === 'requested' && this.action === 'on') {
       this.required = this.required.filter((id) => id !== device);
-      if (this.left.length === 0) this.left = this.required;
+      if (this.remaining.length === 0) this.remaining = this.required;
     }
-    if (this.left.length === 0 && this.phase === 'off') this.turnOn();
-    return this.left.length > 0;
+    if (this.remaining.length === 0 && this.phase === 'off') this.turnOn();
+    return this.remaining.length > 0;
   }
 
   private turnOn(): void {
@@ -79,7 +79,7 @@ export class Plan {
     this.phase = 'on';
     this.action = 'on';
     // Devices with automatic unfencing run `on` when the node joins.
-    this.left = this.levelDevices.filter((device) => !this.required.includes(device));
+    this.remaining = this.levelDevices.filter((device) => !this.required.includes(device));
   }
 
   undoRemap(): void {

@@ -1,29 +1,31 @@
 /**
- * Defers work until the fencer has read the CIB, with all changes that it had been notified of by then. Without the
- * levels, one device would fence alone; and the DC may request unfencing because of the very change that is being read.
+ * Defers work until the fencer has read the CIB, including every change notified before the work was requested. Without
+ * the topology, a single device could fence where a level requires several. The DC may also request unfencing because
+ * of a change that is still being read.
  */
 export class Readiness {
-  private begun = 0;
-  private ended = 0;
-  private readonly deferred: { readonly reading: number; readonly proceed: () => void }[] = [];
+  private readsStarted = 0;
+  private readsFinished = 0;
+  private readonly deferred: { readonly reading: number; readonly callback: () => void }[] = [];
 
   constructor(public isConfigured: boolean) {}
 
   readingBegan(): void {
-    this.begun++;
+    this.readsStarted++;
   }
 
   /** After a failure, the previous configuration stays in use, if there is one. */
   readingEnded(): void {
-    this.ended++;
+    this.readsFinished++;
   }
 
-  whenCurrent(proceed: () => void): void {
-    this.deferred.push({ reading: this.begun, proceed });
+  whenCurrent(callback: () => void): void {
+    this.deferred.push({ reading: this.readsStarted, callback });
     this.release();
   }
 
   release(): void {
-    while (this.isConfigured && (this.deferred[0]?.reading ?? Infinity) <= this.ended) this.deferred.shift()?.proceed();
+    while (this.isConfigured && (this.deferred[0]?.reading ?? Infinity) <= this.readsFinished)
+      this.deferred.shift()?.callback();
   }
 }

@@ -42,11 +42,11 @@ export function findDevices(
   const { target, action, timeout } = query;
   const devices = [...local.devices.values()];
   const capable = new Set<string>();
-  let missing = devices.length;
+  let pendingChecks = devices.length;
   const record = (id: string, can: boolean, why: string) => {
     log('info', `${id} is${can ? '' : ' not'} eligible to fence (${action}) ${target}: ${why}`);
     if (can) capable.add(id);
-    if (--missing === 0) found([...local.devices.keys()].filter((one) => capable.has(one)));
+    if (--pendingChecks === 0) found([...local.devices.keys()].filter((one) => capable.has(one)));
   };
   if (devices.length === 0) found([]);
   const check = (device: Device, now: number): void => {
@@ -89,7 +89,7 @@ export function findDevices(
   }
 }
 
-const lists = (device: Device, target: string): boolean =>
+const isListedTarget = (device: Device, target: string): boolean =>
   includesName(device.listed?.targets ?? [], device.aliases.get(target.toLowerCase()) ?? target);
 
 function checkEligibility(device: Device, node: string, { target, action }: DeviceQuery, now: number): Eligibility {
@@ -110,7 +110,8 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
     case 'status':
       return { kind: 'query', action: 'status', target };
     case 'dynamic-list':
-      if (device.listed && now < device.listed.at + TARGET_LIST_LIFETIME_MS) return known(lists(device, target), check);
+      if (device.listed && now < device.listed.at + TARGET_LIST_LIFETIME_MS)
+        return known(isListedTarget(device, target), check);
       return { kind: 'query', action: 'list' };
     default:
       return known(false, `Invalid pcmk_host_check: ${check}`);
@@ -122,5 +123,5 @@ function cacheTargetList(device: Device, { target }: DeviceQuery, exit: number, 
   if (exit === 0) device.listed = { targets: readTargets(output), at: now };
   // A device that cannot list its targets may still support `status`.
   else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.hasListFailed = true;
-  return lists(device, target);
+  return isListedTarget(device, target);
 }

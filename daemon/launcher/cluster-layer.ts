@@ -6,14 +6,14 @@ import type { Log } from '../../lib/os/logging/log.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
 const RECONNECT_INTERVAL_MS = 1000;
-/** Longer than Corosync synchronises with a quorum device. */
+/** Must exceed the time that Corosync may spend synchronising with a quorum device. */
 const SHUTDOWN_TIMEOUT_MS = 60_000;
 
 /** The launcher's connection to Corosync: it vetoes Corosync's shutdown, and reconnects after a crash. */
 export class ClusterLayer {
   private membership: Membership | undefined;
   private stopEngine: (() => Promise<void>) | undefined;
-  private isEnding = false;
+  private isShuttingDown = false;
   private isPresent = false;
 
   constructor(
@@ -36,7 +36,7 @@ export class ClusterLayer {
     this.membership = membership;
     membership.onView(() => changed(true));
     membership.onClosed(() => {
-      if (this.isEnding) return;
+      if (this.isShuttingDown) return;
       this.membership = undefined;
       this.stopEngine = undefined;
       membership.close();
@@ -48,14 +48,16 @@ export class ClusterLayer {
     try {
       this.stopEngine = await membership.vetoShutdown?.();
     } catch (error) {
-      // An older engine has no veto; a lost one is reconnected.
+      // Not fatal: older engines do not support the veto, and a lost connection is reopened.
       if (!(error instanceof CibError)) throw error;
       this.log('warning', `Could not register for Corosync shutdown requests: ${error.message}`);
     }
     return membership.self.name;
   }
 
-  /** From now on, also after a reconnection, the fencers see that this node runs the cluster daemons. */
+  /**
+   * Joins the group that shows the fencers that this node runs the cluster daemons. Repeated after each reconnection.
+   */
   announcePresence(): void {
     this.isPresent = true;
     this.membership?.join(PRESENCE_GROUP, { changed() {}, received() {} }).catch((error: unknown) => {
@@ -72,7 +74,7 @@ export class ClusterLayer {
   }
 
   async shutDown(): Promise<void> {
-    this.isEnding = true;
+    this.isShuttingDown = true;
     if (!this.stopEngine) return;
     this.log('info', 'Asking Corosync to shut down');
     const timeout = new Promise<never>((_, reject) => {
@@ -82,7 +84,7 @@ export class ClusterLayer {
       await Promise.race([this.stopEngine(), timeout]);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      // It may exit before it replies.
+      // Corosync may exit before it replies.
       if (error.code !== 'ENOTCONN') this.log('error', `Corosync shutdown failed: ${error.message}`);
     }
   }

@@ -13,7 +13,7 @@ import { Liveness, MAX_MISSED_PINGS } from './liveness.js';
 export interface Subdaemon {
   readonly name: string;
   readonly socket: DaemonName;
-  /** It exits without the cluster layer. */
+  /** Whether the daemon exits when it loses the cluster layer. */
   readonly needsCluster: boolean;
 }
 
@@ -34,7 +34,7 @@ export type LauncherEvent =
    */
   | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number>; readonly awaitsSbd?: boolean }
   /** sbd has pinged the launcher, or has disconnected after learning of the completed shutdown. */
-  | { readonly kind: 'sbd-asked' | 'sbd-left' }
+  | { readonly kind: 'sbd-ping' | 'sbd-disconnected' }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
   /** The exit status of a survivor is unknown. */
   | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
@@ -59,9 +59,9 @@ const UNAVAILABLE = 69;
 /** A daemon that keeps exiting is respawned at once this many times, and then at intervals. It is never given up. */
 const IMMEDIATE_RESPAWNS = 10;
 const RESPAWN_INTERVAL_MS = 2000;
-/** A daemon that has run this long starts with a clean record. */
+/** A daemon's exit count is reset once it has run this long. */
 const STABLE_UPTIME_MS = 60_000;
-/** The controller has no such limit, since it waits for the node's resources. */
+/** A stopping daemon is killed after this time, except the controller, which waits for the node's resources to stop. */
 const STOP_TIMEOUT_MS = 180_000;
 /** How long sbd may take to learn of the completed shutdown. By default it pings once a second. */
 const SBD_TIMEOUT_MS = 30_000;
@@ -85,14 +85,14 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private readonly children: readonly Child[];
   private hasCluster = true;
   private isFatal = false;
-  /** sbd resets the host if the launcher exits without notifying it. */
+  /** Whether sbd watches this launcher. If so, exiting without notifying sbd resets the host. */
   private isWatched = false;
   /** The last controller has failed: resources may still run. */
-  private isAbandoned = false;
+  private hasControllerFailed = false;
   /** The daemon that is being stopped. */
   private stopping: Child | undefined;
   /** When that daemon is killed, or the wait for sbd ends, on the monotonic clock. */
-  private forceAt: number | undefined;
+  private stopDeadline: number | undefined;
   private readonly liveness = new Liveness();
   private effects: LauncherEffect[] = [];
 
@@ -109,7 +109,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   get deadline(): number | undefined {
     const respawns = this.children.map(({ respawnAt }) => respawnAt);
-    return earliest(this.forceAt, this.liveness.deadline, ...respawns);
+    return earliest(this.stopDeadline, this.liveness.deadline, ...respawns);
   }
 
   step(event: LauncherEvent | Tick, now: number): readonly LauncherEffect[] {
@@ -118,18 +118,18 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       case 'start':
         this.begin(event.survivors ?? new Map(), event.awaitsSbd ?? false, now);
         break;
-      case 'sbd-asked':
+      case 'sbd-ping':
         this.isWatched = true;
         if (this.state === 'wait_for_ping') this.start(new Map(), now);
         break;
-      case 'sbd-left':
+      case 'sbd-disconnected':
         this.exit();
         break;
       case 'started':
-        this.started(event.name, event.pid);
+        this.handleStarted(event.name, event.pid);
         break;
       case 'ended':
-        this.ended(event.name, event.end, now);
+        this.handleExit(event.name, event.end, now);
         break;
       case 'answered':
         this.liveness.clear(event.name);
@@ -141,7 +141,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         this.shutDown(now);
         break;
       case 'tick':
-        if (this.forceAt !== undefined && now >= this.forceAt) this.force();
+        if (this.stopDeadline !== undefined && now >= this.stopDeadline) this.handleStopTimeout();
         for (const child of this.children) if (now >= (child.respawnAt ?? Infinity)) this.respawn(child);
         this.checkLiveness(now);
     }
@@ -154,7 +154,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   /** No daemon starts before sbd watches the node. If there are survivors, an earlier launcher has waited for that. */
   private begin(survivors: ReadonlyMap<string, number>, awaitsSbd: boolean, now: number): void {
-    if (this.isEnding) return;
+    if (this.isShuttingDown) return;
     if (awaitsSbd && !this.isWatched && survivors.size === 0) {
       this.state = 'wait_for_ping';
       this.log('notice', 'Waiting for startup-trigger from SBD');
@@ -188,7 +188,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   private find = (name: string): Child | undefined => this.children.find((child) => child.name === name);
 
-  private started(name: string, pid: number): void {
+  private handleStarted(name: string, pid: number): void {
     const child = this.find(name);
     if (!child) return;
     child.pid = pid;
@@ -220,7 +220,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     }
   }
 
-  private ended(name: string, end: ProcessEnd | undefined, now: number): void {
+  private handleExit(name: string, end: ProcessEnd | undefined, now: number): void {
     const child = this.find(name);
     if (!child) return;
     this.logEnd(child, end);
@@ -230,13 +230,13 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     child.exits = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.exits + 1 : 1;
     child.endedAt = now;
     const status = end?.kind === 'exited' ? end.status : undefined;
-    if (name === CONTROLLER) this.isAbandoned = end ? status !== 0 : this.stopping !== child;
+    if (name === CONTROLLER) this.hasControllerFailed = end ? status !== 0 : this.stopping !== child;
     if (status === FATAL) this.isFatal = true;
     if (status === PANIC) this.panic();
     else if (this.state === 'shutting_down' && !this.needsDaemons) this.stopNext(now);
     else if (this.isFatal) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
-    else if (this.failsFast && !this.isEnding) this.panic();
+    else if (this.failsFast && !this.isShuttingDown) this.panic();
     else if (child.exits > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
     else this.respawn(child);
   }
@@ -287,17 +287,17 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     for (const child of this.children) if (child.awaitsCluster) this.launch(child);
   }
 
-  private get isEnding(): boolean {
+  private get isShuttingDown(): boolean {
     return this.state === 'shutting_down' || this.state === 'shutdown_complete';
   }
 
   /** During a shutdown, the controller needs the other daemons until it has stopped the node's resources. */
   private get needsDaemons(): boolean {
-    return !this.isEnding || (this.stopping?.name === CONTROLLER && this.stopping.isAlive);
+    return !this.isShuttingDown || (this.stopping?.name === CONTROLLER && this.stopping.isAlive);
   }
 
   private shutDown(now: number): void {
-    if (this.isEnding) return;
+    if (this.isShuttingDown) return;
     this.log('notice', 'Shutting down Pacemaker', { kind: 'stopping' });
     this.state = 'shutting_down';
     this.stopNext(now);
@@ -307,27 +307,27 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private stopNext(now: number): void {
     const next = [...this.children].reverse().find(({ isAlive }) => isAlive);
     if (next && next === this.stopping) return;
-    this.forceAt = undefined;
+    this.stopDeadline = undefined;
     this.stopping = next;
     if (!next) {
       this.state = 'shutdown_complete';
       const text = this.isFatal ? 'Shutting down and staying down after fatal error' : 'Shutdown complete';
       this.log('notice', text, { kind: 'stopped' });
       // After a clean stop sbd no longer resets this node. After a failure, peers may rely on that reset.
-      if (this.isWatched && !this.isFatal && !this.isAbandoned) this.forceAt = now + SBD_TIMEOUT_MS;
+      if (this.isWatched && !this.isFatal && !this.hasControllerFailed) this.stopDeadline = now + SBD_TIMEOUT_MS;
       else this.exit();
       return;
     }
     this.effects.push({ kind: 'signal', name: next.name, signal: 'SIGTERM' });
-    if (next.name !== CONTROLLER) this.forceAt = now + STOP_TIMEOUT_MS;
+    if (next.name !== CONTROLLER) this.stopDeadline = now + STOP_TIMEOUT_MS;
   }
 
   private exit(): void {
     this.effects.push({ kind: 'exit', status: this.isFatal ? FATAL : 0 });
   }
 
-  private force(): void {
-    this.forceAt = undefined;
+  private handleStopTimeout(): void {
+    this.stopDeadline = undefined;
     if (this.state === 'shutdown_complete') this.exit();
     if (!this.stopping) return;
     const { name } = this.stopping;

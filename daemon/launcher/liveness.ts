@@ -10,7 +10,7 @@ export class Liveness {
   /** When the next round is due, on the monotonic clock; undefined before `begin`. */
   deadline: number | undefined;
   /** By daemon, the rounds since its unanswered ping. */
-  private readonly open = new Map<string, number>();
+  private readonly missedRounds = new Map<string, number>();
 
   begin(now: number): void {
     this.deadline = now + PING_INTERVAL_MS;
@@ -18,14 +18,14 @@ export class Liveness {
 
   /** The daemon has answered or exited. */
   clear(name: string): void {
-    this.open.delete(name);
+    this.missedRounds.delete(name);
   }
 
   /** @returns the rounds that each daemon has missed; one with 0 is due for a ping. Empty unless a round is due. */
   round(names: readonly string[], now: number): ReadonlyMap<string, number> {
     if (this.deadline === undefined || now < this.deadline) return new Map();
     this.begin(now);
-    for (const name of names) this.open.set(name, (this.open.get(name) ?? -1) + 1);
-    return this.open;
+    for (const name of names) this.missedRounds.set(name, (this.missedRounds.get(name) ?? -1) + 1);
+    return this.missedRounds;
   }
 }

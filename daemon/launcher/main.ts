@@ -43,7 +43,7 @@ export async function runLauncher(version: string): Promise<number> {
         case 'launch': {
           const pid = processes?.start(effect.name, effect.isRespawn);
           if (pid !== undefined) machine.post({ kind: 'started', name: effect.name, pid });
-          // A respawned controller accepts an sbd that has started since.
+          // sbd may have started after the launcher. A respawned controller will rely on it, so serve it now.
           if (effect.isRespawn)
             sbd?.attach().catch((error: Error) => log('error', `Cannot serve sbd: ${error.message}`));
           return;
@@ -87,12 +87,12 @@ export async function runLauncher(version: string): Promise<number> {
       resolve(UNAVAILABLE);
     });
   });
-  // Otherwise the node would keep its vote and stay pending, and its resources would not be recovered.
+  // Stop Corosync too, or the node would keep its vote and stay pending, and its resources would not be recovered.
   if (status === FATAL) await cluster.shutDown();
   process.exit(status);
 }
 
-/** Undefined for an internal error. */
+/** The log message for a failed start; undefined for an internal error. */
 function startFailure(error: NodeJS.ErrnoException): string | undefined {
   if (error.code === 'EADDRINUSE') return `Pacemaker is already active, aborting startup: ${error.message}`;
   if (!(error instanceof CibError)) return undefined;

@@ -10,7 +10,7 @@ interface ProcessIdentity {
   readonly start: string | undefined;
 }
 
-/** The record from which the next launcher takes over, if this one is killed. */
+/** The saved process list, from which the next launcher adopts the daemons if this launcher is killed. */
 interface Roster {
   readonly boot: string;
   readonly run: string;

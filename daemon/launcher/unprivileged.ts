@@ -28,9 +28,8 @@ const UNPRIVILEGED: Readonly<Record<string, { readonly needsCluster: boolean; re
 };
 
 /**
- * The first step of a daemon that root's launcher has started: if it does not need root, it takes over its files,
- * which root may own from an older release or a restored backup, and continues as hacluster. The nodes of a lab on
- * loopback keep their user.
+ * Switches a daemon that does not need root to hacluster at start-up. First changes the owner of its files, which may
+ * belong to root after an upgrade or a restore. The nodes of a loopback lab keep their user.
  */
 export async function switchToDaemonUser(name: string, env: Environment): Promise<void> {
   const daemon = UNPRIVILEGED[name];

@@ -49,7 +49,9 @@ export function readConfiguration(document: Section, file: string, host: Host): 
   return { nodes, self, engine: { self: self.id, nodes: ids, votes: self.votes, totem, quorum } };
 }
 
-/** The host with the `ring0_addr` names that resolve to it. Nothing is looked up if it is found without them. */
+/**
+ * Adds the `ring0_addr` names that resolve to a local address. Skips the lookups if the local node is already found.
+ */
 export async function withResolvedNames(
   document: Section,
   file: string,
@@ -174,13 +176,13 @@ function readQuorum(document: Section, file: string, nodes: readonly ConfiguredN
     allowDownscale: isOn('allow_downscale'),
     deviceVotes,
   };
-  const problem = conflict(options, votes, hasDevice);
+  const problem = findConflict(options, votes, hasDevice);
   if (problem) throw invalid(file, section, `quorum: ${problem}`);
   return options;
 }
 
 /** Finds incompatible options. Corosync rejects them, or disables one and logs that. */
-function conflict(options: QuorumOptions, votes: number, hasDevice: boolean): string | undefined {
+function findConflict(options: QuorumOptions, votes: number, hasDevice: boolean): string | undefined {
   const { twoNode, autoTieBreaker, lastManStanding, allowDownscale, waitForAll } = options;
   if (hasDevice) {
     if (twoNode) return 'two_node cannot be combined with a quorum device';

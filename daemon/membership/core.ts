@@ -90,7 +90,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
   private devices = new Set<NodeId>();
   private readonly timers = new Timers<'window' | 'leave'>();
   /** Events for the ring; the first is being handled. */
-  private readonly waiting: (RingEvent | Tick)[] = [];
+  private readonly ringEvents: (RingEvent | Tick)[] = [];
   private now = 0;
   private effects: EngineEffect[] = [];
 
@@ -134,7 +134,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
 
   private handle(event: EngineEvent | Tick): void {
     const { kind } = event;
-    if (kind === 'packet' || kind === 'tick') this.drive(event);
+    if (kind === 'packet' || kind === 'tick') this.stepRing(event);
     else if (kind === 'send')
       this.multicast({ kind: 'message', group: event.group, pid: event.pid, data: event.message });
     else if (kind === 'join' || kind === 'leave' || kind === 'expect' || kind === 'reload' || kind === 'kill')
@@ -149,17 +149,17 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
   }
 
   /** Events caused by a ring effect are queued until the remaining effects have been handled. */
-  private drive(event: RingEvent | Tick): void {
-    this.waiting.push(event);
-    if (this.waiting.length > 1) return;
-    for (let next: RingEvent | Tick | undefined = event; next; next = this.waiting[0]) {
+  private stepRing(event: RingEvent | Tick): void {
+    this.ringEvents.push(event);
+    if (this.ringEvents.length > 1) return;
+    for (let next: RingEvent | Tick | undefined = event; next; next = this.ringEvents[0]) {
       for (const effect of this.ring.step(next, this.now)) this.handleRingEffect(effect);
-      this.waiting.shift();
+      this.ringEvents.shift();
     }
   }
 
   private multicast(message: EngineMessage): void {
-    this.drive({ kind: 'send', early: message.kind === 'state', message: encodeMessage(message) });
+    this.stepRing({ kind: 'send', early: message.kind === 'state', message: encodeMessage(message) });
   }
 
   private handleRingEffect(effect: RingEffect): void {
@@ -211,7 +211,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     this.pendingView = undefined;
     const all = members.map((node) => states.get(node) as State);
     this.install(ring.sequence, all);
-    this.drive({ kind: 'ready', ring });
+    this.stepRing({ kind: 'ready', ring });
   }
 
   private install(sequence: number, states: readonly State[]): void {
@@ -251,10 +251,10 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
     const hasChanged = settings.quorum.expectedVotes !== this.settings.quorum.expectedVotes;
     const hasNewVotes = settings.votes !== this.settings.votes;
     this.settings = settings;
-    this.drive({ kind: 'configure', nodes: settings.nodes, settings: ringSettings(settings) });
+    this.stepRing({ kind: 'configure', nodes: settings.nodes, settings: ringSettings(settings) });
     if (hasChanged) this.setQuorum(expectVotes(settings.quorum, this.quorum, settings.quorum.expectedVotes));
     // Members exchange their votes only when a ring forms.
-    if (hasNewVotes) this.drive({ kind: 'reform', reason: 'the local votes have changed' });
+    if (hasNewVotes) this.stepRing({ kind: 'reform', reason: 'the local votes have changed' });
   }
 
   private kill(node: NodeId, by: NodeId): void {
@@ -265,7 +265,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
 
   private leave(): void {
     this.timers.clear();
-    this.drive({ kind: 'leave' });
+    this.stepRing({ kind: 'leave' });
     this.effects.push({ kind: 'stopped' });
   }
 }

@@ -36,7 +36,7 @@ export class Driver {
   private datagrams: Datagrams | undefined;
   private byId = new Map<NodeId, ConfiguredNode>();
   private byAddress = new Map<string, NodeId>();
-  private before: Quorum | undefined;
+  private previousQuorum: Quorum | undefined;
   private readonly machine: Engine;
   private viewWaiters: (() => void)[] = [];
   private finish = () => {};
@@ -102,11 +102,11 @@ export class Driver {
   private setNodes(nodes: readonly ConfiguredNode[]): void {
     this.byId = new Map(nodes.map((node) => [node.id, node]));
     this.byAddress = new Map(nodes.map((node) => [addressOf(node), node.id]));
-    for (const node of nodes) if (!isIP(node.address)) void this.findAddress(node);
+    for (const node of nodes) if (!isIP(node.address)) void this.resolveAddress(node);
   }
 
   /** Resolve a node that is configured by name, because datagrams are matched by source address. */
-  private async findAddress(node: ConfiguredNode): Promise<void> {
+  private async resolveAddress(node: ConfiguredNode): Promise<void> {
     const isGone = () => this.byId.get(node.id) !== node;
     if (isGone()) return;
     try {
@@ -116,7 +116,7 @@ export class Driver {
       this.byAddress.set(addressOf({ ...node, address }), node.id);
     } catch (error) {
       this.host.log('warning', `[TOTEM ] cannot resolve ${node.name} yet: ${(error as Error).message}`);
-      this.host.clock.after(RESOLVE_RETRY_MS, () => void this.findAddress(node));
+      this.host.clock.after(RESOLVE_RETRY_MS, () => void this.resolveAddress(node));
     }
   }
 
@@ -144,18 +144,18 @@ export class Driver {
     else if (effect.kind === 'stopped') this.finish();
     else if (effect.kind === 'reload') this.reload();
     else {
-      if (effect.kind === 'view') this.report(effect.quorum);
+      if (effect.kind === 'view') this.logView(effect.quorum);
       this.hub.publish(effect);
       if (effect.kind === 'view') for (const resolve of this.viewWaiters.splice(0)) resolve();
     }
   }
 
   /** Log a view in Corosync's wording, which operators and scripts search for. */
-  private report(quorum: Quorum): void {
+  private logView(quorum: Quorum): void {
     const { log } = this.host;
     const { members, sequence } = quorum.partition;
-    const before = this.before?.partition.members ?? [];
-    if (sequence !== this.before?.partition.sequence) {
+    const before = this.previousQuorum?.partition.members ?? [];
+    if (sequence !== this.previousQuorum?.partition.sequence) {
       const list = (title: string, nodes: readonly NodeId[]) =>
         nodes.length > 0 ? ` ${title}: ${nodes.join(' ')}` : '';
       const joined = members.filter((node) => !before.includes(node));
@@ -166,13 +166,13 @@ export class Driver {
         `[TOTEM ] A new membership (${ring}) was formed. Members${list('joined', joined)}${list('left', left)}`,
       );
     }
-    if (quorum.quorate !== (this.before?.quorate ?? false)) {
+    if (quorum.quorate !== (this.previousQuorum?.quorate ?? false)) {
       const within = quorum.quorate
         ? 'within the primary component and will provide service'
         : 'within the non-primary component and will NOT provide any service';
       log('notice', `[QUORUM] This node is ${within}.`);
     }
     log('notice', `[QUORUM] Members[${members.length}]: ${members.join(' ')}`);
-    this.before = quorum;
+    this.previousQuorum = quorum;
   }
 }

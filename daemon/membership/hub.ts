@@ -99,8 +99,8 @@ export class Hub {
     if (typeof group !== 'string' || group === '' || Buffer.byteLength(group) > MAX_GROUP_NAME_BYTES) {
       throw new CibError('EINVAL', 'invalid group name');
     }
-    const isIn = [...this.clients].some(([client, attached]) => client.pid === pid && attached.channels.has(group));
-    if (isIn) throw new CibError('EEXIST', `process ${pid} is in group ${group} already`);
+    const isMember = [...this.clients].some(([client, attached]) => client.pid === pid && attached.channels.has(group));
+    if (isMember) throw new CibError('EEXIST', `process ${pid} is in group ${group} already`);
     channels.set(group, channel);
     this.post({ kind: 'join', group, pid });
   }
@@ -127,8 +127,8 @@ export class Hub {
     for (const [client, attached] of this.clients) {
       const channel = attached.channels.get(group);
       // A client that rejoins receives nothing until its new join is delivered.
-      const isIn = attached.joined.has(group) || joined.some((member) => isOwn(member, client));
-      if (channel === undefined || !isIn) continue;
+      const isMember = attached.joined.has(group) || joined.some((member) => isOwn(member, client));
+      if (channel === undefined || !isMember) continue;
       attached.joined.add(group);
       client.send({ kind: 'change', channel, members, joined, left });
     }

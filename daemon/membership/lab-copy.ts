@@ -1,11 +1,13 @@
-/** The network and the quorum device of a node in a copy of a cluster. */
+/** Simulates network partitions and the quorum device for a node of a lab copy. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CopyStore } from '../../lib/agents/stand-ins/store.js';
 import type { Configuration } from './configuration.js';
 import type { Driver } from './driver.js';
 
-/** As corosync-qnetd decides by default: for the partition with the most clients, and then the lowest node id. */
+/**
+ * Follows corosync-qnetd's default: the partition with the most clients gets the vote; the lowest node id breaks ties.
+ */
 function hasDeviceVote(store: CopyStore, { nodes, self }: Configuration): boolean {
   const { withoutDevice } = store.conditions;
   const isUp = (name: string): boolean =>
@@ -18,7 +20,11 @@ function hasDeviceVote(store: CopyStore, { nodes, self }: Configuration): boolea
   return [...sides].sort((a, b) => size(b) - size(a))[0] === store.sideOf(self.name);
 }
 
-export async function followConditions(store: CopyStore, driver: Driver, current: () => Configuration): Promise<never> {
+export async function watchInjectedFaults(
+  store: CopyStore,
+  driver: Driver,
+  current: () => Configuration,
+): Promise<never> {
   let lastVote = '';
   const vote = (): void => {
     if (current().engine.quorum.deviceVotes === 0) return;

@@ -28,7 +28,7 @@ import {
 import { Driver } from './driver.js';
 import type { ClientConfiguration } from './hub.js';
 import { readKey } from './key.js';
-import { followConditions } from './lab-copy.js';
+import { watchInjectedFaults } from './lab-copy.js';
 import { readOptions } from './options.js';
 
 const NAME = 'corosync';
@@ -96,7 +96,7 @@ function readSettings(file: string, host: Host): Settings {
   };
   const authkey = readKey(document, file, configuration);
   const realTime = valuesAt(document, 'system.sched_rr').at(-1) !== 'no';
-  return { ...configuration, host, clientConfiguration, map, authkey, realTime, log: logOf(document) };
+  return { ...configuration, host, clientConfiguration, map, authkey, realTime, log: openConfiguredLog(document) };
 }
 
 function read(file: string): Buffer {
@@ -107,7 +107,7 @@ function read(file: string): Buffer {
   }
 }
 
-function logOf(document: Section): Log {
+function openConfiguredLog(document: Section): Log {
   const value = (name: string) => valuesAt(document, `logging.${name}`).at(-1);
   const file = value('to_logfile') === 'yes' ? value('logfile') : undefined;
   return openLog(NAME, value('debug') === 'on' ? 'debug' : 'info', systemClock.now, file);
@@ -124,11 +124,11 @@ async function run(first: Settings, file: string): Promise<number> {
     const reload = () => {
       settings = reconfigure(driver, file, first) ?? settings;
     };
-    const world = { clock: systemClock, log, random: randomBytes };
+    const driverHost = { clock: systemClock, log, random: randomBytes };
     log('notice', '[TOTEM ] Initializing transport (UDP/IP Unicast).');
-    const driver: Driver = await Driver.start(settings, clientConfiguration, authkey, world, reload);
+    const driver: Driver = await Driver.start(settings, clientConfiguration, authkey, driverHost, reload);
     const copy = CopyStore.of(process.env);
-    if (copy) void followConditions(copy, driver, () => settings);
+    if (copy) void watchInjectedFaults(copy, driver, () => settings);
     const administration = new EngineAdministration({
       get configuration() {
         return settings;

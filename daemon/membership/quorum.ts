@@ -80,9 +80,9 @@ export const noQuorum = ({ expectedVotes, waitForAll }: QuorumOptions): Quorum =
 const majority = (votes: number): number => Math.floor(votes / 2) + 1;
 
 /** Record that the node has sent its state in a new configuration. Other members may now count its votes. */
-export const recordStateSent = (now: Quorum, partition: Partition): Quorum => ({
-  ...now,
-  memory: { ...now.memory, seen: partition.sequence, uncertain: [...now.memory.uncertain, partition] },
+export const recordStateSent = (current: Quorum, partition: Partition): Quorum => ({
+  ...current,
+  memory: { ...current.memory, seen: partition.sequence, uncertain: [...current.memory.uncertain, partition] },
 });
 
 /**
@@ -116,17 +116,17 @@ export function countVotes(
 }
 
 /** Lower the expected votes to the current total, as `last_man_standing` does after its window. */
-export const lowerExpectedVotes = (options: QuorumOptions, now: Quorum): Quorum =>
-  now.quorate ? decide(options, { ...now, expectedVotes: now.totalVotes }) : now;
+export const lowerExpectedVotes = (options: QuorumOptions, current: Quorum): Quorum =>
+  current.quorate ? decide(options, { ...current, expectedVotes: current.totalVotes }) : current;
 
 /** Set the expected votes, at least to the current total. The operator vouches that no other partition is quorate. */
-export const expectVotes = (options: QuorumOptions, now: Quorum, expectedVotes: number): Quorum =>
-  decide(options, { ...now, expectedVotes: Math.max(expectedVotes, now.totalVotes), succeeds: true });
+export const expectVotes = (options: QuorumOptions, current: Quorum, expectedVotes: number): Quorum =>
+  decide(options, { ...current, expectedVotes: Math.max(expectedVotes, current.totalVotes), succeeds: true });
 
 /** Add or remove the quorum device's votes for the current configuration. */
-export function countDevice(options: QuorumOptions, now: Quorum, before: boolean, after: boolean): Quorum {
+export function countDevice(options: QuorumOptions, current: Quorum, before: boolean, after: boolean): Quorum {
   const change = (Number(after) - Number(before)) * options.deviceVotes;
-  return decide(options, { ...now, totalVotes: now.totalVotes + change });
+  return decide(options, { ...current, totalVotes: current.totalVotes + change });
 }
 
 type Count = Omit<Quorum, 'quorate' | 'quorum'>;
@@ -173,13 +173,13 @@ const knowsOutcome = (voter: Voter, partition: Partition): boolean =>
 /** Whether the voters include a majority of a partition, or the half with the tie-breaker. */
 function isSuccessor(options: QuorumOptions, voters: readonly Voter[], partition: Partition): boolean {
   const all = partition.members;
-  const here = voters.filter((voter) => wasIn(voter, partition)).map(({ node }) => node);
-  if (here.length * 2 !== all.length) return here.length * 2 > all.length;
+  const present = voters.filter((voter) => wasIn(voter, partition)).map(({ node }) => node);
+  if (present.length * 2 !== all.length) return present.length * 2 > all.length;
   const { autoTieBreaker: tieBreaker = 'lowest' } = options;
   if (all.length === 0) return true;
-  if (tieBreaker === 'lowest') return here.includes(Math.min(...all));
-  if (tieBreaker === 'highest') return here.includes(Math.max(...all));
+  if (tieBreaker === 'lowest') return present.includes(Math.min(...all));
+  if (tieBreaker === 'highest') return present.includes(Math.max(...all));
   // The tie-breaker is the first listed node that was a member of that partition.
   const first = tieBreaker.find((node) => all.includes(node));
-  return first !== undefined && here.includes(first);
+  return first !== undefined && present.includes(first);
 }

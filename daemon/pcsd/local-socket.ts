@@ -15,7 +15,7 @@ import { MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS, requestListener } from '
 
 export const LOCAL_SOCKET = '/run/pcsd.socket';
 
-/** A local client needs no password, and would bypass the port's limit on guesses. */
+/** Password logins are refused: local clients do not need them, and could bypass the TCP port's login rate limit. */
 const refuseLogin: LogIn = async () => ({ kind: 'refused' });
 
 /** root acts as hacluster. The group is checked again, because a process keeps a group that its user has lost. */

@@ -16,7 +16,7 @@ import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
 import { servePcsd } from './server.js';
 
 /** The host's certificate, generated on first use. */
-async function certificateOf(host: PcsdHost): Promise<Certificate> {
+async function loadCertificate(host: PcsdHost): Promise<Certificate> {
   const [certificate, key] = [host.read(PATHS.certificate), host.read(PATHS.key)];
   if (certificate && key) return { certificate: certificate.toString('utf8'), key: key.toString('utf8') };
   const generated = await selfSigned(hostname(), host.now());
@@ -31,7 +31,7 @@ const startWith =
     const { env } = process;
     const host = systemHost(env, systemClock.now, log);
     const handlers = { ...HANDLERS, ...extraHandlers() };
-    const certificate = await certificateOf(host);
+    const certificate = await loadCertificate(host);
     const addresses = env['PCSD_BIND_ADDR']?.match(/[^,\s]+/g) ?? [undefined];
     // Without `ipv6Only`, `::` would conflict with a listed IPv4 address.
     const options = { port: port ?? Number(env['PCSD_PORT'] || PORT), ipv6Only: addresses.length > 1 };

@@ -106,11 +106,11 @@ async function respond(
     query: new URLSearchParams(query.join('?')),
     address: request.socket.remoteAddress ?? '',
     localUser: identify?.(request.socket),
-    body: (maxBytes = MAX_REQUEST_BYTES) => bodyOf(request, maxBytes),
+    body: (maxBytes = MAX_REQUEST_BYTES) => readBody(request, maxBytes),
   });
 }
 
-async function bodyOf(request: IncomingMessage, maxBytes: number): Promise<string> {
+async function readBody(request: IncomingMessage, maxBytes: number): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   // Keep the connection open, so that an oversized request gets its 413 response.

@@ -16,9 +16,9 @@ const LIMITS: Readonly<Record<Series, readonly [option: string, fallback: number
   'pe-input': ['pe-input-series-max', 4000],
 };
 
-/** A transition waits this long for the number of its input. */
+/** How long a transition may wait for the next sequence number to be read from disk. */
 const READ_TIMEOUT_MS = 2000;
-/** Characters of inputs that may wait for the disk. Further ones are not saved. */
+/** The maximum size of pending writes, in characters. Beyond it, new inputs are not saved. */
 const MAX_BACKLOG = 64 * 1024 * 1024;
 
 /**
@@ -55,12 +55,12 @@ export class SavedInputs {
       failed(new Error(`the disk under ${this.directory} does not respond`));
       return undefined;
     }
-    const following = limit > 0 && number + 1 >= limit ? 0 : number + 1;
-    this.next.set(series, following);
+    const nextNumber = limit > 0 && number + 1 >= limit ? 0 : number + 1;
+    this.next.set(series, nextNumber);
     const path = join(this.directory, `${series}-${number}.bz2`);
     this.backlog += text.length;
     this.saving = this.saving
-      .then(() => this.write(series, path, text, following))
+      .then(() => this.write(series, path, text, nextNumber))
       .catch(failed)
       .finally(() => {
         this.backlog -= text.length;
@@ -77,14 +77,14 @@ export class SavedInputs {
     }
   }
 
-  private async write(series: Series, path: string, text: string, following: number): Promise<void> {
+  private async write(series: Series, path: string, text: string, nextNumber: number): Promise<void> {
     await mkdir(this.directory, { recursive: true, mode: 0o750 });
     await bzip2To(`${path}.new`, text);
     await rename(`${path}.new`, path);
     // hacluster owns the directory, so a symbolic link in it must not be followed.
     const last = join(this.directory, `${series}.last`);
     await rm(`${last}.new`, { force: true });
-    await writeFile(`${last}.new`, String(following), { flag: 'wx' });
+    await writeFile(`${last}.new`, String(nextNumber), { flag: 'wx' });
     await rename(`${last}.new`, last);
   }
 

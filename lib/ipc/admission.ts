@@ -55,7 +55,7 @@ interface Usage {
 }
 
 export class AdmittedClient {
-  private held = 0;
+  private bufferedBytes = 0;
   private hasLeft = false;
 
   constructor(
@@ -72,8 +72,8 @@ export class AdmittedClient {
   /** Record this client's buffered bytes. @returns false if the user's quota is exceeded */
   setBuffered(bytes: number): boolean {
     if (this.hasLeft) return true;
-    this.usage.bytes += bytes - this.held;
-    this.held = bytes;
+    this.usage.bytes += bytes - this.bufferedBytes;
+    this.bufferedBytes = bytes;
     return this.usage.bytes <= this.limit;
   }
 
@@ -89,7 +89,7 @@ export class Admission {
   private readonly usageByUid = new Map<number, Usage>();
   private readonly lastLogged = new Map<number, number>();
   /** Connections of users who are not privileged. */
-  private count = 0;
+  private unprivilegedConnections = 0;
   private lingering = 0;
 
   constructor(private readonly options: AdmissionOptions) {}
@@ -134,8 +134,9 @@ export class Admission {
     if (!privileged) {
       if (usage.connections >= limits.connectionsPerUser)
         throw tooManyConnections(`user ${user} has ${usage.connections}`);
-      if (this.count >= limits.connections) throw tooManyConnections(`unprivileged users have ${this.count}`);
-      this.count++;
+      if (this.unprivilegedConnections >= limits.connections)
+        throw tooManyConnections(`unprivileged users have ${this.unprivilegedConnections}`);
+      this.unprivilegedConnections++;
     }
     usage.connections++;
     this.usageByUid.set(uid, usage);
@@ -155,7 +156,7 @@ export class Admission {
     connection.onClose(() => {
       cancel();
       admitted.leave();
-      if (!privileged) this.count--;
+      if (!privileged) this.unprivilegedConnections--;
       if (--usage.connections === 0) this.usageByUid.delete(uid);
     });
     return admitted;

@@ -26,7 +26,7 @@ export function identify({ uid, gid }: Credentials, daemon: number, accounts: ()
   const known = accounts();
   const account = known.byUid(uid);
   const user = account?.name ?? String(uid);
-  // Groups do not matter for these, so daemons connect to each other without waiting for a directory service.
+  // Skip the group lookup for privileged users, so that daemons can connect without waiting for a directory service.
   if (uid === daemon || isPrivileged(user)) return { uid, user, groups: [], privileged: true };
   // The process's group counts too, even if the user is not listed as a member.
   const own = known.groupByGid(gid)?.name;

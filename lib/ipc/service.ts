@@ -96,7 +96,7 @@ class ClientSession {
   private isRefused = false;
   private outstanding = 0;
   /** Bytes of requests that have not been answered. */
-  private waiting = 0;
+  private pendingBytes = 0;
 
   constructor(
     private readonly admitted: AdmittedClient,
@@ -120,12 +120,12 @@ class ClientSession {
         connection.destroy();
       }
     });
-    // After the client's queued requests, which would otherwise register it with the service again.
+    // Queue the disconnect behind the client's requests, which would otherwise register it with the service again.
     connection.onClose(() => turns.take(identity.uid, () => service.gone?.(this.caller)));
   }
 
   private isWithinQuota(): boolean {
-    return this.admitted.setBuffered(this.reader.held + this.waiting + this.admitted.connection.backlog);
+    return this.admitted.setBuffered(this.reader.held + this.pendingBytes + this.admitted.connection.backlog);
   }
 
   private receive(kind: number, id: number, body: Buffer): void {
@@ -152,7 +152,7 @@ class ClientSession {
       connection.destroy();
       return;
     }
-    this.waiting += body.length;
+    this.pendingBytes += body.length;
     const size = body.length;
     if (++this.outstanding === MAX_OUTSTANDING) connection.pause();
     this.turns.take(identity.uid, () => void this.answer(id, text, size));
@@ -176,7 +176,7 @@ class ClientSession {
 
   private async answer(id: number, text: string, size: number): Promise<void> {
     try {
-      const reply = await this.service.request(parsed(text), this.caller);
+      const reply = await this.service.request(parseRequest(text), this.caller);
       this.send(encodeFrame(FRAME.done, id, JSON.stringify(reply ?? null)));
     } catch (error) {
       // A bug in a handler fails only that request.
@@ -184,7 +184,7 @@ class ClientSession {
       const reported = error instanceof CibError ? error : new CibError('EIO', 'internal error');
       this.send(encodeFrame(FRAME.failed, id, writeError(reported)));
     }
-    this.waiting -= size;
+    this.pendingBytes -= size;
     if (this.outstanding-- === MAX_OUTSTANDING) this.admitted.connection.resume();
   }
 
@@ -195,7 +195,7 @@ class ClientSession {
 
   private send(frame: Buffer): void {
     this.output.add(frame);
-    // Only a client with several requests under way may get more in this turn.
+    // Batch output only if several requests are outstanding, since more replies may then follow in this turn.
     if (this.outstanding <= 1) this.output.flush();
   }
 
@@ -210,7 +210,7 @@ class ClientSession {
 
 const MAX_NAME_LENGTH = 64;
 
-function parsed(text: string): unknown {
+function parseRequest(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

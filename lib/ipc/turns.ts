@@ -17,7 +17,7 @@ export class Turns {
   private readonly queues = new Map<number, (() => void)[]>();
   /** Milliseconds that users have taken in this round. */
   private readonly used = new Map<number, number>();
-  private waiting = false;
+  private isDraining = false;
   /** No work may start until an asynchronous request has finished. */
   private held = false;
 
@@ -43,14 +43,14 @@ export class Turns {
   }
 
   private async nextRound(): Promise<void> {
-    if (this.waiting) return;
-    this.waiting = true;
+    if (this.isDraining) return;
+    this.isDraining = true;
     while (this.queues.size > 0 && !this.held) {
       await this.options.pause();
       this.used.clear();
       for (const [uid, queue] of [...this.queues]) this.serve(uid, queue);
     }
-    this.waiting = false;
+    this.isDraining = false;
   }
 
   private serve(uid: number, queue: (() => void)[]): void {

@@ -463,7 +463,7 @@ export const BREAKS: readonly Break[] = [
     scenario: 'a node with two power supplies loses both at once',
     story: 'stack',
     file: 'daemon/fencer/plan.js',
-    from: 'return this.left.length > 0;',
+    from: 'return this.remaining.length > 0;',
     to: 'return false;',
     violation: /counts as fenced, but runs/,
   },

@@ -42,8 +42,11 @@ export interface WatchdogHost {
   panic(reason: string): void;
 }
 
-/** In maintenance mode, resources must survive a restart of the cluster. A guest node is fenced through its resource. */
-function mayPromise(cib: Element, name: string, now: number): boolean {
+/**
+ * Only managed remote nodes self-fence. In maintenance mode, resources must survive a restart of the cluster, and a
+ * guest node is fenced through its resource.
+ */
+function canSelfFence(cib: Element, name: string, now: number): boolean {
   const node = findNode(unpack(cib, { now, noCounts: true }), name);
   return node?.kind === 'remote' && node.remote?.managed === true && !isTrue(node.attributes.get('maintenance'));
 }
@@ -52,12 +55,15 @@ function mayPromise(cib: Element, name: string, now: number): boolean {
 interface Session {
   readonly link: ClusterLink;
   readonly node: string;
-  /** The last update of the promise: they run one at a time. */
+  /** The latest update of the watchdog attribute. Updates run one at a time. */
   update: Promise<void>;
   isUpdateQueued: boolean;
 }
 
-/** Diskless SBD on a remote node: records its promise to self-fence in the CIB, and enforces it. */
+/**
+ * Diskless SBD on a remote node. Sets the watchdog attribute in the CIB, which declares that the node self-fences, and
+ * resets the host when its lease runs out.
+ */
 export class RemoteWatchdog {
   private readonly lease: Lease;
   private state: LeaseState = 'valid';
@@ -87,11 +93,11 @@ export class RemoteWatchdog {
   /** Runs a resource action, and notes whether the resource is active. */
   track(action: ResourceAction, start: () => RunningOperation): RunningOperation {
     this.lease.began(action);
-    this.mark();
+    this.updateResetMarker();
     const running = start();
     void running.ended.then((execution) => {
       this.lease.ended(action, execution);
-      this.mark();
+      this.updateResetMarker();
     });
     return running;
   }
@@ -100,16 +106,16 @@ export class RemoteWatchdog {
   hostChanged(isConnected: boolean): void {
     this.disconnect();
     this.generation++;
-    if (isConnected) void this.follow(this.generation);
+    if (isConnected) void this.maintainConnection(this.generation);
   }
 
-  /** Withdraws the promise before a shutdown, if the cluster replies in time. */
+  /** Removes the watchdog attribute before a shutdown, if the cluster replies in time. */
   async withdraw(): Promise<void> {
     this.isLeaving = true;
-    await Promise.race([this.updatePromise(), this.pause(LEASE_MS)]);
+    await Promise.race([this.queueAttributeUpdate(), this.pause(LEASE_MS)]);
   }
 
-  /** The daemon exits, and sbd stops with it. */
+  /** Called at exit. sbd stops with this daemon, so self-fence now if active resources still depend on the watchdog. */
   close(): void {
     if (this.lease.isNeeded) this.host.panic('exiting with active resources, unknown to the cluster');
   }
@@ -120,13 +126,13 @@ export class RemoteWatchdog {
     this.session = undefined;
   }
 
-  private async follow(generation: number): Promise<void> {
+  private async maintainConnection(generation: number): Promise<void> {
     while (generation === this.generation) {
       try {
         const link = await this.host.connect();
         if (generation !== this.generation) return link.close();
         this.link = link;
-        await this.renewThrough(link);
+        await this.renewLease(link);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         this.host.log('debug', `Could not renew the watchdog lease: ${error.message}`);
@@ -136,10 +142,10 @@ export class RemoteWatchdog {
     }
   }
 
-  private async renewThrough(link: ClusterLink): Promise<void> {
+  private async renewLease(link: ClusterLink): Promise<void> {
     const { name: node } = (await link.controller.nodes()).self;
     await link.cib.subscribe(({ patch }) => {
-      if (concerns(patch, CONFIGURATION)) void this.updatePromise();
+      if (concerns(patch, CONFIGURATION)) void this.queueAttributeUpdate();
     }, CONFIGURATION);
     if (link !== this.link) return;
     this.session = { link, node, update: Promise.resolve(), isUpdateQueued: false };
@@ -151,20 +157,20 @@ export class RemoteWatchdog {
       } else if (isQuorate) {
         this.lease.renew(requestedAt);
         const isMonitored = this.host.isMonitored();
-        if (isMonitored !== wasMonitored) void this.updatePromise();
+        if (isMonitored !== wasMonitored) void this.queueAttributeUpdate();
         wasMonitored = isMonitored;
       }
     }
   }
 
-  private async updatePromise(): Promise<void> {
+  private async queueAttributeUpdate(): Promise<void> {
     const { session } = this;
     if (!session || session.isUpdateQueued) return session?.update;
     session.isUpdateQueued = true;
     session.update = session.update.then(async () => {
       session.isUpdateQueued = false;
       try {
-        await this.writePromise(session);
+        await this.writeAttribute(session);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         if (session !== this.session) return;
@@ -175,33 +181,33 @@ export class RemoteWatchdog {
     return session.update;
   }
 
-  private async writePromise(session: Session): Promise<void> {
+  private async writeAttribute(session: Session): Promise<void> {
     const { clock, seconds, isMonitored } = this.host;
     const { link, node } = session;
     const { output: cib } = await link.cib.call({ operation: 'query' });
     if (!cib || session !== this.session) return;
     const recorded = promisedWatchdogSeconds(cib.child('configuration')?.child('nodes'), node);
-    if (!this.isLeaving && isMonitored() && mayPromise(cib, node, clock.now())) {
-      this.setPromised(true);
+    if (!this.isLeaving && isMonitored() && canSelfFence(cib, node, clock.now())) {
+      this.setSelfFencing(true);
       if (recorded !== seconds)
         await link.cib.call(setNodeAttribute({ id: node, name: node }, WATCHDOG_ATTRIBUTE, String(seconds)));
       return;
     }
     if (recorded !== undefined) await link.cib.call(removeNodeAttribute(node, WATCHDOG_ATTRIBUTE));
-    // A removal in a minority is provisional: the quorate partition still has the promise.
+    // Without quorum the removal is provisional: the quorate partition still has the attribute.
     const { isQuorate } = await link.controller.nodes();
     if (!isQuorate) throw new CibError('no_quorum');
-    if (session === this.session) this.setPromised(false);
+    if (session === this.session) this.setSelfFencing(false);
   }
 
-  private setPromised(isPromised: boolean): void {
+  private setSelfFencing(isPromised: boolean): void {
     if (isPromised === this.lease.isPromised) return;
     this.lease.isPromised = isPromised;
-    this.mark();
+    this.updateResetMarker();
     this.host.log('notice', `Watchdog self-fencing is ${isPromised ? 'enabled' : 'disabled'}`);
   }
 
-  private mark(): void {
+  private updateResetMarker(): void {
     const { isNeeded } = this.lease;
     if (isNeeded !== this.isMarked) this.host.markNeeded(isNeeded);
     this.isMarked = isNeeded;

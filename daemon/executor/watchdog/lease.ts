@@ -3,8 +3,8 @@ import type { Execution } from '../../../lib/agents/execute.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 
 /**
- * With a tick and sbd's own 4 s, this fits into the margin of `selfFencingTime`. A cluster node answers a renewal from
- * its local state, so renewals go on while Corosync is stalled.
+ * The lease, one driver tick and sbd's own 4 s together fit into the margin of `selfFencingTime`. A cluster node
+ * answers a renewal from its local state, so renewals continue while Corosync is stalled.
  */
 export const LEASE_MS = 4000;
 
@@ -19,7 +19,7 @@ export type LeaseState = 'valid' | 'expired' | 'overdue';
 
 /** A remote node's right to run resources while the cluster may assume that it self-fences. Times are monotonic. */
 export class Lease {
-  /** Set before the promise to self-fence is written to the CIB, and cleared after it is removed. */
+  /** Set before the watchdog attribute is written to the CIB, and cleared after it is removed. */
   isPromised = false;
   private readonly active = new Set<string>();
   private renewedAt = 0;
@@ -31,7 +31,7 @@ export class Lease {
     return this.isPromised && this.active.size > 0;
   }
 
-  /** @param requestedAt when the request was sent whose reply confirmed that the node is not being fenced */
+  /** Call when a reply confirms that this node is not being fenced. @param requestedAt when the request was sent */
   renew(requestedAt: number): void {
     this.renewedAt = Math.max(this.renewedAt, requestedAt);
   }

@@ -13,8 +13,11 @@ import { SbdService } from './sbd.js';
 import type { DisklessSbd } from './settings.js';
 
 const NAME = 'pacemaker-remoted';
-/** systemd restarts sbd with a crashed daemon, which disarms the watchdog. This file makes the next one self-fence. */
-const NEEDED_FILE = `${SYSTEM_RUN_DIRECTORY}/watchdog-needed`;
+/**
+ * If this daemon crashes, systemd also restarts sbd, which disarms the watchdog. This file makes the restarted daemon
+ * self-fence instead.
+ */
+const RESET_MARKER_FILE = `${SYSTEM_RUN_DIRECTORY}/watchdog-needed`;
 
 /** Connects through this daemon's own proxy sockets. */
 async function connect(env: NodeJS.ProcessEnv): Promise<ClusterLink> {
@@ -38,11 +41,11 @@ export async function startWatchdog({ seconds, node }: DisklessSbd, log: Log): P
   const { env } = process;
   const selfFence = (reason: string): never => {
     log('error', `Watchdog self-fencing required: ${reason}`);
-    // Not through sbd, which may be stopping or not yet have its watchdog open.
+    // Reset the host directly: sbd may be stopping, or may not have opened its watchdog yet.
     panic(env, log, { viaSbd: false });
     process.exit(PANIC);
   };
-  if (existsSync(NEEDED_FILE)) selfFence('the previous pacemaker-remoted died with active resources');
+  if (existsSync(RESET_MARKER_FILE)) selfFence('the previous pacemaker-remoted died with active resources');
   const sbd = new SbdService(node ?? hostname().toLowerCase());
   try {
     await sbd.serve(clock, log);
@@ -63,7 +66,8 @@ export async function startWatchdog({ seconds, node }: DisklessSbd, log: Log): P
       return inquisitor !== undefined;
     },
     reportHealth: (isHealthy) => sbd.reportHealth(isHealthy),
-    markNeeded: (isNeeded) => (isNeeded ? writeFileSync(NEEDED_FILE, '') : rmSync(NEEDED_FILE, { force: true })),
+    markNeeded: (isNeeded) =>
+      isNeeded ? writeFileSync(RESET_MARKER_FILE, '') : rmSync(RESET_MARKER_FILE, { force: true }),
     panic: selfFence,
   });
   watchdog.tick();

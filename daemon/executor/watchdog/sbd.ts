@@ -21,7 +21,7 @@ export class SbdService {
 
   reportHealth(isHealthy: boolean): void {
     this.isHealthy = isHealthy;
-    for (const [client, request] of this.subscribers) client.tell(request, CHANGED);
+    for (const [client, request] of this.subscribers) client.sendEvent(request, CHANGED);
   }
 
   /** @throws CibError as `serveLibqb` */

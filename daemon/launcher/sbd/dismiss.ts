@@ -1,6 +1,7 @@
 /**
- * Unless SBD_SYNC_RESOURCE_STARTUP is set, Debian 12's sbd expects to be told of a clean stop, and its Pacemaker exits
- * without telling it. Diskless sbd then resets the node. A migration therefore reports the stop in Pacemaker's place.
+ * When SBD_SYNC_RESOURCE_STARTUP is unset, Debian 12's sbd expects a clean shutdown to be reported, but Debian 12's
+ * Pacemaker exits without reporting it. Diskless sbd then resets the node. A migration therefore reports the shutdown
+ * on Pacemaker's behalf.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
@@ -19,10 +20,10 @@ const POLL_INTERVAL_MS = 100;
 /** The caller must exit afterwards, to free the socket of `pacemakerd`. @throws CibError */
 export async function stopAndDismissSbd(env: NodeJS.ProcessEnv, runner: ProgramRunner): Promise<void> {
   const services = servicesBy(runner);
-  // After a crash, the other nodes rely on the reset.
+  // Report nothing if Pacemaker has crashed: the other nodes then rely on sbd to reset this node.
   const watcher = (await isActive(services, undefined, SERVICE)) ? findSbd(env, 'watcher: Pacemaker') : undefined;
   await services.stop(undefined, SERVICE);
-  if (watcher !== undefined && isRunning(watcher) && (await hasExitedCleanly(runner))) await dismiss(watcher);
+  if (watcher !== undefined && isRunning(watcher) && (await hasExitedCleanly(runner))) await reportShutdown(watcher);
 }
 
 const isRunning = (pid: number): boolean => startTimeOf(pid) !== undefined;
@@ -33,9 +34,9 @@ async function hasExitedCleanly(runner: ProgramRunner): Promise<boolean> {
   return lines.includes('Result=success') && lines.includes('ExecMainStatus=0');
 }
 
-async function dismiss(watcher: number): Promise<void> {
+async function reportShutdown(watcher: number): Promise<void> {
   const pacemakerd: QbService = {
-    // The first ping of its successor must reach the next launcher, which waits for it.
+    // Refuse new watchers: their first ping must reach the next launcher, which waits for it.
     admits: ({ pid }) => pid === watcher,
     received: (client, request) => client.reply(request, pingReply(request.message, 'shutdown_complete', clock.now())),
     closed() {},

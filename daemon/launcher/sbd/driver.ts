@@ -25,7 +25,7 @@ export interface SbdHost {
   /** Name of this node. */
   readonly node: string;
   state(): LauncherState;
-  /** According to the cluster layer. The CIB learns of a loss from a controller, which may hang. */
+  /** Quorum as the cluster layer reports it. The CIB's value is stale if the controller hangs. */
   isQuorate(): boolean;
   post(event: LauncherEvent): void;
 }
@@ -37,12 +37,12 @@ export class SbdDriver {
   /** Each subscriber with its subscription request. */
   private readonly subscribers = new Map<QbClient, Packet>();
   /** The watcher that has been notified of the completed shutdown. */
-  private dismissed: QbClient | undefined;
+  private notifiedWatcher: QbClient | undefined;
 
   constructor(private readonly host: SbdHost) {
     const { env, node, clock } = host;
     const guard = new SbdGuard(booleanValue(env['SBD_PACEMAKER']) === false ? 0 : WATCHER_TIMEOUT_MS);
-    this.guard = runMachine(guard, clock, (verdict) => this.takeVerdict(verdict));
+    this.guard = runMachine(guard, clock, (verdict) => this.handleVerdict(verdict));
     this.observer = new Observer(
       node,
       clock,
@@ -66,18 +66,18 @@ export class SbdDriver {
   changed(): void {
     for (const [client, request] of this.subscribers) {
       if (this.isCibStopped) client.close();
-      else client.tell(request, CHANGED);
+      else client.sendEvent(request, CHANGED);
     }
-    this.report();
+    this.updateGuard();
   }
 
-  private report(): void {
+  private updateGuard(): void {
     // While the launcher waits for sbd's first ping, there is no CIB to subscribe to.
     if (['init', 'wait_for_ping'].includes(this.host.state())) return;
     this.guard.post({ kind: 'watcher', isSubscribed: this.hasWatcher });
   }
 
-  private takeVerdict(verdict: Verdict): void {
+  private handleVerdict(verdict: Verdict): void {
     const { env, log } = this.host;
     if (verdict === 'watched') log('info', 'sbd watches this node');
     else {
@@ -87,8 +87,11 @@ export class SbdDriver {
     this.observer.readAgain();
   }
 
-  /** sbd looks for the host name unless it is given another, and never arms itself for a node that it does not find. */
-  private get names(): string[] {
+  /**
+   * The names under which this node is reported. sbd looks for its `-n` option or else the host name, and never arms
+   * itself if that node is missing from the CIB.
+   */
+  private get nodeNames(): string[] {
     const { env, node } = this.host;
     return [node, sbdOption(env, 'n') ?? hostname().toLowerCase()];
   }
@@ -99,7 +102,10 @@ export class SbdDriver {
     return state === 'shutdown_complete' || (state === 'shutting_down' && !this.observer.hasCib);
   }
 
-  /** A watcher crashes if it learns of the shutdown while it is connected to the CIB, and sbd then resets the host. */
+  /**
+   * The state to report in a ping reply. A completed shutdown is withheld while the watcher is connected to the CIB:
+   * the watcher would crash, and sbd would reset the host.
+   */
   private stateFor(client: QbClient): LauncherState {
     const state = this.host.state();
     if (state !== 'shutdown_complete') return state;
@@ -107,7 +113,7 @@ export class SbdDriver {
       this.changed();
       return 'shutting_down';
     }
-    this.dismissed = client;
+    this.notifiedWatcher = client;
     return state;
   }
 
@@ -115,37 +121,37 @@ export class SbdDriver {
     admits: (peer) => isSbdWatcher(peer) && !this.isCibStopped,
     received: (client, request) => {
       const operation = request.message.get('cib_op');
-      // sbd unsubscribes only to subscribe again.
+      // Treat every `cib_notify` as a subscription: sbd only unsubscribes just before it subscribes again.
       if (operation === 'cib_notify') {
         this.subscribers.set(client, request);
-        this.report();
+        this.updateGuard();
       }
       if (operation === 'cib_query') void this.query(client, request);
       else client.reply(request, cibReply(request.message));
     },
     closed: (client) => {
       this.subscribers.delete(client);
-      this.report();
+      this.updateGuard();
     },
   };
 
   private async query(client: QbClient, request: Packet): Promise<void> {
     const health = await this.observer.health();
     const quorate = health.quorate && this.host.isQuorate();
-    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate }, ...this.names)));
+    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate }, ...this.nodeNames)));
   }
 
   private readonly launcher: QbService = {
-    // The watcher that follows one that was dismissed is for the next launcher, which waits for its first ping.
-    admits: (peer) => isSbdWatcher(peer) && !this.dismissed,
+    // After reporting shutdown, refuse new watchers: their first ping must reach the next launcher.
+    admits: (peer) => isSbdWatcher(peer) && !this.notifiedWatcher,
     received: (client, request) => {
       const { clock, post } = this.host;
       if (request.message.get('crm_task') !== 'ping') throw new CibError('ENOTSUP');
-      post({ kind: 'sbd-asked' });
+      post({ kind: 'sbd-ping' });
       client.reply(request, pingReply(request.message, this.stateFor(client), clock.now()));
     },
     closed: (client) => {
-      if (client === this.dismissed) this.host.post({ kind: 'sbd-left' });
+      if (client === this.notifiedWatcher) this.host.post({ kind: 'sbd-disconnected' });
     },
   };
 }

@@ -6,7 +6,7 @@ export const WATCHER_TIMEOUT_MS = 30_000;
 /** A watcher that stays subscribed for this long is not in a crash loop. */
 const STABLE_SUBSCRIPTION_MS = 10_000;
 
-/** Whether sbd's Pacemaker watcher is subscribed to the CIB. It subscribes only once it has been able to read it. */
+/** Whether sbd's Pacemaker watcher is subscribed to the CIB, which implies that it has read the CIB successfully. */
 export interface WatcherEvent {
   readonly kind: 'watcher';
   readonly isSubscribed: boolean;
@@ -19,7 +19,7 @@ export type Verdict = 'watched' | 'unwatched';
  * once, so a running sbd proves nothing. Its only effects are changes of the verdict.
  */
 export class SbdGuard implements Machine<WatcherEvent, Verdict> {
-  /** Undefined at first: what an earlier launcher has recorded stays in force. */
+  /** Undefined until the first decision, so that the verdict recorded by an earlier launcher stays in force. */
   verdict: Verdict | undefined;
   private isSubscribed = false;
   /** Set from the loss of the watcher until a later one is stable. Both times are on the monotonic clock. */

@@ -5,7 +5,7 @@ import { isLab } from '../../../lib/os/lab.js';
 import { findSbd } from '../../../lib/os/processes/panic.js';
 import type { SbdDriver, SbdHost } from './driver.js';
 
-/** Loads the driver only on a host with sbd: it brings along libqb and the code that reads a CIB. */
+/** Loads the sbd driver only on hosts with sbd, because the driver imports libqb and the CIB model. */
 export class SbdLink {
   private driver: SbdDriver | undefined;
   private isAttached = false;
@@ -14,7 +14,7 @@ export class SbdLink {
 
   /**
    * Start serving sbd if it runs.
-   * @param isResumed the node is a member already, so it may count on an sbd that is restarting or has exited
+   * @param isResumed the node is already a member, so peers may rely on its sbd even if that is not running now
    * @returns whether daemons must wait for sbd's first ping
    * @throws CibError as `serveLibqb`
    */

@@ -16,13 +16,13 @@ export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | '
 
 /** Tracks a node's health in the CIB, across restarts of the CIB manager. */
 export class Observer {
-  private known = UNKNOWN;
+  private lastHealth = UNKNOWN;
   private client: ObservedCib | undefined;
   private wake = (): void => {};
 
   /**
    * @param changed is called when the node's health changes
-   * @param correction the change that a CIB needs, if any; it is tried again after each reading
+   * @param correction returns the update that the CIB needs, if any; called after every read
    */
   constructor(
     private readonly node: string,
@@ -43,7 +43,7 @@ export class Observer {
   async health(): Promise<NodeHealth> {
     try {
       await this.client?.call({ operation: 'query', options: { noChildren: true } });
-      return this.known;
+      return this.lastHealth;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       return UNKNOWN;
@@ -60,7 +60,7 @@ export class Observer {
       }
       await this.client?.close();
       this.client = undefined;
-      this.learn(UNKNOWN);
+      this.updateHealth(UNKNOWN);
       await this.pause(MIN_PAUSE_MS);
     }
   }
@@ -77,7 +77,7 @@ export class Observer {
       const began = clock.monotonic();
       const { output } = await client.call({ operation: 'query' });
       const cluster = output && unpack(output, { now: clock.now(), noCounts: true });
-      this.learn(cluster ? nodeHealthIn(cluster, node) : UNKNOWN);
+      this.updateHealth(cluster ? nodeHealthIn(cluster, node) : UNKNOWN);
       const request = cluster && this.correction(cluster);
       // Not awaited: sbd must learn of a loss of quorum at once. Without quorum the change is refused.
       if (request) client.call(request).catch(() => {});
@@ -86,9 +86,9 @@ export class Observer {
     }
   }
 
-  private learn(health: NodeHealth): void {
-    if (isDeepStrictEqual(health, this.known)) return;
-    this.known = health;
+  private updateHealth(health: NodeHealth): void {
+    if (isDeepStrictEqual(health, this.lastHealth)) return;
+    this.lastHealth = health;
     this.changed();
   }
 

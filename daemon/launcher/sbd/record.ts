@@ -6,8 +6,9 @@ import { removeNodeAttribute, setNodeAttribute } from '../../../lib/clients/cib/
 import type { Verdict } from './guard.js';
 
 /**
- * The request that records the guard's verdict in the CIB, if one is needed. Diskless sbd records it even before
- * `fencing-watchdog-timeout` is set, so that the front ends can refuse that. With disks the watcher is optional.
+ * The request that records the guard's verdict in the CIB, if a change is needed. With diskless SBD, an unwatched node
+ * is marked even before `fencing-watchdog-timeout` is set, so that the front ends can refuse to set that option. With
+ * disk-based SBD the watcher is optional.
  */
 export function recordVerdict(
   cluster: Cluster,

@@ -8,7 +8,7 @@ const FIRST = 1;
 const LAST = 2;
 const CHUNK_HEADER = 5;
 
-interface Waiting {
+interface QueuedMessage {
   readonly data: Buffer;
   sent: number;
 }
@@ -16,7 +16,7 @@ interface Waiting {
 /** Messages that wait to be sent, in order. */
 export class Outbox {
   /** Starts at `head`. It is compacted periodically, which is cheaper than shifting. */
-  private queue: Waiting[] = [];
+  private queue: QueuedMessage[] = [];
   private head = 0;
   /** The bytes that have not been sent yet. */
   bytes = 0;
@@ -43,7 +43,7 @@ export class Outbox {
     const parts: Buffer[] = [];
     let room = this.size;
     while (!this.isEmpty && room > CHUNK_HEADER) {
-      const waiting = this.queue[this.head] as Waiting;
+      const waiting = this.queue[this.head] as QueuedMessage;
       const { data, sent } = waiting;
       const end = Math.min(data.length, sent + room - CHUNK_HEADER);
       const header = Buffer.allocUnsafe(CHUNK_HEADER);

@@ -137,7 +137,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
 
   private expire(timer: Timer): void {
     if (timer === 'join') {
-      this.agree();
+      this.commitIfAgreed();
       if (this.state.name === 'gather') this.join();
     } else if (timer === 'consensus') {
       this.gather(this.consensus.with([], this.consensus.missing), 'consensus timeout');
@@ -192,7 +192,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     else if (this.state.name !== 'gather') this.gather(this.consensus.with([join.from]), `node ${join.from} joins`);
     // If the merged proposal equals the sender's, count its agreement at once.
     if (wider) this.consensus.consider(join);
-    this.agree();
+    this.commitIfAgreed();
   }
 
   private receiveLeave({ from }: Leave): void {
@@ -226,7 +226,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
   // Commit: collect the members' states.
 
   /** Once consensus is reached, the representative creates the commit token. */
-  private agree(): void {
+  private commitIfAgreed(): void {
     if (this.state.name !== 'gather' || !this.consensus.isReached) return;
     const { members, processors } = this.consensus;
     if (members[0] !== this.me.self) return;
@@ -308,12 +308,12 @@ export class Ring implements Machine<RingEvent, RingEffect> {
       return;
     }
     if (state.name === 'recovery' && state.recovery.isComplete(visit.token)) this.install(state.recovery);
-    this.pass(visit.token, ordering);
+    this.forwardOrHold(visit.token, ordering);
     if (this.state.name === 'operational') this.deliver(this.ordering.take());
   }
 
   /** Forward the token, or hold it if the ring is idle. */
-  private pass(token: Token, ordering: Ordering): void {
+  private forwardOrHold(token: Token, ordering: Ordering): void {
     const isAlone = ordering.members.length === 1;
     const isIdle = isAlone || ordering.idleVisits > this.settings.seqnoUnchanged;
     const mayHold = this.state.name === 'operational' && ordering.ring.representative === this.me.self;

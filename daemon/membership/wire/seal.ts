@@ -1,24 +1,24 @@
-/** Authenticated encryption of datagrams: AES-256-GCM, with a key of its own for each run of a sender. */
+/** Authenticated encryption of datagrams: AES-256-GCM, with a new session key each time a sender starts. */
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
 
 /** `version u8 | node u32 | session 8 bytes | counter u48`, then the ciphertext and its tag. */
-const HEADER = 19;
-const TAG = 16;
+const HEADER_BYTES = 19;
+const TAG_BYTES = 16;
 const VERSION = 1;
-const SESSION = 8;
+const SESSION_ID_BYTES = 8;
 
 /** The bytes that encryption adds to a datagram. */
-export const OVERHEAD = HEADER + TAG;
+export const OVERHEAD = HEADER_BYTES + TAG_BYTES;
 
 export interface Envelope {
   readonly node: number;
-  /** Names one run of the sender, in hexadecimal. */
+  /** The sender's session id, in hexadecimal. */
   readonly session: string;
   /** Grows with each datagram of a session. */
   readonly counter: number;
 }
 
-/** The key of a session: from the cluster's `authkey`, which may have any length. */
+/** Derives a session key from the cluster's `authkey`, which may have any length. */
 export const sessionKey = (authkey: Buffer, session: string): Buffer =>
   Buffer.from(hkdfSync('sha256', authkey, Buffer.from(session, 'hex'), 'metronome membership', 32));
 
@@ -29,16 +29,16 @@ const nonceOf = (counter: number): Buffer => {
 };
 
 export function seal(key: Buffer, { node, session, counter }: Envelope, content: Buffer): Buffer {
-  const header = Buffer.allocUnsafe(HEADER);
+  const header = Buffer.allocUnsafe(HEADER_BYTES);
   header[0] = VERSION;
   header.writeUInt32LE(node, 1);
-  header.write(session, 5, SESSION, 'hex');
-  header.writeUIntLE(counter, 5 + SESSION, 6);
+  header.write(session, 5, SESSION_ID_BYTES, 'hex');
+  header.writeUIntLE(counter, 5 + SESSION_ID_BYTES, 6);
   const cipher = createCipheriv('aes-256-gcm', key, nonceOf(counter));
   cipher.setAAD(header);
-  const sealed = cipher.update(content);
+  const ciphertext = cipher.update(content);
   cipher.final();
-  return Buffer.concat([header, sealed, cipher.getAuthTag()]);
+  return Buffer.concat([header, ciphertext, cipher.getAuthTag()]);
 }
 
 /** Read the header, which is not authenticated yet. */
@@ -46,17 +46,17 @@ export function readEnvelope(datagram: Buffer): Envelope | undefined {
   if (datagram.length < OVERHEAD || datagram[0] !== VERSION) return undefined;
   return {
     node: datagram.readUInt32LE(1),
-    session: datagram.toString('hex', 5, 5 + SESSION),
-    counter: datagram.readUIntLE(5 + SESSION, 6),
+    session: datagram.toString('hex', 5, 5 + SESSION_ID_BYTES),
+    counter: datagram.readUIntLE(5 + SESSION_ID_BYTES, 6),
   };
 }
 
 /** @returns undefined if authentication fails */
 export function unseal(key: Buffer, { counter }: Envelope, datagram: Buffer): Buffer | undefined {
-  const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(counter), { authTagLength: TAG });
-  decipher.setAAD(datagram.subarray(0, HEADER));
-  decipher.setAuthTag(datagram.subarray(datagram.length - TAG));
-  const content = decipher.update(datagram.subarray(HEADER, datagram.length - TAG));
+  const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(counter), { authTagLength: TAG_BYTES });
+  decipher.setAAD(datagram.subarray(0, HEADER_BYTES));
+  decipher.setAuthTag(datagram.subarray(datagram.length - TAG_BYTES));
+  const content = decipher.update(datagram.subarray(HEADER_BYTES, datagram.length - TAG_BYTES));
   try {
     decipher.final();
     return content;

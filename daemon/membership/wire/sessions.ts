@@ -10,7 +10,7 @@ const DATA = 0;
 const CHALLENGE = 1;
 const PROOF = 2;
 const CHALLENGE_BYTES = 16;
-const SESSION = 8;
+const SESSION_ID_BYTES = 8;
 
 /** The minimum time between two challenges to the same node. */
 const RETRY_INTERVAL_MS = 20;
@@ -48,7 +48,7 @@ export class Sessions {
     private readonly authkey: Buffer,
     private readonly random: (size: number) => Buffer,
   ) {
-    this.own = this.session(random(SESSION).toString('hex'));
+    this.own = this.session(random(SESSION_ID_BYTES).toString('hex'));
   }
 
   seal(content: Buffer): Buffer {
@@ -67,7 +67,7 @@ export class Sessions {
   private openProven(session: Session, envelope: Envelope, datagram: Buffer): Opened {
     const content = unseal(session.key, envelope, datagram);
     if (!content || !session.window.accept(envelope.counter)) return NOTHING;
-    return content[0] === DATA ? { content: content.subarray(1) } : this.answer(content);
+    return content[0] === DATA ? { content: content.subarray(1) } : this.answerChallenge(content);
   }
 
   private openUnproven(from: NodeId, envelope: Envelope, datagram: Buffer, now: number): Opened {
@@ -75,7 +75,7 @@ export class Sessions {
     const session = known?.name === envelope.session ? known : this.session(envelope.session);
     const content = unseal(session.key, envelope, datagram);
     if (!content || !session.window.accept(envelope.counter)) return NOTHING;
-    if (content[0] === CHALLENGE) return this.answer(content);
+    if (content[0] === CHALLENGE) return this.answerChallenge(content);
     const pending =
       session === known
         ? known
@@ -93,9 +93,9 @@ export class Sessions {
   }
 
   /** Answer a challenge, if it is for this node's current session. */
-  private answer(content: Buffer): Opened {
-    if (content[0] !== CHALLENGE || content.toString('hex', 1, 1 + SESSION) !== this.own.name) return NOTHING;
-    return { reply: this.encrypt(PROOF, content.subarray(1 + SESSION)) };
+  private answerChallenge(content: Buffer): Opened {
+    if (content[0] !== CHALLENGE || content.toString('hex', 1, 1 + SESSION_ID_BYTES) !== this.own.name) return NOTHING;
+    return { reply: this.encrypt(PROOF, content.subarray(1 + SESSION_ID_BYTES)) };
   }
 
   private encrypt(kind: number, content: Buffer): Buffer {

@@ -14,7 +14,7 @@ export interface QbClient {
   /** Send a response if the client waits for one, and otherwise an event. */
   reply(request: Packet, message: Element): void;
   /** Send an event. @param request any request of this client, for its header layout */
-  tell(request: Packet, message: Element): void;
+  sendEvent(request: Packet, message: Element): void;
   close(): void;
 }
 
@@ -56,10 +56,10 @@ export async function serveLibqb(
 }
 
 /** libqb delegates polling to these handlers, and closes a descriptor that `add` rejects. */
-function pollHandlers(qb: Libqb, watch: DescriptorWatch, takes: (fd: number) => boolean) {
+function pollHandlers(qb: Libqb, watch: DescriptorWatch, accepts: (fd: number) => boolean) {
   const { native } = qb;
   const add = (_priority: number, fd: number, _events: number, data: unknown, dispatch: unknown): number => {
-    if (!takes(fd)) return -constants.errno.EACCES;
+    if (!accepts(fd)) return -constants.errno.EACCES;
     watch.addRaw(fd, (events) => native.call(dispatch, qb.dispatch, fd, events, data));
     return 0;
   };
@@ -113,7 +113,7 @@ function serviceHandlers(qb: Libqb, service: QbService, log: Log) {
 type Address = number | bigint;
 
 class Connection implements QbClient {
-  /** Its address is valid. */
+  /** False once libqb has closed the connection, after which `address` must not be used. */
   isOpen = true;
 
   constructor(
@@ -126,7 +126,7 @@ class Connection implements QbClient {
     this.send(request.waits ? 'sendResponse' : 'sendEvent', writePacket(request, message));
   }
 
-  tell(request: Packet, message: Element): void {
+  sendEvent(request: Packet, message: Element): void {
     this.send('sendEvent', writePacket(request, message));
   }
 

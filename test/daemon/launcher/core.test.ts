@@ -131,9 +131,9 @@ t.test('daemons start after the first ping of sbd, unless some are running', asy
   const [late, early, again] = [new LauncherRun(), new LauncherRun(), new LauncherRun()];
   t.same(late.step({ kind: 'start', awaitsSbd: true }), []);
   t.equal(late.launcher.state, 'wait_for_ping');
-  t.equal(late.step({ kind: 'sbd-asked' }).length, names.length);
-  t.same(late.step({ kind: 'sbd-asked' }), []);
-  t.same(early.step({ kind: 'sbd-asked' }), []);
+  t.equal(late.step({ kind: 'sbd-ping' }).length, names.length);
+  t.same(late.step({ kind: 'sbd-ping' }), []);
+  t.same(early.step({ kind: 'sbd-ping' }), []);
   t.equal(early.step({ kind: 'start', awaitsSbd: true }).length, names.length);
   again.step({ kind: 'start', awaitsSbd: true, survivors: new Map([['pacemaker-execd', 7]]) });
   t.equal(again.launcher.state, 'running');
@@ -142,13 +142,13 @@ t.test('daemons start after the first ping of sbd, unless some are running', asy
 t.test('sbd is notified of a stop only if the controller has exited cleanly', async (t) => {
   const stopped = (status: number) => {
     const run = new LauncherRun();
-    for (const kind of ['start', 'sbd-asked', 'shutdown'] as const) run.step({ kind });
+    for (const kind of ['start', 'sbd-ping', 'shutdown'] as const) run.step({ kind });
     const done = [...names].reverse().map((name, at) => run.ended(name, at === 0 ? status : 0));
     return { run, last: done.at(-1) };
   };
   const { run, last } = stopped(0);
   t.same([last, run.launcher.state], [[], 'shutdown_complete']);
-  t.same(run.step({ kind: 'sbd-left' }), ['exit 0']);
+  t.same(run.step({ kind: 'sbd-disconnected' }), ['exit 0']);
   t.same(stopped(0).run.until(60_000), ['30000 exit 0'], 'it is not waited for without end');
   t.same(stopped(1).last, ['exit 0']);
   t.same(stopped(100).last, ['exit 100']);
