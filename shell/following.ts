@@ -13,20 +13,20 @@ import type { Message } from './level.js';
 import { conflictPolicy } from './levels/review.js';
 import type { Session } from './session.js';
 
-/** Why staged edits are still on an earlier base. */
+/** A conflict that prevents the staged edits from being rebased. */
 export interface StagedConflict {
   readonly workspace: Workspace;
-  /** The state of the edits, and of the cluster, that conflict. */
+  /** `revision` identifies the staged edits, and `stamp` the cluster's CIB, at the time of the conflict. */
   readonly revision: object;
   readonly stamp: string;
   readonly current: Element;
   readonly lines: readonly string[];
 }
 
-/** The attributes of the root that change with the configuration, and those that a prediction depends on. */
-const STAMPED = ['admin_epoch', 'epoch', 'cib-last-written', 'validate-with', 'have-quorum', 'dc-uuid'];
+/** The root attributes that change with the configuration, or that affect the predicted impact. */
+const STAMP_ATTRIBUTES = ['admin_epoch', 'epoch', 'cib-last-written', 'validate-with', 'have-quorum', 'dc-uuid'];
 
-const stampOf = (cib: Element | undefined): string => STAMPED.map((name) => cib?.get(name)).join(' ');
+const stampOf = (cib: Element | undefined): string => STAMP_ATTRIBUTES.map((name) => cib?.get(name)).join(' ');
 
 const warning = (text: string): Message => ({ level: 'warning', text });
 
@@ -39,7 +39,7 @@ const ADVICE = 'resolve with `rebase`, `rebase mine` or `rebase theirs`; until t
  */
 export async function follow(session: Session, workspace: Workspace): Promise<Message[]> {
   try {
-    return await catchUp(session, await session.cib(), workspace);
+    return await rebaseIfChanged(session, await session.cib(), workspace);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const revision = revisionIn(workspace.base);
@@ -47,10 +47,10 @@ export async function follow(session: Session, workspace: Workspace): Promise<Me
   }
 }
 
-async function catchUp(session: Session, client: CibClient, workspace: Workspace): Promise<Message[]> {
+async function rebaseIfChanged(session: Session, client: CibClient, workspace: Workspace): Promise<Message[]> {
   const stamp = stampOf((await client.call({ operation: 'query', options: { noChildren: true } })).output);
-  const known = session.conflict;
-  if (known?.stamp === stamp && known.revision === workspace.revision) return [];
+  const previousConflict = session.conflict;
+  if (previousConflict?.stamp === stamp && previousConflict.revision === workspace.revision) return [];
   if (stamp === stampOf(workspace.base)) {
     session.conflict = undefined;
     return [];
@@ -72,12 +72,12 @@ async function catchUp(session: Session, client: CibClient, workspace: Workspace
     if (!(error instanceof Conflicting)) throw error;
     const lines = error.details;
     session.conflict = { workspace, revision, stamp: stampOf(current), current, lines };
-    const isNew = lines.some((line) => !line.startsWith(' ') && !known?.lines.includes(line));
+    const isNew = lines.some((line) => !line.startsWith(' ') && !previousConflict?.lines.includes(line));
     return isNew ? [HEADLINE, ...lines, ADVICE].map(warning) : [];
   }
 }
 
-/** Continue with the staged edits as they were merged with a later configuration. */
+/** Replace the workspace's base and staged edits with the result of a merge. */
 export function adopt(session: Session, workspace: Workspace, { base, cib, renames = [] }: Edits): void {
   workspace.rebase(base, editable(base, cib), renames);
   session.conflict = undefined;
@@ -86,7 +86,7 @@ export function adopt(session: Session, workspace: Workspace, { base, cib, renam
 /**
  * The staged edits as `commit` would write them now. If they conflict, this shows the conflicts, and gives what
  * `commit mine` would write.
- * @param level of the lines about conflicts
+ * @param level the severity of the conflict messages
  */
 export async function pendingCommit(session: Session, level: Message['level'] = 'warning'): Promise<Workspace> {
   const workspace = await session.workspace({ showsConflicts: false });

@@ -1,6 +1,6 @@
 import type { OptionList } from '../cib/options/option.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
-import { allEntries, entryOf, isNamed, type Placed } from './lookup.js';
+import { allEntries, type EntryWithPath, entryOf, isNamed } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
 import { TOPICS, type Topic } from './topics.js';
 
@@ -81,7 +81,7 @@ async function search(root: Level, words: readonly string[]): Promise<Help | und
     const help = commandHelp(only.entry);
     return { ...help, usage: [...only.path.slice(0, -1), help.usage].join(' ') };
   }
-  const row = ({ path, entry }: Placed): Named => ({ name: path.join(' '), summary: entry.summary });
+  const row = ({ path, entry }: EntryWithPath): Named => ({ name: path.join(' '), summary: entry.summary });
   if (named.length > 0) return { kind: 'matches', matches: named.map(row) };
   const [{ CLUSTER_OPTIONS }, { PRIMITIVE_META }] = await Promise.all([
     import('../cib/options/cluster.js'),
@@ -118,11 +118,11 @@ export async function resolve(stack: readonly Level[], subject: readonly string[
 
 /** The path to a top-level entry, or to a second-level sublevel, of this name. */
 async function findAnywhere(root: Level, name: string): Promise<Entry[]> {
-  const own = entryOf(root, name);
-  if (own) return [own];
+  const topLevel = entryOf(root, name);
+  if (topLevel) return [topLevel];
   for (const entry of root.entries.filter(isLevel)) {
-    const below = (await entry.load()).entries.filter(isLevel).find((each) => each.name === name);
-    if (below) return [entry, below];
+    const sublevel = (await entry.load()).entries.filter(isLevel).find((each) => each.name === name);
+    if (sublevel) return [entry, sublevel];
   }
   return [];
 }
@@ -139,10 +139,10 @@ export const commandHelp = (command: Command): CommandHelp => ({
 });
 
 function levelHelp({ name, summary, help, entries }: Level): LevelHelp {
-  const shown = entries.filter((entry) => !('hidden' in entry && entry.hidden));
+  const visible = entries.filter((entry) => !('hidden' in entry && entry.hidden));
   const named = (list: readonly Entry[]): Named[] => list.map(({ name, summary }) => ({ name, summary }));
-  const levels = named(shown.filter(isLevel));
-  return { kind: 'level', name, summary, help, levels, commands: named(shown.filter((entry) => !isLevel(entry))) };
+  const levels = named(visible.filter(isLevel));
+  return { kind: 'level', name, summary, help, levels, commands: named(visible.filter((entry) => !isLevel(entry))) };
 }
 
 /** Help as text, ending in a newline. */

@@ -14,10 +14,10 @@ interface Run {
 const current = new AsyncLocalStorage<Run>();
 
 /** Run a cancellable command. Only the first call of `cancel` waits for its cleanups. */
-export function interruptible<T>(act: () => Promise<T>): { readonly result: Promise<T>; cancel(): Promise<void> } {
+export function interruptible<T>(action: () => Promise<T>): { readonly result: Promise<T>; cancel(): Promise<void> } {
   const run: Run = { isCancelled: false, cleanups: [] };
   return {
-    result: current.run(run, act),
+    result: current.run(run, action),
     async cancel() {
       run.isCancelled = true;
       await Promise.allSettled(run.cleanups.splice(0).map((cleanUp) => cleanUp()));
@@ -39,14 +39,14 @@ export function throwIfInterrupted(): void {
   if (current.getStore()?.isCancelled) throw new Interrupted();
 }
 
-/** For a command that handles Ctrl-C itself: `act` continues, and the prompt or the exit waits for `onInterrupt`. */
-export function withOwnInterruption<T>(act: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
+/** For a command that handles Ctrl-C itself: `action` continues, and the prompt or the exit waits for `onInterrupt`. */
+export function withOwnInterruption<T>(action: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
   throwIfInterrupted();
   let isRunning = true;
   onCancel(async () => {
     if (isRunning) await onInterrupt();
   });
-  return withSignalCleanup(() => interruptible(act).result, onInterrupt).finally(() => {
+  return withSignalCleanup(() => interruptible(action).result, onInterrupt).finally(() => {
     isRunning = false;
   });
 }

@@ -19,13 +19,13 @@ export interface CommandResult<Value = unknown> {
   readonly failed?: boolean;
   /** The exit status of a single command; by default 0 or 1. */
   readonly status?: number;
-  /** The command changed the level, so the previous one is not restored. */
+  /** The command changed the level, so the previous level is not restored. */
   readonly moved?: boolean;
   /** The shell exits. */
   readonly quits?: boolean;
   /** The user has accepted any interruption of resources, and is not asked again. */
   readonly agreed?: boolean;
-  /** With --wait, the command fails unless the idle cluster has reached these. */
+  /** With --wait, the command fails unless these goals are met once the cluster is idle. */
   readonly goals?: readonly Goal[];
 }
 
@@ -45,7 +45,7 @@ export interface Command<Input = any, Value = any> {
   readonly summary: string;
   /** Paragraphs of help. */
   readonly help?: string;
-  /** Help on the arguments that precede `--help`; undefined for the command's own. */
+  /** Help on the arguments that precede `--help`; undefined selects the command's general help. */
   helpOn?(words: readonly string[]): Promise<Help | undefined>;
   /** Whole command lines. */
   readonly examples?: readonly string[];
@@ -54,7 +54,7 @@ export interface Command<Input = any, Value = any> {
   readonly raw?: boolean;
   /** Split the arguments again, where shell quoting does not fit their syntax. */
   split?(words: readonly Word[], line: string): readonly Word[];
-  /** It may start a transition, so --wait applies. */
+  /** The command may start a transition, so --wait applies. */
   readonly waits?: boolean;
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
@@ -63,14 +63,14 @@ export interface Command<Input = any, Value = any> {
   /** The minimum `core.skill_level`. */
   readonly skill?: 'administrator' | 'expert';
   /**
-   * Whether these arguments make it an edit of the configuration, at a level that `edits`. By default it is one if
-   * it has no `output`, or with `set`, `delete` or `edit` among its arguments.
+   * Whether this invocation edits the configuration, at a level with `edits` set. The default is true if
+   * the command has no `output`, or if its arguments include `set`, `delete` or `edit`.
    */
   edits?(words: readonly string[]): boolean;
   readonly hidden?: boolean;
-  /** A command of the top level that also runs at any other, because it takes a command line of that level. */
+  /** A top-level command that is available at every level, because its argument is a command of the current level. */
   readonly everywhere?: true;
-  /** It stages one statement, which is checked at once and can be typed again if it is refused. */
+  /** The command stages one statement, which is checked immediately and can be re-entered if rejected. */
   readonly isStatement?: boolean;
   /** For completion: its arguments are command paths, or also help topics. */
   readonly explains?: 'commands' | 'topics';
@@ -96,13 +96,16 @@ export interface Level {
   /** Paragraphs of help. */
   readonly help: string;
   readonly entries: readonly Entry[];
-  /** Its commands edit the configuration: a shadow copy then counts as edited, even if they fail or change nothing. */
+  /**
+   * The level's commands edit the configuration. They mark a shadow copy as edited, even if they fail or change
+   * nothing.
+   */
   readonly edits?: boolean;
   /** @throws CibError if the level cannot be used now */
   enter?(session: Session): Promise<void>;
   /**
    * Called on leaving the level.
-   * @param passing it was entered for a single command, so do not ask whether to commit
+   * @param passing the level was entered for a single command, so do not ask whether to commit
    * @param agreed the user has accepted any interruption of resources
    * @returns false on failure
    */

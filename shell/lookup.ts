@@ -36,38 +36,38 @@ export function findEntry(level: Level, name: string): Entry {
   throw new CibError('EINVAL', `No such command${hint}`);
 }
 
-/** An abbreviation has the first letter and at most half of the name. A longer word is more likely a typo. */
+/** An abbreviation starts with the name's first letter and is at most half as long. Longer words are likely typos. */
 function isShortFor(letters: string, name: string): boolean {
   if (letters.length * 2 > name.length || !/^[a-z_-]+$/i.test(letters)) return false;
   return new RegExp(`^${[...letters].join('.*')}`, 'i').test(name);
 }
 
 /** A command or level with its full path. */
-export interface Placed {
+export interface EntryWithPath {
   readonly path: readonly string[];
   readonly entry: Entry;
 }
 
 /** All commands and levels, each listed once under its shortest path. Loads every level. */
-export async function allEntries(root: Level): Promise<Placed[]> {
-  const all: Placed[] = [];
+export async function allEntries(root: Level): Promise<EntryWithPath[]> {
+  const all: EntryWithPath[] = [];
   const levels = new Map<Level, readonly string[]>([[root, []]]);
   const seen = new Set<Entry>();
-  for (const [level, above] of levels) {
+  for (const [level, parentPath] of levels) {
     for (const entry of visibleIn(level)) {
-      const below = isLevel(entry) ? await entry.load() : undefined;
-      if (seen.has(entry) || (below && levels.has(below))) continue;
-      const path = [...above, entry.name];
+      const sublevel = isLevel(entry) ? await entry.load() : undefined;
+      if (seen.has(entry) || (sublevel && levels.has(sublevel))) continue;
+      const path = [...parentPath, entry.name];
       seen.add(entry);
       all.push({ path, entry });
-      if (below) levels.set(below, path);
+      if (sublevel) levels.set(sublevel, path);
     }
   }
   return all;
 }
 
 /** Look up a name outside the current level: the top-level entry, or else all entries of that name. */
-export async function placesOf(root: Level, name: string): Promise<Placed[]> {
+export async function findInOtherLevels(root: Level, name: string): Promise<EntryWithPath[]> {
   const entry = root.entries.find((each) => isNamed(each, name));
   if (entry) return [{ path: [entry.name], entry }];
   return (await allEntries(root)).filter((each) => isNamed(each.entry, name));

@@ -54,10 +54,10 @@ export async function runShell(args: readonly string[]): Promise<number> {
   try {
     await session.applyPreferences();
     if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
-    const done = () => run(session, line);
+    const execute = () => run(session, line);
     return line.profile === undefined
-      ? await done()
-      : await (await import('./profile.js')).profiled(line.profile, done);
+      ? await execute()
+      : await (await import('./profile.js')).profiled(line.profile, execute);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     session.command = '';
@@ -118,7 +118,7 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
 async function lineFor(session: Session, words: readonly string[]): Promise<string> {
   const isForLab = words[0] === 'lab';
   if (!isForLab && !words.some(needsQuotes)) return words.join(' ');
-  // Command names have no spaces, so such an argument is a whole command line.
+  // Command names have no spaces, so an argument with spaces in that position is a whole command line.
   const [first = '', second = ''] = words;
   const level = session.level.entries.find(({ name }) => name === first);
   const whole = /\s/.test(first) ? 1 : level && isLevel(level) && /\s/.test(second) ? 2 : 0;
@@ -147,9 +147,9 @@ export function lineOf(words: readonly string[]): string {
 function countQuoted(words: readonly string[], at: number): number {
   const [, quote] = /^(?:[\w-]+=)?(["'])[^"'\s]*$/.exec(words[at] ?? '') ?? [];
   if (quote === undefined) return 0;
-  const others = words.slice(at + 1);
-  const last = others.findIndex((word) => /["'\s]/.test(word));
-  return others[last]?.indexOf(quote) === (others[last]?.length ?? 0) - 1 ? last + 2 : 0;
+  const following = words.slice(at + 1);
+  const last = following.findIndex((word) => /["'\s]/.test(word));
+  return following[last]?.indexOf(quote) === (following[last]?.length ?? 0) - 1 ? last + 2 : 0;
 }
 
 function quoteWord(word: string): string {

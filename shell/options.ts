@@ -60,9 +60,9 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
   if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);
   if (display !== undefined && !DISPLAYS.includes(display as Display))
     throw new UsageError(`unknown output type: ${display}`);
-  const wanted = args.values('opt');
-  const format = wanted.findLast((text) => FORMATS.includes(text)) ?? 'text';
-  const settings = wanted
+  const optValues = args.values('opt');
+  const format = optValues.findLast((text) => FORMATS.includes(text)) ?? 'text';
+  const settings = optValues
     .filter((text) => !FORMATS.includes(text))
     .map((text) => {
       const [, option, setting] = /^([^=.]+\.[^=.]+)=(.*)$/s.exec(text) ?? [];

@@ -8,7 +8,7 @@ import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { announceLiveCommand } from './live-commands.js';
-import { entryOf, findEntry, placesOf } from './lookup.js';
+import { entryOf, findEntry, findInOtherLevels } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
@@ -33,16 +33,16 @@ type PrintWhen = 'always' | 'failure' | 'never';
 export async function runLine(session: Session, line: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
   const text = line.trim();
   if (text === '' || text.startsWith('#')) return DONE;
-  if (session.options.format === 'text') return perform(session, text);
+  if (session.options.format === 'text') return executeLine(session, text);
   const path = session.stack.slice(1).map(({ name }) => name);
-  return answer(session, ['crm', ...path, text].join(' '), () => perform(session, text), printWhen);
+  return answer(session, ['crm', ...path, text].join(' '), () => executeLine(session, text), printWhen);
 }
 
 /** Run an action, and print its result and messages as one document. */
 export async function answer(
   session: Session,
   request: string,
-  act: () => Promise<LineResult>,
+  action: () => Promise<LineResult>,
   printWhen: PrintWhen = 'always',
 ): Promise<LineResult> {
   const { Answer } = await import('./answer/answer.js');
@@ -50,7 +50,7 @@ export async function answer(
   session.answer = answer;
   let result: LineResult;
   try {
-    result = await act();
+    result = await action();
   } finally {
     session.answer = undefined;
   }
@@ -68,7 +68,7 @@ export async function answer(
 }
 
 /** Run a non-empty line. */
-async function perform(session: Session, text: string): Promise<LineResult> {
+async function executeLine(session: Session, text: string): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.command = '';
@@ -80,8 +80,8 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   let result: CommandResult | undefined;
   try {
     let words = splitWords(text);
-    const odd = typographicQuote(text);
-    if (odd) session.say('warning', `typographic quote ${odd} is not treated as a quote: use " or '`);
+    const quote = typographicQuote(text);
+    if (quote) session.say('warning', `typographic quote ${quote} is not treated as a quote: use " or '`);
     for (; words.length > 0; words = words.slice(1)) {
       const [first] = words as [Word];
       if (namesCurrentLevel(session, first)) continue;
@@ -102,7 +102,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
   const staged = session.openWorkspace?.checkpoint(text);
-  // A single command is committed next, which checks it.
+  // Check only inside `configure`. A command run from another level is checked by the commit that follows.
   if (staged && isConfiguring) {
     const { acceptStaged } = await import('./levels/configure/mistakes.js');
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
@@ -116,7 +116,9 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   return { ok, status: status ?? (ok ? 0 : 1), quits };
 }
 
-/** Whether the line that was run is `configure commit`. One that cannot be split has reached no command. */
+/**
+ * Whether the line was `configure commit`. If splitting it into words failed, `command` is empty, so match the text.
+ */
 const isCommit = ({ command, level }: Session, text: string): boolean =>
   command === 'configure.commit' ||
   (command === '' && level.name === 'configure' && /^(configure\s+)?commit\b/.test(text));
@@ -142,7 +144,7 @@ async function forceLeave(session: Session, agreed: boolean | undefined): Promis
 async function findEntryFor(session: Session, word: Word) {
   const path = session.stack.slice(1).map(({ name }) => name);
   session.command = [...path, word.text].join('.');
-  const entry = await entryOrPlace(session, word.text).catch(async (error) => {
+  const entry = await requireEntry(session, word.text).catch(async (error) => {
     await noteEditAttempt(session);
     throw error;
   });
@@ -156,12 +158,12 @@ async function findEntryFor(session: Session, word: Word) {
 }
 
 /** @throws CibError that names the levels that have the command */
-async function entryOrPlace({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
+async function requireEntry({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
   const entry = entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
   if (entry) return entry;
-  const places = (await placesOf(root, name)).map(({ path }) => `\`crm ${path.join(' ')}\``);
-  if (places.length === 0) return findEntry(level, name);
-  throw new CibError('EINVAL', `No such command at this level (use ${places.join(' or ')})`);
+  const suggestions = (await findInOtherLevels(root, name)).map(({ path }) => `\`crm ${path.join(' ')}\``);
+  if (suggestions.length === 0) return findEntry(level, name);
+  throw new CibError('EINVAL', `No such command at this level (use ${suggestions.join(' or ')})`);
 }
 
 function argumentsOf(command: Command, words: readonly Word[], line: string): Word[] {
@@ -186,7 +188,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }
   if (command.skill) await checkSkill(session, command.skill);
-  // A script may stage thousands of statements, and its commit merges them all.
+  // Skip the staleness check for each of a script's statements: there may be thousands, and the commit merges anyway.
   if (command.isStatement && session.line > 0 && session.openWorkspace?.steps) session.mayBeStale = false;
   // Parsing a statement needs the CIB's schema, so reopen the workspace if a commit has closed it.
   if (command.isStatement) await session.workspace();
@@ -212,7 +214,10 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
 }
 
-/** The arguments up to one that names a secret, whose value may follow. A commit's comment is recorded by itself. */
+/**
+ * The arguments to record in the journal, cut off at the first that names a secret. `commit` records no arguments,
+ * because its comment is stored separately.
+ */
 async function recordedArguments(session: Session, [name, ...words]: readonly Word[]): Promise<string[]> {
   if (name?.text === 'commit' || words.length === 0) return [];
   const texts = words.map(({ text }) => text);
@@ -243,8 +248,9 @@ function parseArguments(session: Session, command: Command, words: readonly Word
 const SKILLS = ['operator', 'administrator', 'expert'];
 
 export async function checkSkill(session: Session, needed: 'administrator' | 'expert'): Promise<void> {
-  const has = (await session.preferences()).get('core.skill_level');
-  if (SKILLS.indexOf(has) < SKILLS.indexOf(needed)) throw new CibError('EACCES', `ACL ${needed} skill level required`);
+  const skillLevel = (await session.preferences()).get('core.skill_level');
+  if (SKILLS.indexOf(skillLevel) < SKILLS.indexOf(needed))
+    throw new CibError('EACCES', `ACL ${needed} skill level required`);
 }
 
 /** Print a command's messages and result. */

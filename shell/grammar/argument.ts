@@ -11,7 +11,7 @@ export interface Grammar<T> {
   read(reader: Reader, session: Session): T;
 }
 
-/** Not `-` alone, or a negative number. */
+/** A lone `-` and negative numbers are not options. */
 export const looksLikeOption = (text: string): boolean => /^--?[a-z]/i.test(text);
 
 /** One word. An unknown option is refused, because `delete web --dry-run` must not delete anything. */
@@ -41,7 +41,7 @@ export const optional = <T>(grammar: Grammar<T>): Grammar<T | undefined> => ({
   usage: `[${grammar.usage}]`,
   read(reader, session) {
     if (!reader.done) return grammar.read(reader, session);
-    if (!reader.hasGap) hint(grammar, reader, session);
+    if (!reader.hasGap) recordCompletions(grammar, reader, session);
     reader.hasGap = true;
     return undefined;
   },
@@ -55,7 +55,7 @@ export const many = <T>(grammar: Grammar<T>, min: 0 | 1 = 0): Grammar<T[]> => ({
     const { at, expected } = reader;
     while (!reader.done || values.length < min) values.push(grammar.read(reader, session));
     const [known, given] = [expected.length, reader.words.slice(at).map(({ text }) => text)];
-    hint(grammar, reader, session);
+    recordCompletions(grammar, reader, session);
     expected.push(...expected.splice(known).map((expectation) => except(expectation, given)));
     return values;
   },
@@ -88,16 +88,16 @@ export const sequence = <T extends Record<string, unknown>>(
   },
 });
 
-/** Convert a grammar's result. @param make throws CibError for an invalid value */
-export const made = <A, B>(grammar: Grammar<A>, make: (value: A) => B): Grammar<B> => ({
+/** Convert a grammar's result. @param convert throws CibError for an invalid value */
+export const mapGrammar = <A, B>(grammar: Grammar<A>, convert: (value: A) => B): Grammar<B> => ({
   ...grammar,
-  read: (reader, session) => make(grammar.read(reader, session)),
+  read: (reader, session) => convert(grammar.read(reader, session)),
 });
 
 export const nothing: Grammar<undefined> = { usage: '', read: () => undefined };
 
 /** Record the completions of an optional grammar at the end of the line. */
-function hint(grammar: Grammar<unknown>, reader: Reader, session: Session): void {
+function recordCompletions(grammar: Grammar<unknown>, reader: Reader, session: Session): void {
   if (!reader.done) return;
   try {
     grammar.read(reader, session);

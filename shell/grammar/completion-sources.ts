@@ -10,7 +10,7 @@ export interface CompletionSources {
   /** Resources of any kind; `free` ones are in no group, clone or bundle. */
   resources(free?: boolean): readonly string[];
   /** The ids of the objects that match a predicate; for nodes, their names. */
-  idsWhere(wanted: (element: Element) => boolean): readonly string[];
+  idsWhere(predicate: (element: Element) => boolean): readonly string[];
   nodes(): readonly string[];
   /** Fence devices. */
   devices(): readonly string[];
@@ -18,7 +18,7 @@ export interface CompletionSources {
   nodeAttributes(set: 'instance_attributes' | 'utilization'): readonly string[];
   /** Tickets that constraints name. */
   tickets(): readonly string[];
-  /** Names of attributes of a kind of set: properties, meta attributes, operation attributes. */
+  /** The known attribute names for a set type: properties, meta attributes, operation attributes. */
   attributes(set: string): readonly Candidate[];
   /** Values an attribute may take, if they can be listed. */
   values(set: string, name: string): readonly Candidate[];

@@ -7,7 +7,7 @@ export interface Candidate {
   readonly about?: string;
   /** The word is incomplete (`name=`), so no space is appended. */
   readonly open?: boolean;
-  /** The rest of its description. */
+  /** The long description. */
   readonly detail?: string;
   /** Where a menu lists it: before the ordinary candidates, or after them. */
   readonly rank?: 'required' | 'rare' | 'keyword';
@@ -17,7 +17,10 @@ export interface Candidate {
 export interface Expectation {
   /** Placeholder, or the literal word. */
   readonly title: string;
-  /** The options that may stand in place of this argument. With `any`, it is free text that may look like one. */
+  /**
+   * The options that may stand in place of this argument. With `any`, the argument is free text and may start with a
+   * dash.
+   */
   readonly options?: readonly string[] | 'any';
   /** `partial` is the part of the word before the cursor. */
   readonly complete?: (sources: CompletionSources, partial: string) => readonly Candidate[];

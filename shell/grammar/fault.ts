@@ -21,7 +21,7 @@ export class SyntaxFault extends CibError {
   }
 }
 
-/** In the form that crmsh logs. */
+/** Format the message as crmsh does. */
 function describe(problem: string, words: readonly Word[], at: number, context: string): string {
   const near = words[at]?.text;
   const line = words.map(({ text }) => text).join(' ');

@@ -52,32 +52,36 @@ export const withOptions = <const Table extends OptionTable>(
   options: table,
   read(reader) {
     const values = new Map<string, string[]>();
-    const others: string[] = [];
+    const positionals: string[] = [];
     const { at } = reader;
     while (!reader.done) {
       const next = reader.next as string;
       if (next === '--') {
         reader.any(free('--'));
-        others.push(...reader.rest().map(({ text }) => text));
+        positionals.push(...reader.rest().map(({ text }) => text));
       } else if (next.startsWith('-') && next.length > 1) readOption(reader, table, values);
-      else if (words) others.push(reader.any(words));
+      else if (words) positionals.push(reader.any(words));
       else break;
     }
     for (const row of Object.values(table)) {
       if (!row.old) for (const flag of row.flags) reader.expect(literal(flag, row.summary));
     }
     if (words) reader.expect(words);
-    return { options: collected(table, values), words: others, line: reader.words.slice(at).map(({ text }) => text) };
+    return {
+      options: collectValues(table, values),
+      words: positionals,
+      line: reader.words.slice(at).map(({ text }) => text),
+    };
   },
 });
 
 function readOption(reader: Reader, table: OptionTable, values: Map<string, string[]>): void {
   const { at } = reader;
   const text = reader.any(free('<option>'));
-  const need = (flag: string) => rowFor(table, flag) ?? reader.fail(`Unknown option ${flag}`, at);
+  const requireOption = (flag: string) => rowFor(table, flag) ?? reader.fail(`Unknown option ${flag}`, at);
   if (text.startsWith('--')) {
     const [flag, ...rest] = text.split('=');
-    const [name, row] = need(flag as string);
+    const [name, row] = requireOption(flag as string);
     if (row.value === undefined && rest.length > 0) reader.fail(`${flag} takes no value`, at);
     storeValue(
       reader,
@@ -91,7 +95,7 @@ function readOption(reader: Reader, table: OptionTable, values: Map<string, stri
   // Short options can be combined, and the last may have its value attached.
   for (let letter = 1; letter < text.length; letter++) {
     const flag = `-${text[letter]}`;
-    const [name, row] = need(flag);
+    const [name, row] = requireOption(flag);
     const takesRest = row.value !== undefined && letter + 1 < text.length;
     storeValue(reader, name, row, { flag, attached: takesRest ? text.slice(letter + 1) : undefined }, values);
     if (takesRest) return;
@@ -103,8 +107,8 @@ function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefin
   const rows = Object.entries(table);
   const exact = rows.find(([, { flags }]) => flags.includes(flag));
   if (exact || !/^--./.test(flag)) return exact;
-  const near = rows.filter(([, { flags }]) => flags.some((each) => each.startsWith(flag)));
-  return near.length === 1 ? near[0] : undefined;
+  const prefixMatches = rows.filter(([, { flags }]) => flags.some((each) => each.startsWith(flag)));
+  return prefixMatches.length === 1 ? prefixMatches[0] : undefined;
 }
 
 /** @param attached value that came with the flag, in the same word */
@@ -129,7 +133,7 @@ function storeValue(
   values.set(name, many ? [...(values.get(name) ?? []), value] : [value]);
 }
 
-function collected<Table extends OptionTable>(
+function collectValues<Table extends OptionTable>(
   table: Table,
   values: ReadonlyMap<string, string[]>,
 ): GivenOptions<Table>['options'] {

@@ -6,7 +6,7 @@ import type { Word } from './words.js';
 const anchored = new WeakMap<RegExp, RegExp>();
 
 /** Anchor a pattern so that it matches a whole word. */
-function whole(pattern: RegExp): RegExp {
+function anchor(pattern: RegExp): RegExp {
   let found = anchored.get(pattern);
   if (!found) anchored.set(pattern, (found = new RegExp(`^(?:${pattern.source})$`, pattern.flags)));
   return found;
@@ -21,7 +21,7 @@ export class Reader {
   private end: number;
   /** The arguments that the grammar expected after the last word. */
   readonly expected: Expectation[] = [];
-  /** An optional argument was left out, so the next word cannot be one of those after it. */
+  /** An optional argument was omitted, so later arguments are not offered as completions. */
   hasGap = false;
 
   constructor(readonly words: readonly Word[]) {
@@ -58,7 +58,7 @@ export class Reader {
       this.expect(expectation);
       return undefined;
     }
-    const match = whole(pattern).exec(next) ?? undefined;
+    const match = anchor(pattern).exec(next) ?? undefined;
     if (match) this.position++;
     return match;
   }
@@ -100,7 +100,7 @@ export class Reader {
   /** Read a word from the end of the line, where some commands take an option. */
   takeLast(pattern: RegExp): RegExpExecArray | undefined {
     const last = this.end > this.position ? this.words[this.end - 1]?.text : undefined;
-    const match = last ? whole(pattern).exec(last) : null;
+    const match = last ? anchor(pattern).exec(last) : null;
     if (match) this.end--;
     return match ?? undefined;
   }

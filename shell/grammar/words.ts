@@ -70,10 +70,10 @@ const UNPRINTABLE = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /** @throws CibError if a quote is not closed, or there are characters that no configuration can hold */
 export function splitWords(line: string): Word[] {
-  const wrong = line.search(UNPRINTABLE);
-  if (wrong >= 0) {
-    const code = line.charCodeAt(wrong).toString(16).toUpperCase().padStart(4, '0');
-    throw new CibError('EINVAL', `invalid character U+${code}`, { column: wrong + 1 });
+  const invalidAt = line.search(UNPRINTABLE);
+  if (invalidAt >= 0) {
+    const code = line.charCodeAt(invalidAt).toString(16).toUpperCase().padStart(4, '0');
+    throw new CibError('EINVAL', `invalid character U+${code}`, { column: invalidAt + 1 });
   }
   const words = scanWords(line);
   const open = words.at(-1);
@@ -88,7 +88,7 @@ export interface LogicalLine {
   place(offset: number): { readonly line: number; readonly column: number };
 }
 
-/** Far above real configurations; the parsed words take much more memory than their text. */
+/** These limits bound memory use, since parsed words are much larger than their text. Real scripts are far smaller. */
 const MAX_SCRIPT_MIB = 32;
 const MAX_LINES = 500_000;
 const MAX_WORDS = 2_000_000;
@@ -124,7 +124,7 @@ export function logicalLines(text: string): LogicalLine[] {
   const found: LogicalLine[] = [];
   let parts: Part[] = [];
   const finish = () => {
-    const line = joined(parts);
+    const line = joinParts(parts);
     if (line.text !== '') found.push(line);
     parts = [];
   };
@@ -148,7 +148,7 @@ interface Part {
   readonly column: number;
 }
 
-function joined(parts: readonly Part[]): LogicalLine {
+function joinParts(parts: readonly Part[]): LogicalLine {
   const whole = parts.map(({ text }) => text).join('');
   const skipped = whole.length - whole.trimStart().length;
   return {

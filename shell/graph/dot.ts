@@ -37,13 +37,13 @@ function attributes(pairs: Readonly<Record<string, string>>): string {
  * orders as arrows, colocations as coloured lines, and locations as dashed lines to nodes or to their rules.
  */
 export function configurationGraph(workspace: Workspace, styles: Styles = STYLES): string {
-  const drawing = new Drawing(workspace, styles);
-  const lines = workspace.objects.flatMap(({ kind, element }) => drawing.object(kind.name, element));
+  const builder = new GraphBuilder(workspace, styles);
+  const lines = workspace.objects.flatMap(({ kind, element }) => builder.object(kind.name, element));
   const top = Object.entries(styles['.'] ?? {}).map(([name, value]) => `${name}=${quoted(value)};`);
   return `digraph G {\n${[...top, ...lines].map((line) => `  ${line}\n`).join('')}}\n`;
 }
 
-class Drawing {
+class GraphBuilder {
   constructor(
     private readonly workspace: Workspace,
     private readonly styles: Styles,
@@ -82,8 +82,8 @@ class Drawing {
     const resource = withTemplate(this.workspace, element);
     const [standard = '', type = ''] = [resource?.get('class'), resource?.get('type')];
     const agent = standard === 'ocf' || standard === 'stonith' ? type : `${standard}:${type}`;
-    const holder = HOLDERS[element.parent?.name ?? ''];
-    const kinds = ['primitive', `class:${standard}`, ...(holder ? [holder] : [])];
+    const wrapperStyle = WRAPPER_STYLES[element.parent?.name ?? ''];
+    const kinds = ['primitive', `class:${standard}`, ...(wrapperStyle ? [wrapperStyle] : [])];
     const template = element.get('template');
     const id = element.id ?? '';
     const edge = template === undefined ? [] : [this.edge(template, id, this.styles['template:edge'] ?? {})];
@@ -93,8 +93,8 @@ class Drawing {
   private group(element: Element): string[] {
     const id = element.id ?? '';
     const members = [...element.elements('primitive')];
-    const holder = HOLDERS[element.parent?.name ?? ''];
-    const style = this.style(['group', ...(holder ? [holder] : [])]);
+    const wrapperStyle = WRAPPER_STYLES[element.parent?.name ?? ''];
+    const style = this.style(['group', ...(wrapperStyle ? [wrapperStyle] : [])]);
     const inner = [
       ...Object.entries({ label: id, ...style }).map(([name, value]) => `${name}=${quoted(value)};`),
       ...members.flatMap((member) => this.primitive(member)),
@@ -108,12 +108,14 @@ class Drawing {
     const style = element.get('kind') === 'Optional' ? (this.styles['optional_set'] ?? {}) : {};
     const label = { ...(element.get('kind') ? { label: element.get('kind') as string } : {}), ...style };
     if (sets.length === 0) {
-      return [this.edge(this.first(element.get('first')), this.first(element.get('then')), label)];
+      return [
+        this.edge(this.firstPrimitiveId(element.get('first')), this.firstPrimitiveId(element.get('then')), label),
+      ];
     }
     const lines: string[] = [];
     let before: string[] = [];
     for (const set of sets) {
-      const ids = [...set.elements('resource_ref')].map((reference) => this.first(reference.id));
+      const ids = [...set.elements('resource_ref')].map((reference) => this.firstPrimitiveId(reference.id));
       const parallel = set.get('sequential') === 'false';
       const optional = set.get('require-all') === 'false' ? { ...label, ...this.styles['optional_set'] } : label;
       const heads = parallel ? ids : ids.slice(0, 1);
@@ -125,13 +127,13 @@ class Drawing {
     return lines;
   }
 
-  /** From each dependent resource to its primary. */
+  /** Draw an edge from each dependent resource to its primary. */
   private colocation(element: Element): string[] {
     const score = scoreLabel(element);
     const style = { ...this.styles['colocation'], ...(score.startsWith('-') && this.styles['colocation:negative']) };
     const edge = (dependent?: string, primary?: string, roles: (string | undefined)[] = []): string => {
       const label = [score, roles[0], roles[1] && `with ${roles[1]}`].filter(Boolean).join(' ');
-      return this.edge(this.first(dependent), this.first(primary), { label, ...style });
+      return this.edge(this.firstPrimitiveId(dependent), this.firstPrimitiveId(primary), { label, ...style });
     };
     const sets = element.elements('resource_set').map((set) => ({
       ids: set.elements('resource_ref').map(({ id }) => id),
@@ -142,7 +144,7 @@ class Drawing {
       return [
         edge(element.get('rsc'), element.get('with-rsc'), [element.get('rsc-role'), element.get('with-rsc-role')]),
       ];
-    // A member depends on the one before it, but a set on the one after it.
+    // Within a set, each member depends on the previous member. Each set depends on the next set.
     return sets.flatMap(({ ids, isSequential, role }, at) => {
       const next = sets[at + 1];
       const primaries = next?.ids.slice(next.isSequential ? -1 : 0) ?? [];
@@ -158,7 +160,7 @@ class Drawing {
   private location(element: Element): string[] {
     const pattern = element.get('rsc-pattern');
     const ids = [...element.walk()].flatMap((each) => (each.name === 'resource_ref' ? each.id : each.get('rsc')) ?? []);
-    const targets = pattern === undefined ? ids.map((id) => this.first(id)) : [`/${pattern}/`];
+    const targets = pattern === undefined ? ids.map((id) => this.firstPrimitiveId(id)) : [`/${pattern}/`];
     return (element.has('node') ? [element] : element.elements('rule')).flatMap((source, at) => {
       const [expression, other] = source.elements();
       const named = !other && expression?.get('attribute') === '#uname' && expression.get('operation') === 'eq';
@@ -179,14 +181,14 @@ class Drawing {
   }
 
   /** A resource is drawn as the first primitive in it. */
-  private first(id = ''): string {
+  private firstPrimitiveId(id = ''): string {
     const element = this.workspace.findResource(id)?.element;
     const inner = element && [...element.walk()].find(({ name }) => name === 'primitive');
     return inner?.id ?? id;
   }
 }
 
-const HOLDERS: Readonly<Record<string, string>> = { clone: 'clone', master: 'ms', bundle: 'bundle' };
+const WRAPPER_STYLES: Readonly<Record<string, string>> = { clone: 'clone', master: 'ms', bundle: 'bundle' };
 
 const scoreLabel = (element: Element): string =>
   (element.get('score') ?? element.get('score-attribute') ?? '').replace('INFINITY', 'inf');

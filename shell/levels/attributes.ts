@@ -24,10 +24,10 @@ interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | '
   readonly lines: Readonly<Record<string, ToolLine>>;
 }
 
-/** `NAME OWNER set ATTRIBUTE VALUE`, `NAME OWNER show ATTRIBUTE`, and so on: done by one of our tools. */
+/** `NAME OWNER set ATTRIBUTE VALUE`, `NAME OWNER show ATTRIBUTE`, and so on, delegated to a CLI tool. */
 export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, ...about }: AttributeCommand): Command {
   const actions = Object.keys(lines);
-  const others = actions.filter((action) => action !== 'set').join('|');
+  const otherActions = actions.filter((action) => action !== 'set').join('|');
   const named = sequence({
     id: word(owner),
     action: word(oneOf(`{${actions.join('|')}}`, actions)),
@@ -37,7 +37,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
     ...about,
     output: ATTRIBUTE_OUTPUT,
     grammar: {
-      usage: `${owner.title} set ${attribute.title} <value> | ${owner.title} {${others}} ${attribute.title}`,
+      usage: `${owner.title} set ${attribute.title} <value> | ${owner.title} {${otherActions}} ${attribute.title}`,
       read(reader, session) {
         const given = named.read(reader, session);
         const values: Expectation = {
@@ -48,11 +48,11 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         return { ...given, value: optional(word(values)).read(reader, session) };
       },
     },
-    async run(given: Given, session: Session): Promise<CommandResult | undefined> {
-      const { id, action, name, value } = split(given);
+    async run(given: AttributeArguments, session: Session): Promise<CommandResult | undefined> {
+      const { id, action, name, value } = splitAssignment(given);
       const line = new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
-      const problem = hasTwoValues ? `Too many arguments to ${action}` : problemWith(action, line, value);
+      const problem = hasTwoValues ? `Too many arguments to ${action}` : usageProblem(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
       if (MASK.test(value ?? '')) {
         throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
@@ -81,39 +81,43 @@ export async function attributeFrom(
 ): Promise<CommandResult> {
   const { status, elements, errorOutput } = await askTool(session, tool, args);
   for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
-  const value = status === 0 ? valueIn(elements) : undefined;
+  const value = status === 0 ? extractValue(elements) : undefined;
   const known = name ?? elements[0]?.get('name');
   return { failed: status !== 0, ...(value === undefined ? {} : { value: { name: known, value } }) };
 }
 
 /** Extract the value from the XML of crm_resource, crm_attribute or cibsecret. */
-function valueIn([first]: readonly Element[]): string | undefined {
+function extractValue([first]: readonly Element[]): string | undefined {
   if (first?.name === 'attribute') return first.get('value');
   const place = first?.name === 'list' ? first.child('item') : first?.name === 'secret' ? first : undefined;
   const [text] = place?.children ?? [];
   return text?.kind === 'text' ? text.text : undefined;
 }
 
-interface Given {
+interface AttributeArguments {
   readonly id: string;
   readonly action: string;
   readonly attribute: string;
   readonly value: string | undefined;
 }
 
-/** `name=value` is taken as two words. */
-function split({ id, action, attribute, value }: Given) {
+/** Accept `name=value` in place of `name value`. */
+function splitAssignment({ id, action, attribute, value }: AttributeArguments) {
   const pair = /^([\w.#-]+)=(.+)$/s.exec(attribute);
   return pair ? { id, action, name: pair[1] as string, value: pair[2] } : { id, action, name: attribute, value };
 }
 
-function problemWith(action: string, line: ToolLine | undefined, value: string | undefined): string | undefined {
+function usageProblem(action: string, line: ToolLine | undefined, value: string | undefined): string | undefined {
   if (!line) return `'${action}'`;
   if (action === 'set') return value === undefined ? 'Missing value argument to set' : undefined;
   return value === undefined ? undefined : `Too many arguments to ${action}`;
 }
 
-export function badUsage(name: string, { id, action, attribute, value }: Given, problem: string): CommandResult {
+export function badUsage(
+  name: string,
+  { id, action, attribute, value }: AttributeArguments,
+  problem: string,
+): CommandResult {
   const words = [id, action, attribute, ...(value === undefined ? [] : [value])].join(' ');
   return { messages: [{ level: 'error', text: `Bad usage: ${problem}, command: '${name} ${words}'` }], failed: true };
 }

@@ -32,11 +32,11 @@ const OPPOSITES: Readonly<Record<string, string>> = {
 
 export function commitWords(reader: Reader, session: Session, allowed: readonly string[]): CommitWords {
   const words: CommitWords = { force: session.options.force };
-  let open = allowed;
+  let remaining = allowed;
   for (;;) {
-    const word = reader.keyword(...open);
+    const word = reader.keyword(...remaining);
     if (word === undefined) return words;
-    open = open.filter((other) => other !== word && other !== OPPOSITES[word]);
+    remaining = remaining.filter((other) => other !== word && other !== OPPOSITES[word]);
     if (word === 'force') words.force = true;
     else if (word === 'mine' || word === 'theirs') words.prefer = word;
     else if (word === 'merge' || word === 'replace') words.mode = word;
@@ -50,7 +50,10 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
   }
 }
 
-/** Warns of a comment that will not be recorded. @throws CibError if the commit could not be rolled back */
+/**
+ * Warns of a comment that will not be recorded.
+ * @throws CibError if `confirm` is requested but rollback is unavailable
+ */
 export async function checkCommitWords(session: Session, client: CibClient, words: CommitWords): Promise<void> {
   const { confirmWithin, note } = words;
   const inShadow = (hint: string): string => (client.backend === 'shadow' ? `; ${hint}` : '');
@@ -68,7 +71,7 @@ export async function checkCommitWords(session: Session, client: CibClient, word
   if (noComment) session.say('warning', noComment + inShadow('give it to `cib commit`'));
 }
 
-export function sayDeadline(session: Session, { confirmWithin }: CommitWords): void {
+export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {
   if (confirmWithin === undefined) return;
   const unit = confirmWithin === MINUTE_MS ? 'minute' : 'minutes';
   session.say('info', `will be rolled back in ${confirmWithin / MINUTE_MS} ${unit} unless you \`confirm\``);

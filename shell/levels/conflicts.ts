@@ -19,7 +19,10 @@ import { editExcerpt } from './external-editor.js';
 const VERSIONS = ['base', 'mine', 'theirs'] as const;
 type Version = (typeof VERSIONS)[number];
 
-/** Two creations of one name are different objects, so a side's own element takes precedence over the owner. */
+/**
+ * The conflicting object in one version. Prefers that version's own element to the conflict's owner, because both
+ * sides may have created different objects with the same name.
+ */
 function objectIn(conflict: Conflict, version: Version): ConfiguredObject | undefined {
   const side = conflict[version];
   const element = typeof side === 'object' && 'kind' in side ? side : conflict.owners[version];
@@ -50,12 +53,12 @@ function versionLines(conflict: Conflict, secret: RegExp | undefined): string[] 
     return object && statementsOf(object, secret);
   });
   if (versions.every((statements) => statements === undefined)) return [];
-  const isAlone = versions.filter(Boolean).length === 1;
+  const hasOneVersion = versions.filter(Boolean).length === 1;
   const differing = (statement: readonly string[], at: number): string[] => {
     const counterparts = versions.flatMap((statements) =>
       statements ? [at === 0 ? statements[0] : statements.find(([first]) => first === statement[0])] : [],
     );
-    const isCommon = (line: string): boolean => !isAlone && counterparts.every((lines) => lines?.includes(line));
+    const isCommon = (line: string): boolean => !hasOneVersion && counterparts.every((lines) => lines?.includes(line));
     if (at > 0 && statement.every(isCommon)) return [];
     return statement.filter((line, row) => row === 0 || !isCommon(line));
   };
@@ -79,13 +82,16 @@ export function chooserFor(session: Session, secret: RegExp | undefined): Choose
 
 function ask(session: Session, question: Question, secret: RegExp | undefined): Promise<Side | 'edit' | undefined> {
   const { conflict } = question;
-  const lostWith = (winner: Side, whose: string, side: ConflictValue): string[] =>
+  const discardWarnings = (winner: Side, whose: string, side: ConflictValue): string[] =>
     question.discards[winner].map(({ subject, text }) => {
       const value = subject === conflict.subject ? valueText(conflict, side, secret) : undefined;
       const isSetting = value !== undefined && conflict.element.name === 'nvpair';
       return `Keeping ${winner} discards ${whose} change: ${isSetting ? `${subject}=${value}` : text}`;
     });
-  const discards = [...lostWith('mine', 'their', conflict.theirs), ...lostWith('theirs', 'your', conflict.mine)];
+  const discards = [
+    ...discardWarnings('mine', 'their', conflict.theirs),
+    ...discardWarnings('theirs', 'your', conflict.mine),
+  ];
   const lines = [...conflictLines(question, secret), ...discards];
   session.narrate(`${session.console.paint.state.warn('Conflict')} in ${lines.join('\n')}\n`);
   return session.console.runInTerminal && enclosingObject(question.conflict.element)

@@ -15,11 +15,11 @@ export interface DescribedObject {
 }
 
 /** A configuration in structured output. */
-export interface Described {
+export interface DescribedConfiguration {
   readonly objects: readonly DescribedObject[];
 }
 
-/** The shape of `Described`. */
+/** The shape of `DescribedConfiguration`. */
 export const CONFIGURATION: Shape = object({
   objects: list(
     'object',
@@ -33,11 +33,11 @@ export const CONFIGURATION: Shape = object({
 });
 
 /** @param secret names of attributes whose values are not shown */
-export const described = (
+export const describeObjects = (
   printer: ConfigurationPrinter,
   objects: readonly ConfiguredObject[],
   secret?: RegExp,
-): Described => ({
+): DescribedConfiguration => ({
   objects: objects.map((object) => {
     const element = maskedCopy(object.element, secret);
     return { id: object.id, kind: object.kind.name, text: printer.text(object), definition: new Elements([element]) };
@@ -45,10 +45,10 @@ export const described = (
 });
 
 /** A whole CIB as a single XML object. */
-export const describedCib = (cib: Element, text: string): Described => ({
+export const describeCib = (cib: Element, text: string): DescribedConfiguration => ({
   objects: [{ id: 'cib', kind: 'xml', text, definition: new Elements([cib]) }],
 });
 
 /** The XML rendering: the CIB elements themselves. */
-export const definitions = ({ objects }: Described): Element[] =>
+export const definitions = ({ objects }: DescribedConfiguration): Element[] =>
   objects.flatMap(({ definition }) => definition.list.map((element) => element.clone()));

@@ -6,7 +6,7 @@ import type { Session } from '../session.js';
 import { exposureFinder } from './schedule.js';
 
 /**
- * Change the configuration and commit at once. If edits are already staged, the change joins them instead.
+ * Change the configuration and commit at once. If edits are already staged, the change is only staged too.
  * @param change asks any questions and makes the change; returns false on failure
  * @returns whether it succeeded
  */
@@ -23,7 +23,7 @@ export async function editNow(
   try {
     return (await change(workspace)) && (await write(session, workspace));
   } finally {
-    // Half of a failed change must not stay staged.
+    // Discard any partial edits of a failed change.
     session.dropWorkspace();
   }
 }

@@ -35,8 +35,8 @@ const asHints = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => text.split('\n')).map((line) => `${HINT}${line}`.trimEnd());
 
 async function editUntilValid(session: Session, excerpt: Excerpt, file: string, preface: readonly string[]) {
-  const own = new Set(excerpt.text.split('\n'));
-  const isHint = (line: string): boolean => line.startsWith(HINT.trimEnd()) && !own.has(line);
+  const originalLines = new Set(excerpt.text.split('\n'));
+  const isHint = (line: string): boolean => line.startsWith(HINT.trimEnd()) && !originalLines.has(line);
   const heading = asHints(preface);
   let lines = excerpt.text.split('\n');
   let error: CibError | undefined;

@@ -5,10 +5,10 @@ import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
 const RESOURCES = new Set(['primitive', 'group', 'clone']);
-const PREFERENCE = 'cli-prefer-';
+const MOVE_CONSTRAINT_PREFIX = 'cli-prefer-';
 
 /** An attribute of a resource or node that a wider maintenance setting supersedes. */
-export interface Redundant {
+export interface RedundantSetting {
   readonly id: string;
   readonly set: 'meta_attributes' | 'instance_attributes';
   readonly name: string;
@@ -16,45 +16,46 @@ export interface Redundant {
 
 /**
  * The `maintenance` and `is-managed` attributes that the user agrees to remove. Covers all resources except those moved
- * away from `nodes`, and with `ofNodes` the nodes too.
+ * away from `nodes`, and with `includeNodes` the nodes too.
  */
 export async function redundantMaintenance(
   session: Session,
   workspace: Workspace,
   nodes: readonly string[],
-  ofNodes = false,
-): Promise<Redundant[]> {
+  includeNodes = false,
+): Promise<RedundantSetting[]> {
   const policy = (await session.preferences()).get('core.manage_children');
-  const wanted = async (question: string) => policy === 'always' || (policy === 'ask' && (await session.ask(question)));
+  const confirmRemoval = async (question: string) =>
+    policy === 'always' || (policy === 'ask' && (await session.ask(question)));
   const locations = workspace.objects.filter(({ element }) => element.name === 'rsc_location');
   const elsewhere = new Set(
     locations
       .filter(({ element }) => !nodes.includes(element.get('node') ?? ''))
-      .map(({ id }) => id.replace(PREFERENCE, '')),
+      .map(({ id }) => id.replace(MOVE_CONSTRAINT_PREFIX, '')),
   );
-  const found: Redundant[] = [];
+  const found: RedundantSetting[] = [];
   for (const { element, id } of workspace.objects) {
     if (!RESOURCES.has(element.name) || elsewhere.has(id)) continue;
     const set = 'meta_attributes';
     const question = `'maintenance' attribute already exists in ${id}. Remove it?`;
-    if (has(element, 'maintenance') && (await wanted(question))) found.push({ id, set, name: 'maintenance' });
+    if (has(element, 'maintenance') && (await confirmRemoval(question))) found.push({ id, set, name: 'maintenance' });
     const conflict = `'is-managed' conflicts with 'maintenance' in ${id}. Remove it?`;
-    if (has(element, 'is-managed') && (await wanted(conflict))) found.push({ id, set, name: 'is-managed' });
+    if (has(element, 'is-managed') && (await confirmRemoval(conflict))) found.push({ id, set, name: 'is-managed' });
   }
-  for (const { element, id } of ofNodes ? workspace.objects : []) {
+  for (const { element, id } of includeNodes ? workspace.objects : []) {
     const set = 'instance_attributes';
     if (element.name !== 'node' || !has(element, 'maintenance', set)) continue;
     const question = `'maintenance' attribute already exists in ${element.get('uname') ?? id}. Remove it?`;
-    if (await wanted(question)) found.push({ id, set, name: 'maintenance' });
+    if (await confirmRemoval(question)) found.push({ id, set, name: 'maintenance' });
   }
   return found;
 }
 
-const has = (element: Element, name: string, set?: Redundant['set']): boolean =>
+const has = (element: Element, name: string, set?: RedundantSetting['set']): boolean =>
   ownPairs(element, name, set).length > 0;
 
 /** @returns the ids of the changed objects */
-export function clearRedundant(editor: ConfigurationEditor, redundant: readonly Redundant[]): string[] {
+export function clearRedundant(editor: ConfigurationEditor, redundant: readonly RedundantSetting[]): string[] {
   for (const { id, set, name } of redundant) {
     const found = set === 'instance_attributes' ? editor.findNode(id) : editor.findResource(id);
     if (!found) continue;

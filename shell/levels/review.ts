@@ -1,4 +1,4 @@
-/** The shell's part in a commit: it shows findings, impact and conflicts, and asks about them. */
+/** Interactive commit review: shows findings, impact and conflicts, and prompts the user. */
 import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CommitRequest } from '../../lib/editing/commit/commit.js';
@@ -36,25 +36,25 @@ export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<Comm
 export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   /** The user has accepted whatever the change interrupts. */
   readonly agreed?: boolean | undefined;
-  /** A script gets the impact too, on stderr. */
+  /** Print the impact on stderr when there is no prompt. */
   readonly logsImpact?: boolean;
   /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
   readonly isShadow?: boolean;
 }
 
 export async function reviewerFor(session: Session, options: ReviewOptions): Promise<Reviewer> {
-  const asks = isInteractive(session, options) && !options.agreed;
-  const logs = options.logsImpact === true && !session.options.regression;
+  const shouldAsk = isInteractive(session, options) && !options.agreed;
+  const shouldLog = options.logsImpact === true && !session.options.regression;
   return {
     checks: await checkSettings(session),
     removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
     now: session.now,
     verified: (verdict) => reviewVerdict(session, verdict, options.force),
     test: await testGateFor(session, options.test),
-    findExposures: asks ? exposureFinder(session) : undefined,
-    planned: asks
+    findExposures: shouldAsk ? exposureFinder(session) : undefined,
+    planned: shouldAsk
       ? (impact) => confirmImpact(session, impact, options)
-      : logs
+      : shouldLog
         ? (impact) => log(session, impact)
         : undefined,
   };
@@ -90,18 +90,18 @@ function log(session: Session, impact: Impact): void {
   else session.console.err(impactText(impact));
 }
 
-/** @param line the command that `mine` or `theirs` can follow */
+/** @param line the command line to suggest, with `mine` or `theirs` appended */
 export async function conflictPolicy(
   session: Session,
   line: string,
   prefer: Side | undefined,
 ): Promise<ConflictPolicy> {
   const secret = await secretNames(session);
-  const shown = () => import('./conflicts.js');
+  const loadConflicts = () => import('./conflicts.js');
   return {
     prefer,
-    chooser: session.canChoose ? (await shown()).chooserFor(session, secret) : undefined,
-    describe: async (conflict) => (await shown()).conflictLines(conflict, secret),
+    chooser: session.canChoose ? (await loadConflicts()).chooserFor(session, secret) : undefined,
+    describe: async (conflict) => (await loadConflicts()).conflictLines(conflict, secret),
     secret,
     advice: `resolve with \`${line} mine\` or \`${line} theirs\`, or on a terminal one by one`,
   };

@@ -6,18 +6,18 @@ import type { PlacedDraft } from '../../lib/editing/objects.js';
 import type { Session } from '../session.js';
 
 /**
- * Names of attributes whose values are not shown: those that a command names, otherwise the built-in ones and those
- * of the user's options. Undefined if that option is empty.
+ * A pattern for the names of attributes to mask. Uses the `given` globs if there are any, otherwise the built-in
+ * names plus `core.obscure_pattern`. Undefined if no globs are given and that option is empty.
  */
 export async function secretNames(session: Session, given: readonly string[] = []): Promise<RegExp | undefined> {
-  const usual = (await session.preferences()).get('core.obscure_pattern').split(/[\s|]+/);
-  const patterns = (given.length > 0 ? given : usual).filter((pattern) => pattern !== '');
+  const configured = (await session.preferences()).get('core.obscure_pattern').split(/[\s|]+/);
+  const patterns = (given.length > 0 ? given : configured).filter((pattern) => pattern !== '');
   if (patterns.length === 0) return undefined;
   if (given.length === 0) return secretNamesWith(patterns.map(glob));
   return new RegExp(patterns.map((pattern) => glob(pattern).source).join('|'));
 }
 
-/** On a snapshot, the passwords in a file count as the masked ones. */
+/** A snapshot's passwords are masked, so mask them in the drafts too. Otherwise they would appear as changes. */
 export async function maskAsInSnapshot({ env }: Session, cib: Element, drafts: readonly PlacedDraft[]): Promise<void> {
   if (!snapshotAgents(env)) return;
   const { keepMasks } = await import('../../lib/editing/masked-cib.js');

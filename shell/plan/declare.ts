@@ -20,7 +20,7 @@ export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], pa
 }
 
 /**
- * As `update`, but nodes stay, and the agents' state is neither deleted, changed nor revived.
+ * As `update`, but never deletes nodes, and never deletes, changes or recreates agent-maintained state.
  * @returns names of the constraints and attributes whose current values override the drafts
  */
 export function updateKeepingState(
@@ -37,7 +37,8 @@ export function updateKeepingState(
   const emptied = omitted
     .filter(({ kind, element }) => kind === PROPERTY && hasMaintained(element, ownerOf))
     .map(({ kind, element }) => ({ kind, element: element.cloneShallow(), line: 0 }));
-  // A resource that is restored from a file has no newer state than the file's.
+  // Ignore the file's agent constraints on existing resources. Keep them for a resource being restored, which has no
+  // newer state.
   const outdated = drafts.filter(({ element }) => isAgentConstraint(element) && before.find(element.get('rsc') ?? ''));
   update(
     workspace,

@@ -1,4 +1,4 @@
-/** State that the cluster and its agents keep in the configuration. A file has outdated values of it, or none. */
+/** State that the cluster and its agents keep in the configuration. In a saved file, this state is stale or missing. */
 
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
@@ -54,8 +54,8 @@ export const isAgentConstraint = ({ name, id }: Element): boolean =>
 
 /**
  * - `agent`: the file's value is ignored
- * - `cluster`: the same, unless the cluster has none
- * - `shared`: kept unless the file sets it
+ * - `cluster`: the file's value is used only if the cluster has no value
+ * - `shared`: the current value is kept unless the file sets the attribute
  */
 type Owner = 'agent' | 'cluster' | 'shared';
 
@@ -109,11 +109,11 @@ export const hasMaintained = (object: Element, ownerOf: Ownership): boolean => p
 
 /**
  * Carry the maintained attributes of an object over to its new version.
- * @returns the names of those in which the new version differed
+ * @returns the names of the attributes that had to be corrected in the new version
  */
-export function keepMaintained(current: Element, wanted: Element, ownerOf: Ownership): string[] {
+export function keepMaintained(current: Element, desired: Element, ownerOf: Ownership): string[] {
   const keyOf = (pair: Element): string => `${pair.parent?.name} ${nameOf(pair)}`;
-  const [present, declared] = [pairsIn(current), pairsIn(wanted)];
+  const [present, declared] = [pairsIn(current), pairsIn(desired)];
   const presentValues = new Map<string, (string | undefined)[]>();
   for (const pair of present) addTo(presentValues, keyOf(pair), pair.get('value'));
   const declaredKeys = new Set(declared.map(keyOf));
@@ -130,7 +130,7 @@ export function keepMaintained(current: Element, wanted: Element, ownerOf: Owner
   for (const pair of present.filter(ownerOf)) {
     if (declaredKeys.has(keyOf(pair))) continue;
     const set = pair.parent as Element;
-    const target = set === current ? wanted : (wanted.child(set.name, set.id) ?? wanted.append(set.cloneShallow()));
+    const target = set === current ? desired : (desired.child(set.name, set.id) ?? desired.append(set.cloneShallow()));
     kept.push(target.append(pair.clone()));
   }
   return kept.map(nameOf);

@@ -33,27 +33,27 @@ export const PLANNED_CHANGE: Shape = object({
   lines: list('line', text(), 'Removed (-) and added (+) lines'),
 });
 
-/** The shortest diff costs the square of its length, so a longer one is approximated. */
+/** Computing a minimal diff takes quadratic time, so diffs longer than this are approximated. */
 const MAX_DIFF_LINES = 200;
 
 /** The lines that only one side has; all lines if the common ones were reordered. */
-function roughDiff(was: readonly string[], is: readonly string[]) {
-  const [old, current] = [new Set(was), new Set(is)];
+function roughDiff(previous: readonly string[], next: readonly string[]) {
+  const [old, current] = [new Set(previous), new Set(next)];
   const isOrdered = sameOrder(
-    was.filter((line) => current.has(line)),
-    is.filter((line) => old.has(line)),
+    previous.filter((line) => current.has(line)),
+    next.filter((line) => old.has(line)),
   );
   return [
-    { added: false, removed: true, value: was.filter((line) => !isOrdered || !current.has(line)) },
-    { added: true, removed: false, value: is.filter((line) => !isOrdered || !old.has(line)) },
+    { added: false, removed: true, value: previous.filter((line) => !isOrdered || !current.has(line)) },
+    { added: true, removed: false, value: next.filter((line) => !isOrdered || !old.has(line)) },
   ];
 }
 
 /** How a configuration differs from another, object by object, in the order of `show`. */
 export async function planOf(before: Element, after: Element, secret?: RegExp): Promise<PlannedChange[]> {
   const { diffArrays } = await import('diff');
-  const changedLines = (was: string[], is: string[]): string[] => {
-    const parts = diffArrays(was, is, { maxEditLength: MAX_DIFF_LINES }) ?? roughDiff(was, is);
+  const changedLines = (previous: string[], next: string[]): string[] => {
+    const parts = diffArrays(previous, next, { maxEditLength: MAX_DIFF_LINES }) ?? roughDiff(previous, next);
     return parts.flatMap(({ added, removed, value }) =>
       added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
     );
@@ -66,36 +66,41 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
     current.objects.some((each) => !known.has(objectKey(each)));
   const changes = isRenamePossible ? (await import('../../lib/editing/changes.js')).changedObjects(before, after) : [];
   const renames = renamesAmong(changes, known, kept);
-  // A reference that follows a rename is no change of its own.
+  // Do not report objects whose only change is an updated reference to a renamed object.
   const changedKeys = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;
   const renamed = new Set(renames.values());
-  const gone = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
-  const planned = ({ kind, id }: ConfiguredObject, was: string | undefined, is: string | undefined): PlannedChange => ({
-    change: was === undefined ? 'create' : is === undefined ? 'delete' : 'update',
+  const deleted = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
+  const planned = (
+    { kind, id }: ConfiguredObject,
+    previous: string | undefined,
+    next: string | undefined,
+  ): PlannedChange => ({
+    change: previous === undefined ? 'create' : next === undefined ? 'delete' : 'update',
     kind: kind.name,
     id,
-    ...(was === undefined ? {} : { before: was }),
-    ...(is === undefined ? {} : { after: is }),
-    lines: changedLines(linesOf(was), linesOf(is)),
+    ...(previous === undefined ? {} : { before: previous }),
+    ...(next === undefined ? {} : { after: next }),
+    lines: changedLines(linesOf(previous), linesOf(next)),
   });
   return [
-    ...gone.map((object) => planned(object, old.text(object), undefined)),
+    ...deleted.map((object) => planned(object, old.text(object), undefined)),
     ...current.sorted().flatMap((object): PlannedChange[] => {
       const former = renames.get(objectKey(object));
       if (former) return [{ ...planned(object, old.text(former), current.text(object)), renamedFrom: former.id }];
-      const was = known.get(objectKey(object));
-      if (was && (equal(was.element, object.element) || changedKeys?.has(objectKey(object)) === false)) return [];
-      const [earlier, text] = [was && old.text(was), current.text(object)];
+      const previous = known.get(objectKey(object));
+      if (previous && (equal(previous.element, object.element) || changedKeys?.has(objectKey(object)) === false))
+        return [];
+      const [earlier, text] = [previous && old.text(previous), current.text(object)];
       const change = planned(object, earlier, text);
-      const masked = was && secret ? changedSecrets(was, object, secret) : [];
+      const masked = previous && secret ? changedSecrets(previous, object, secret) : [];
       return earlier === text && masked.length === 0 ? [] : [{ ...change, lines: [...change.lines, ...masked] }];
     }),
     ...current.competingSets.flatMap((sets) => reordering(old, sets)),
   ];
 }
 
-/** A line for each new value that the mask hides. */
-function changedSecrets(was: ConfiguredObject, is: ConfiguredObject, secret: RegExp): string[] {
+/** One line per changed secret, since masking hides these changes from the diff. */
+function changedSecrets(previous: ConfiguredObject, next: ConfiguredObject, secret: RegExp): string[] {
   const valuesIn = (object: Element): Map<string, string> => {
     const values = new Map<string, string>();
     for (const { element, attribute, name, value } of secretFields(object, secret)) {
@@ -105,21 +110,21 @@ function changedSecrets(was: ConfiguredObject, is: ConfiguredObject, secret: Reg
     }
     return values;
   };
-  const earlier = valuesIn(was.element);
-  return [...valuesIn(is.element)].flatMap(([name, value]) =>
+  const earlier = valuesIn(previous.element);
+  return [...valuesIn(next.element)].flatMap(([name, value]) =>
     (earlier.get(name) ?? value) === value ? [] : `+ # ${name} has a new value`,
   );
 }
 
-/** A new order of option sets changes which value counts, although no statement differs. */
+/** Report reordered option sets: their order decides which value takes precedence, even if no statement changed. */
 function reordering(old: ConfigurationPrinter, sets: readonly ConfiguredObject[]): PlannedChange[] {
   const idsIn = (objects: readonly ConfiguredObject[], others: readonly ConfiguredObject[]): string[] => {
     const keys = new Set(others.map(objectKey));
     return objects.filter((object) => keys.has(objectKey(object))).map(({ id }) => id);
   };
-  const [was, is] = [idsIn(old.objects, sets), idsIn(sets, old.objects)];
-  const id = is.find((each, at) => each !== was[at]);
-  const lines = [`- # order of the sets: ${was.join(' ')}`, `+ # order of the sets: ${is.join(' ')}`];
+  const [previous, next] = [idsIn(old.objects, sets), idsIn(sets, old.objects)];
+  const id = next.find((each, at) => each !== previous[at]);
+  const lines = [`- # order of the sets: ${previous.join(' ')}`, `+ # order of the sets: ${next.join(' ')}`];
   return id === undefined ? [] : [{ change: 'update', kind: (sets[0] as ConfiguredObject).kind.name, id, lines }];
 }
 
@@ -140,7 +145,7 @@ function renamesAmong(
 /** Split into lines without continuation backslashes, which would make unchanged lines differ. */
 const linesOf = (text: string | undefined): string[] => text?.split(/ \\\n|\n/) ?? [];
 
-/** A created or deleted object is its statement, marked + or -. A changed one has a heading above its lines. */
+/** Print a created or deleted object as its statement marked + or -, and a changed object as a heading and a diff. */
 export function planText(changes: readonly PlannedChange[], { state, id: heading }: Paint = PLAIN): string {
   const colored = (line: string): string => (line.trimStart().startsWith('+') ? state.ok(line) : state.error(line));
   return changes
@@ -161,8 +166,8 @@ function withoutNames(lines: readonly string[], kind: string, ids: ReadonlySet<s
     const isFirst = keyword === kind && ids.has(id);
     return { mark: line[0], text: isFirst ? rest : line.slice(2).trimStart(), isFirst };
   });
-  const [was, is] = parts.filter(({ isFirst }) => isFirst);
-  const isSame = was !== undefined && was.text === is?.text;
+  const [previous, next] = parts.filter(({ isFirst }) => isFirst);
+  const isSame = previous !== undefined && previous.text === next?.text;
   return parts
     .filter(({ text, isFirst }) => text !== '' && !(isFirst && isSame))
     .map(({ mark, text }) => `${mark} ${text}`);

@@ -44,31 +44,32 @@ export function defaultOf({ kind, value, values = [], variable, part }: Preferen
 
 /** @throws CibError `EINVAL` if the option cannot have this value */
 export function checkValue({ kind, values = [] }: Preference, value: string, env: Environment): void {
-  const wrong = (text: string) => {
+  const reject = (text: string) => {
     throw new CibError('EINVAL', text);
   };
   switch (kind) {
     case 'boolean':
-      if (!isBoolean(value)) wrong(`Not a boolean: ${value} (try one of: ${BOOLEANS.join(', ')})`);
+      if (!isBoolean(value)) reject(`Not a boolean: ${value} (try one of: ${BOOLEANS.join(', ')})`);
       break;
     case 'choice':
-      if (!values.includes(value)) wrong(`${value} not in ${values.join(', ')}`);
+      if (!values.includes(value)) reject(`${value} not in ${values.join(', ')}`);
       break;
     case 'choices':
-      if (value.split(',').some((part) => !values.includes(part.trim()))) wrong(`${value} not in ${values.join(', ')}`);
+      if (value.split(',').some((part) => !values.includes(part.trim())))
+        reject(`${value} not in ${values.join(', ')}`);
       break;
     case 'program':
       if (!findProgram(value.split(' ')[0] ?? '', env, SYSTEM_DIRECTORIES))
-        wrong(`${value} does not exist or is not a program`);
+        reject(`${value} does not exist or is not a program`);
       break;
     case 'directory':
-      if (!statSync(value, { throwIfNoEntry: false })?.isDirectory()) wrong(`Directory not found: ${value}`);
+      if (!statSync(value, { throwIfNoEntry: false })?.isDirectory()) reject(`Directory not found: ${value}`);
       break;
     case 'color':
-      if (value.split(' ').some((part) => !values.includes(part))) wrong(`Invalid color ${value}`);
+      if (value.split(' ').some((part) => !values.includes(part))) reject(`Invalid color ${value}`);
       break;
     case 'seconds':
-      if (!/^[1-9]\d*$/.test(value)) wrong(`Invalid timeout '${value}': expected a positive number of seconds`);
+      if (!/^[1-9]\d*$/.test(value)) reject(`Invalid timeout '${value}': expected a positive number of seconds`);
       break;
     case 'string':
   }

@@ -31,7 +31,7 @@ const directory = (name: string, value: string, summary: string): Preference => 
   value,
   summary,
 });
-const ofNode = (name: string, part: keyof NodeDirectories, summary: string): Preference => ({
+const nodeDirectory = (name: string, part: keyof NodeDirectories, summary: string): Preference => ({
   ...directory(name, nodeDirectories({})[part], summary),
   part,
 });
@@ -98,13 +98,13 @@ const CORE: readonly Preference[] = [
 
 const PATHS: readonly Preference[] = [
   directory('path.sharedir', '/usr/share/crmsh', 'templates and cluster scripts'),
-  ofNode('path.cache', 'cache', 'cache of history'),
-  ofNode('path.crm_config', 'cib', 'where history and report find the CIB'),
+  nodeDirectory('path.cache', 'cache', 'cache of history'),
+  nodeDirectory('path.crm_config', 'cib', 'where history and report find the CIB'),
   directory('path.crm_daemon_dir', '/usr/lib/pacemaker', 'has no effect: daemon metadata is built in'),
   string('path.crm_daemon_user', 'hacluster', 'user whose file ownership a report checks'),
   directory('path.ocf_root', '/usr/lib/ocf', 'resource agents, unless OCF_ROOT is set'),
   directory('path.crm_dtd_dir', '/usr/share/pacemaker', 'has no effect: schemas are built in'),
-  ofNode('path.pe_state_dir', 'inputs', 'where history and report find scheduler inputs'),
+  nodeDirectory('path.pe_state_dir', 'inputs', 'where history and report find scheduler inputs'),
   directory('path.heartbeat_dir', '/var/lib/heartbeat', 'traces of resource agents'),
   directory('path.hb_delnode', '/usr/share/heartbeat/hb_delnode', 'has no effect'),
   directory('path.nagios_plugins', '/usr/lib/nagios/plugins', 'has no effect: Nagios agents are not supported'),

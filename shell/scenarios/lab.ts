@@ -1,4 +1,4 @@
-/** `test --lab`. */
+/** Implements `test --lab`: runs failover scenarios in lab copies of the cluster. */
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
 import { planCopy } from '../../lib/lab/copy/plan.js';

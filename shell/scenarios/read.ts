@@ -38,7 +38,7 @@ const EVENTS = [
 const COMMANDS = ['move', 'ban', 'clear', 'stop', 'start', 'maintenance'] as const;
 const TASKS = ['start', 'stop', 'promote', 'demote'];
 
-/** @throws CibError with every error and its place */
+/** @throws CibError with every error and its position */
 export function readTestFile(text: string, file: string, now: Date): TestFile {
   const scenarios: { name: string; line: number; steps: ScenarioStep[] }[] = [];
   const errors: CibError[] = [];
@@ -61,9 +61,9 @@ export function readTestFile(text: string, file: string, now: Date): TestFile {
   }
   throwAll(errors);
   if (scenarios.length === 0) throw new CibError('EINVAL', 'the file has no scenario, so it expects nothing', { file });
-  const open = scenarios.filter(({ steps }) => !('expectation' in (steps.at(-1) ?? {})));
+  const unfinished = scenarios.filter(({ steps }) => !('expectation' in (steps.at(-1) ?? {})));
   throwAll(
-    open.map(
+    unfinished.map(
       ({ name, line }) => new CibError('EINVAL', `scenario '${name}' must end with an expectation`, { file, line }),
     ),
   );
@@ -85,7 +85,7 @@ function readStatement(reader: Reader, now: Date): Statement {
     case 'fail':
       return { event: readFailure(reader) };
     case 'return':
-      if (phrase(reader, 'quorum device')) return { event: { kind: 'quorum-device', change: verb } };
+      if (acceptPhrase(reader, 'quorum device')) return { event: { kind: 'quorum-device', change: verb } };
       return { event: { kind: verb, node: readNode(reader) } };
     case 'shutdown':
     case 'isolate':
@@ -126,11 +126,11 @@ function readStatement(reader: Reader, now: Date): Statement {
 }
 
 /** Reads all of these words or none, since a node or a resource may have the first one as its name. */
-function phrase(reader: Reader, text: string): boolean {
+function acceptPhrase(reader: Reader, text: string): boolean {
   const words = text.split(' ');
-  const isThere = words.every((word, at) => reader.words[reader.at + at]?.text.toLowerCase() === word);
-  if (isThere) for (const word of words) reader.keyword(word);
-  return isThere;
+  const matches = words.every((word, at) => reader.words[reader.at + at]?.text.toLowerCase() === word);
+  if (matches) for (const word of words) reader.keyword(word);
+  return matches;
 }
 
 function readSplit(reader: Reader): ScenarioEvent {
@@ -155,14 +155,14 @@ function readCommand(reader: Reader, kind: (typeof COMMANDS)[number]): ScenarioE
 }
 
 function readFailure(reader: Reader): ScenarioEvent {
-  if (phrase(reader, 'quorum device')) return { kind: 'quorum-device', change: 'fail' };
+  if (acceptPhrase(reader, 'quorum device')) return { kind: 'quorum-device', change: 'fail' };
   if (reader.left === 2 && reader.keyword('device')) return { kind: 'fail-device', resource: readId(reader) };
   const task = reader.keyword('resource', 'monitor', ...TASKS);
   if (task === undefined) return { kind: 'fail-node', node: readNode(reader) };
   if (task !== 'resource') oneOf(reader, 'of');
   return task === 'resource' || task === 'monitor'
-    ? { kind: 'crash', resource: readResource(reader), node: readPlace(reader), isPermanent: task === 'resource' }
-    : { kind: 'fault', resource: readId(reader), node: readPlace(reader), task };
+    ? { kind: 'crash', resource: readResource(reader), node: readOnNode(reader), isPermanent: task === 'resource' }
+    : { kind: 'fault', resource: readId(reader), node: readOnNode(reader), task };
 }
 
 const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, min: 60, h: 3600, d: 86_400 };
@@ -195,7 +195,7 @@ function readNode(reader: Reader): NodeReference {
 }
 
 function readOneNode(reader: Reader): NodeReference {
-  if (phrase(reader, 'nodes with')) {
+  if (acceptPhrase(reader, 'nodes with')) {
     const [, name = '', value = ''] = reader.need(/([^=]+)=(.+)/, 'Expected <name>=<value>');
     return { kind: 'selection', name, value };
   }
@@ -208,7 +208,7 @@ function readOneNode(reader: Reader): NodeReference {
   return { kind: 'name', name: reader.need(/.+/, 'Expected a node')[0] };
 }
 
-const readPlace = (reader: Reader): NodeReference | undefined => (reader.keyword('on') ? readNode(reader) : undefined);
+const readOnNode = (reader: Reader): NodeReference | undefined => (reader.keyword('on') ? readNode(reader) : undefined);
 
 function readOperation(reader: Reader): OperationReference {
   const task = oneOf(reader, ...TASKS);
@@ -222,8 +222,8 @@ function readExpectation(reader: Reader): ScenarioExpectation {
     oneOf(reader, 'after');
     return { kind: 'order', second, first: readOperation(reader) };
   }
-  if (phrase(reader, 'no resource active twice')) return { kind: 'none-twice' };
-  if (phrase(reader, 'one node fenced')) return { kind: 'one-fenced' };
+  if (acceptPhrase(reader, 'no resource active twice')) return { kind: 'none-twice' };
+  if (acceptPhrase(reader, 'one node fenced')) return { kind: 'one-fenced' };
   if (reader.takeLast(/fenced/i)) {
     if (!reader.keyword('no')) return { kind: 'fenced', node: readNode(reader), is: !reader.keyword('not') };
     oneOf(reader, 'node');
@@ -232,14 +232,14 @@ function readExpectation(reader: Reader): ScenarioExpectation {
   const takesRole = reader.words.slice(reader.at + 1, reader.at + 3).some(({ text }) => /^restarted$/i.test(text));
   const resource = takesRole ? readResource(reader) : readId(reader);
   const isNegated = reader.keyword('not') !== undefined;
-  if (phrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
+  if (acceptPhrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
   const state = isNegated
     ? oneOf(reader, 'restarted', 'promoted')
     : oneOf(reader, 'started', 'promoted', 'unpromoted', 'stopped', 'restarted');
-  if (state === 'restarted') return { kind: state, resource, node: readPlace(reader), is: !isNegated };
+  if (state === 'restarted') return { kind: state, resource, node: readOnNode(reader), is: !isNegated };
   const role = state === 'promoted' || state === 'unpromoted' ? state : undefined;
   if (state === 'stopped' || isNegated)
-    return { kind: 'stopped', resource: { ...resource, role }, node: readPlace(reader) };
+    return { kind: 'stopped', resource: { ...resource, role }, node: readOnNode(reader) };
   const conditions: Condition[] = [];
   while (!reader.done) conditions.push(readCondition(reader));
   return { kind: 'active', resource: { ...resource, role }, conditions };

@@ -3,7 +3,7 @@ import { meansToEdit } from '../edit-attempt.js';
 import { scanWords } from '../grammar/words.js';
 import { throwIfInterrupted } from '../interruption.js';
 import { isLevel, type Level } from '../level.js';
-import { entryOf, isNamed, placesOf } from '../lookup.js';
+import { entryOf, findInOtherLevels, isNamed } from '../lookup.js';
 import { type LineResult, runLine } from '../run.js';
 import type { Session } from '../session.js';
 import { argumentsIn, isReadOnly, targetOf } from '../target.js';
@@ -40,7 +40,7 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   if (!isOfTop && entryOf(here.level, first.text)) return here;
   const around = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
   if (around > 0 || around === stack.length - 1) return at(around + 1, line);
-  const places = isAbsolute ? [] : await placesOf(root, first.text);
+  const places = isAbsolute ? [] : await findInOtherLevels(root, first.text);
   const ofResource = places.filter(({ path }) => path[0] === 'resource');
   const isDecided = places.length > 1 && ofResource.length === 1 && second && (await isResource?.(second.text));
   const [place, ...others] = isDecided ? ofResource : places;

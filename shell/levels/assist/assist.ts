@@ -15,7 +15,7 @@ import { level } from '../define.js';
 
 const PRIMITIVES = many(word(PRIMITIVE), 1);
 
-/** @throws CibError unless all of them are primitives */
+/** @throws CibError unless every id names a primitive */
 function primitivesOf(configuration: Configuration, ids: readonly string[]): Element[] {
   return ids.map((id) => {
     const found = configuration.findResource(id);
@@ -26,7 +26,7 @@ function primitivesOf(configuration: Configuration, ids: readonly string[]): Ele
 }
 
 /** The first unused id among `<prefix>1`, `<prefix>2` and so on. */
-function freeName(workspace: Workspace, prefix: string): string {
+function unusedId(workspace: Workspace, prefix: string): string {
   for (let count = 1; ; count++) if (!workspace.ids.has(`${prefix}${count}`)) return `${prefix}${count}`;
 }
 
@@ -45,7 +45,7 @@ const TEMPLATE = command({
     if (agents.size !== 1 || primitives.some((primitive) => primitive.has('template'))) {
       throw new CibError('EINVAL', 'Cannot template the given primitives');
     }
-    const name = freeName(workspace, `template-${first.get('type')?.toLowerCase()}-`);
+    const name = unusedId(workspace, `template-${first.get('type')?.toLowerCase()}-`);
     workspace.edit((editor) => {
       const template = new Element('template', { id: name });
       for (const attribute of ['class', 'provider', 'type']) {
@@ -76,17 +76,17 @@ const WEAK_BOND = command({
     if (ids.length < 2) throw new CibError('EINVAL', 'Need at least two arguments');
     const workspace = await session.workspace();
     primitivesOf(workspace, ids);
-    const [constraint, dummy] = [freeName(workspace, 'place-constraint-'), freeName(workspace, 'place-dummy-')];
+    const [constraint, dummy] = [unusedId(workspace, 'place-constraint-'), unusedId(workspace, 'place-dummy-')];
     session.narrate(
       `Create weak bond / independent colocation\nThe following elements will be created:\n   * Colocation constraint, ID: ${constraint}\n   * Dummy resource, ID: ${dummy}\n`,
     );
     if (session.canAsk && !(await session.ask('Create resources?'))) return { failed: true };
-    const made = [
+    const statements = [
       ['primitive', dummy, 'ocf:heartbeat:Dummy'],
       ['colocation', constraint, 'inf:', '(', ...ids, ')', dummy],
     ];
-    const reading = await session.parseContextOf(workspace);
-    workspace.edit((editor) => made.map((words) => create(editor, readObject(plainWords(words), reading))));
+    const parseContext = await session.parseContextOf(workspace);
+    workspace.edit((editor) => statements.map((words) => create(editor, readObject(plainWords(words), parseContext))));
     return session.answer && { value: { constraint, dummy } };
   },
   output: object({ constraint: text('ID of the created object'), dummy: text('ID of the created object') }),

@@ -18,11 +18,11 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
+import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
 import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } from '../review.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
-/** An optional name of a copy, then options. A copy that is named like an option is still a copy. */
+/** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */
 function nameAndOptions(
   usage: string,
   options: readonly string[],
@@ -73,7 +73,7 @@ export const COMMIT = command({
       await switchCib(session, undefined);
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);
-    if (committed.revision !== undefined) sayDeadline(session, words);
+    if (committed.revision !== undefined) reportDeadline(session, words);
     return undefined;
   },
 });

@@ -27,7 +27,7 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
 const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 
-/** A pipe gets a line for each change. On a terminal, what follows the command goes below its row. */
+/** Piped output has one line per change. On a terminal, the comment, objects and diff go below the change's row. */
 export function logText(changes: readonly LoggedChange[], { isOnTerminal, console }: Session): string {
   const rows = table(['REVISION', 'TIME (UTC)', 'NODE', 'USER', 'COMMAND'], changes.map(firstColumns)).split('\n');
   const headings = rows.splice(0, rows.length - 1 - changes.length);

@@ -44,11 +44,11 @@ export interface LoggedChange {
   readonly lines?: readonly string[];
   /** The deadline of a pending `commit confirm`: ISO 8601, UTC. */
   readonly deadline?: string;
-  /** Why its rollback failed, until that is dismissed. */
+  /** Why the rollback failed. Present until the failure is dismissed. */
   readonly rollbackFailure?: string;
 }
 
-/** The daemon's client; files have no journal. @throws CibError if another CIB is in use */
+/** The live CIB's client, since only the daemon keeps a journal. @throws CibError if another CIB is in use */
 export async function journalOf(session: Session): Promise<LiveClient> {
   const client = await session.cib();
   if (client.backend !== 'live') throw new CibError('ENOTSUP', 'the change history requires a running cluster');
@@ -72,7 +72,7 @@ function nodeNames({ versions }: PastChange): Map<string | undefined, string> {
   return new Map(nodes.map((node) => [node.id, node.get('uname') ?? node.id ?? '']));
 }
 
-function logged(past: PastChange): LoggedChange {
+function toLoggedChange(past: PastChange): LoggedChange {
   const { entry, objects } = past;
   const names = nodeNames(past);
   const { to, time, user, client, command, node, comment, shadow } = entry;
@@ -121,14 +121,14 @@ const SELECTION: Grammar<Selection> = {
 };
 
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
-async function selected(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
+async function selectChanges(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
   const { pastChanges } = await import('../../../lib/editing/journal/objects.js');
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {
-    changes.unshift({ ...logged(change), ...(id !== undefined && { lines: await linesOf(change, session) }) });
+    changes.unshift({ ...toLoggedChange(change), ...(id !== undefined && { lines: await linesOf(change, session) }) });
     if (changes.length === count) break;
   }
   if (id !== undefined && !isConfigured && changes.length === 0) {
@@ -146,7 +146,7 @@ export const LOG = command({
   async run(selection, session) {
     await loadTables(session);
     const journal = await journalOf(session);
-    const changes = await selected(session, journal, selection);
+    const changes = await selectChanges(session, journal, selection);
     const [trial, failures] = await Promise.all([pendingTrial(journal), failedRollbacks(journal)]);
     const value = changes.map((change) => ({ ...change, ...rollbackOf(change.revision, trial, failures) }));
     const warnings = [...failures.map(failureText), ...(trial ? [trialText(trial, session.now().getTime())] : [])];

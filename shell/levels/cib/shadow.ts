@@ -37,21 +37,21 @@ export async function withCluster<T>(session: Session, use: (client: CibClient) 
 /** Read the named shadow copy, or the one in use. */
 export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {
   if (!name) throw new CibError('EINVAL', 'no shadow copy is in use: name one (`cib list` shows them)');
-  mustExist(checkName(name), session);
+  requireShadow(checkName(name), session);
   const { ShadowStore } = await import('../../../lib/editing/shadow/store.js');
   return new ShadowStore(name, session.env).read();
 }
 
 /** Switch to another CIB, and delete the current shadow copy if it is temporary. */
-export async function switchCib(session: Session, other: string | undefined): Promise<void> {
+export async function switchCib(session: Session, target: string | undefined): Promise<void> {
   const name = session.env['CIB_shadow'];
-  await session.useShadow(other);
-  if (!session.temporaryShadow || !name || name === other) return;
+  await session.useShadow(target);
+  if (!session.temporaryShadow || !name || name === target) return;
   session.temporaryShadow = false;
   await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
 }
 
-export function mustExist(name: string, { env }: Session): void {
+export function requireShadow(name: string, { env }: Session): void {
   try {
     accessSync(shadowFile(name, env));
   } catch {

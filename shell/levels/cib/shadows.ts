@@ -6,7 +6,7 @@ import { choice, many, optional, sequence, word } from '../../grammar/argument.j
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
-import { checkName, checkNewName, crmShadow, mustExist, SHADOW, SHADOW_OR_LIVE, switchCib } from './shadow.js';
+import { checkName, checkNewName, crmShadow, requireShadow, SHADOW, SHADOW_OR_LIVE, switchCib } from './shadow.js';
 
 const info = ({ command }: Session, text: string): { messages: Message[] } => ({
   messages: [{ level: 'info', text: `${command}: ${text}` }],
@@ -36,8 +36,12 @@ export const NEW = command({
     if (more.length > 0) throw new CibError('EINVAL', `Unexpected argument(s): ${more.join(' ')}`);
     const force = session.options.force || words.includes('force') || words.includes('--force') || name === undefined;
     const shadow = name === undefined ? `crmsh_${process.pid}_${session.now().getTime()}` : checkNewName(name);
-    const how = words.includes('empty') ? '--create-empty' : '--create';
-    await crmShadow(session, [how, shadow, ...(force ? ['--force'] : [])], `failed to create ${shadow} shadow CIB`);
+    const createFlag = words.includes('empty') ? '--create-empty' : '--create';
+    await crmShadow(
+      session,
+      [createFlag, shadow, ...(force ? ['--force'] : [])],
+      `failed to create ${shadow} shadow CIB`,
+    );
     await switchCib(session, shadow);
     session.temporaryShadow = name === undefined;
     return info(session, `${shadow} shadow CIB created`);
@@ -52,7 +56,7 @@ export const USE = command({
   grammar: sequence({ name: optional(word(SHADOW_OR_LIVE)), withstatus: optional(choice('withstatus')) }),
   async run({ name }, session) {
     const shadow = name === 'live' ? undefined : name;
-    if (shadow !== undefined) mustExist(checkName(shadow), session);
+    if (shadow !== undefined) requireShadow(checkName(shadow), session);
     await switchCib(session, shadow);
     return undefined;
   },
@@ -63,7 +67,7 @@ export const RESET = command({
   summary: 'Reset a shadow copy to the cluster, discarding its edits',
   grammar: word(SHADOW),
   async run(name, session) {
-    mustExist(checkName(name), session);
+    requireShadow(checkName(name), session);
     await crmShadow(session, ['--reset', name, '--force'], `failed to copy live CIB to ${name}`);
     if (session.env['CIB_shadow'] === name) await session.useShadow(name);
     return info(session, `copied live CIB to ${name}`);
@@ -76,7 +80,7 @@ export const DELETE = command({
   grammar: word(SHADOW),
   async run(name, session) {
     if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EINVAL', `${name} shadow CIB is in use`);
-    mustExist(name, session);
+    requireShadow(name, session);
     await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
     return info(session, `${name} shadow CIB deleted`);
   },

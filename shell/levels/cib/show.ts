@@ -12,7 +12,13 @@ import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { ConfigurationPrinter, showAll } from '../../syntax/printer.js';
-import { CONFIGURATION, type Described, definitions, described, describedCib } from '../description.js';
+import {
+  CONFIGURATION,
+  type DescribedConfiguration,
+  definitions,
+  describeCib,
+  describeObjects,
+} from '../description.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { crmShadow } from './shadow.js';
@@ -25,15 +31,15 @@ export const SHOW = command({
   help: 'In crm syntax, or in XML after `xml`. `log` lists the revisions. Defaults to the current configuration.',
   examples: ['show 0.12.0', 'show xml 0.12.0'],
   grammar: sequence({ xml: optionalWord('xml'), revision: optional(word(REVISION)) }),
-  async run({ xml, revision }, session): Promise<{ value: string | Described }> {
-    const cib = revision === undefined ? await currentOf(session) : await pastOf(session, revision);
+  async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
+    const cib = revision === undefined ? await currentCib(session) : await cibAtRevision(session, revision);
     const secret = await secretNames(session);
     // The XML is not masked: cibadmin would store the masks.
     const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
     if (!session.answer) return { value: text() };
-    if (xml) return { value: describedCib(cib, text()) };
+    if (xml) return { value: describeCib(cib, text()) };
     const printer = new ConfigurationPrinter(cib, secret);
-    return { value: described(printer, printer.sorted(), secret) };
+    return { value: describeObjects(printer, printer.sorted(), secret) };
   },
   output: CONFIGURATION,
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
@@ -45,10 +51,10 @@ function optionalWord(name: string) {
   return { usage: `[${name}]`, read: (reader: Parameters<typeof grammar.read>[0]) => reader.keyword(name) };
 }
 
-const pastOf = async (session: Session, revision: string): Promise<Element> =>
+const cibAtRevision = async (session: Session, revision: string): Promise<Element> =>
   configurationAt(await journalOf(session), revision);
 
-async function currentOf(session: Session): Promise<Element> {
+async function currentCib(session: Session): Promise<Element> {
   const { output } = await (await session.cib()).call({ operation: 'query' });
   if (!output) throw new CibError('ENXIO', 'No CIB!');
   return output;
@@ -69,7 +75,7 @@ export const DIFF = command({
     }
     const client = await journalOf(session);
     const before = await configurationAt(client, from);
-    const after = to === undefined ? withoutStatus(await currentOf(session)) : await configurationAt(client, to);
+    const after = to === undefined ? withoutStatus(await currentCib(session)) : await configurationAt(client, to);
     if (session.isOnTerminal) {
       const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
       return { value: text.split('\n').slice(0, -1) };

@@ -9,12 +9,15 @@ import { commitRequest } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 
-const OFFERED_CHANGES = 20;
+const MAX_REVISION_COMPLETIONS = 20;
 
 /** The latest changes, oldest first, each with its time and author. */
 async function latestChanges(session: Session): Promise<Candidate[]> {
   const { readJournal, revisionOf } = await import('../../../lib/editing/journal/past.js');
-  const { entries } = await readJournal(await journalOf(session), { configuration: true, last: OFFERED_CHANGES });
+  const { entries } = await readJournal(await journalOf(session), {
+    configuration: true,
+    last: MAX_REVISION_COMPLETIONS,
+  });
   return entries.map(({ to, time, user, client }) => ({
     text: revisionOf(to),
     about: printable(`by ${user} (${client}) on ${new Date(time).toISOString().slice(0, 19).replace('T', ' ')}`),
@@ -23,7 +26,10 @@ async function latestChanges(session: Session): Promise<Candidate[]> {
 
 const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
 
-/** Preview an undo. @returns the number of changes: Pacemaker's archive can hold several as one */
+/**
+ * Preview an undo.
+ * @returns the number of changes reverted, since one revision in Pacemaker's archive can combine several
+ */
 async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
   const [{ readJournal }, { undoable, undoEdits }, { planOf, planText }] = await Promise.all([
     import('../../../lib/editing/journal/past.js'),
@@ -48,7 +54,7 @@ async function lastRevision(session: Session): Promise<string> {
   const last = (await latestChanges(session)).at(-1);
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
   const change = `${last.text}, ${last.about}`;
-  // Not even --force may pick the change: a colleague may just have made another.
+  // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
   if (session.isOnTerminal && !session.options.force) {
     const count = await preview(session, last.text, true);
     const subject = count > 1 ? `${count} changes, up to ${last.text}` : `change, ${change}`;

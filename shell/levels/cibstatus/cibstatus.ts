@@ -49,10 +49,10 @@ const SAVE = command({
     'live status cannot be written.',
   grammar: optional(word(SOURCE)),
   skill: 'expert',
-  async run(place, session) {
+  async run(destination, session) {
     const { origin, changes, file } = await draftOf(session);
     if (changes.size === 0) return { ...remarks("apparently you didn't modify status"), failed: true };
-    const target = place ?? origin;
+    const target = destination ?? origin;
     if (target === 'live') {
       return { messages: [{ level: 'warning', text: 'cannot save status to the cluster' }], failed: true };
     }
@@ -230,8 +230,8 @@ async function resolveOperation(session: Session, operation: string, id: string,
     return { task: name, interval: given ?? '0', node };
   }
   if (task === 'monitor' && given === undefined) throw new CibError('EINVAL', 'need interval for the monitor op');
-  const places = found.map((each) => each.node).join(' ');
-  throw new CibError('ENXIO', `operation ${operation} ${only ? `found at ${places}` : 'not found'}`);
+  const nodeNames = found.map((each) => each.node).join(' ');
+  throw new CibError('ENXIO', `operation ${operation} ${only ? `found at ${nodeNames}` : 'not found'}`);
 }
 
 /** `monitor` without an interval matches any recurring monitor. */
@@ -250,8 +250,8 @@ const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: stri
     skill: 'administrator',
     output: SIMULATION_OUTPUT,
     async run(words: string[], session: Session) {
-      const wrong = words.find((text) => !RUN_OPTIONS.includes(text) && !/^v+$/.test(text));
-      if (wrong !== undefined) throw new CibError('EINVAL', `Bad usage: '${name} ${words.join(' ')}'`);
+      const invalid = words.find((text) => !RUN_OPTIONS.includes(text) && !/^v+$/.test(text));
+      if (invalid !== undefined) throw new CibError('EINVAL', `Bad usage: '${name} ${words.join(' ')}'`);
       const verbosity = words.filter((text) => /^v+$/.test(text)).map((text) => `-${text.toUpperCase()}`);
       const { file } = await draftOf(session);
       const more = [

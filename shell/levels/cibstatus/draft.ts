@@ -88,7 +88,9 @@ export async function inject(session: Session, args: readonly string[], what: st
 
 export const QUORUM_CHANGE = 'quorum:';
 
-/** Not by `inject`: like Pacemaker's, crm_simulate ignores `--quorum` unless it has another event to inject. */
+/**
+ * Edits the file directly, because crm_simulate ignores `--quorum` unless another event is injected, as upstream does.
+ */
 export async function setQuorum(session: Session, isQuorate: boolean): Promise<void> {
   const { file, changes } = await draftOf(session);
   const cib = await readCib(file);

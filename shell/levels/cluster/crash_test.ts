@@ -10,7 +10,7 @@ import { clusterNodes } from '../../../lib/hosts/members.js';
 import { must } from '../../../lib/hosts/setup.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
-import { made } from '../../grammar/argument.js';
+import { mapGrammar } from '../../grammar/argument.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { withOwnInterruption } from '../../interruption.js';
 import { type CommandResult, command } from '../../level.js';
@@ -36,7 +36,7 @@ const OPTIONS = {
 type Options = GivenOptions<typeof OPTIONS>['options'];
 
 const DAEMONS = ['sbd', 'corosync', 'pacemakerd'] as const;
-const testsIn = (options: Options): boolean[] =>
+const selectedTests = (options: Options): boolean[] =>
   [...DAEMONS.map((name) => options[name]), options.fence !== undefined, options.split].filter(Boolean);
 
 const [MAX_KILLS, FENCING_TIMEOUT_MS, POLL_INTERVAL_MS] = [20, 60_000, 2000];
@@ -46,16 +46,16 @@ export const CRASH_TEST = command({
   summary: 'Inject a failure to test recovery and fencing',
   help: `Do not use on a production cluster. Runs one test at a time.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['crash_test --kill-corosync', 'crash_test --fence-node beta'],
-  grammar: made(withOptions(OPTIONS), ({ options }) => {
-    if (testsIn(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
+  grammar: mapGrammar(withOptions(OPTIONS), ({ options }) => {
+    if (selectedTests(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
     return options;
   }),
   misuse: 2,
   async run(options, session): Promise<CommandResult<never> | undefined> {
     const kill = DAEMONS.find((name) => options[name]);
-    if (testsIn(options).length === 0) throw new CibError('EINVAL', 'no test specified: see `help crash_test`');
+    if (selectedTests(options).length === 0) throw new CibError('EINVAL', 'no test specified: see `help crash_test`');
     if (options.loop && !kill) throw new CibError('EINVAL', '--kill-loop applies only to tests that kill a process');
-    // Processes and the firewall are those of the host, and of other labs.
+    // A lab shares the process table and the firewall with the host and other labs.
     if (options.fence === undefined && isLab(session.env)) {
       throw new CibError('ENOTSUP', "not available in a lab: use 'crm lab kill', 'freeze' or 'cut'");
     }
@@ -67,7 +67,7 @@ export const CRASH_TEST = command({
     }
     if (kill) return killDaemon(session, kill, options);
     if (options.fence !== undefined) return fenceNode(session, options.fence, options);
-    return split(session, options);
+    return isolateNode(session, options);
   },
 });
 
@@ -98,11 +98,11 @@ async function killDaemon(session: Session, name: string, options: Options): Pro
 
 /** Waits for the process to restart, and returns its new pid. @throws CibError `ETIME` */
 async function waitForRestart(session: Session, name: string, before: readonly string[]): Promise<string> {
-  const end = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
+  const deadline = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
   for (;;) {
     const restarted = (await pidsOf(session, name)).find((pid) => !before.includes(pid));
     if (restarted !== undefined) return restarted;
-    if (session.now().getTime() >= end) throw new CibError('ETIME', `Process ${name} is not restarted!`);
+    if (session.now().getTime() >= deadline) throw new CibError('ETIME', `Process ${name} is not restarted!`);
     await session.sleep(POLL_INTERVAL_MS);
   }
 }
@@ -115,7 +115,7 @@ async function fenceNode(session: Session, node: string, options: Options): Prom
 }
 
 /** Drops the traffic on all of Corosync's links, which need not use the addresses that the node names resolve to. */
-async function split(session: Session, options: Options): Promise<CommandResult<never>> {
+async function isolateNode(session: Session, options: Options): Promise<CommandResult<never>> {
   const runner = await session.runner();
   const root = readConfiguration(session.env);
   const peers = nodeSections(root).filter((node) => !labelsOf(node).includes(session.host));

@@ -30,10 +30,10 @@ export const RUN: Command = command({
   skill: 'expert',
   async run({ line, nodes }, session): Promise<CommandResult<NodeRun[]>> {
     const runner = await session.runner();
-    // This fails on a removed node, which still has its SSH keys.
+    // Refuse to run on a removed node, which still has its SSH keys: `clusterNodes` throws there.
     if (!existsSync(configurationFile(session.env))) await clusterNodes(session);
-    const wanted = nodes.length > 0 ? nodes : await clusterNodes(session);
-    const results = await onEach(wanted, (node) =>
+    const targets = nodes.length > 0 ? nodes : await clusterNodes(session);
+    const results = await onEach(targets, (node) =>
       runner.run(node === session.host ? undefined : node, ['sh', '-c', line]),
     );
     return {
@@ -88,7 +88,7 @@ const NODE_OR_CHECKSUM: Expectation = {
 };
 
 /** `[--checksum] [<node> ...]` */
-export const compared = {
+export const COMPARE_ARGUMENTS = {
   ...many(word(NODE_OR_CHECKSUM)),
   usage: '[--checksum] [<node> ...]',
 };
@@ -108,7 +108,7 @@ export const COMPARISON_OUTPUT: Shape = object({
   same: flag('The file is identical on all nodes'),
 });
 
-export const comparison = { text: ({ text }: Comparison): string => text };
+export const COMPARISON_RENDERER = { text: ({ text }: Comparison): string => text };
 
 export const DIFF = command({
   name: 'diff',
@@ -117,8 +117,8 @@ export const DIFF = command({
     'Compares the local file with its copy on each other node. If only other nodes are specified, compares the ' +
     'first two. `--checksum` shows only checksums.',
   examples: ['diff /etc/hosts', 'diff /etc/hosts --checksum', 'diff /etc/hosts beta gamma'],
-  grammar: sequence({ path: word(FILE), words: compared }),
+  grammar: sequence({ path: word(FILE), words: COMPARE_ARGUMENTS }),
   run: ({ path, words }, session) => compare(session, resolve(path), words),
   output: COMPARISON_OUTPUT,
-  render: comparison,
+  render: COMPARISON_RENDERER,
 });

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../lib/setup/bootstrap/geo.js';
-import { made } from '../../grammar/argument.js';
+import { mapGrammar } from '../../grammar/argument.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { setupFor } from './host-engine.js';
@@ -39,7 +39,7 @@ export const GEO_INIT = command({
   summary: 'Make this cluster a site of a geo cluster',
   help: `Creates the first site; the others join with \`geo_join\`.\n\n${optionsHelp(INIT)}`,
   examples: ['geo_init -y --clusters paris=192.168.10.10,lyon=192.168.11.10 --tickets ticketA'],
-  grammar: made(withOptions(INIT), ({ options }) => ({
+  grammar: mapGrammar(withOptions(INIT), ({ options }) => ({
     ...options,
     clusters: parseClusters(required(options.clusters, '--clusters')),
     tickets: (options.tickets ?? '').split(/[ ,;]+/).filter(Boolean),
@@ -66,7 +66,7 @@ export const GEO_JOIN = command({
   summary: 'Join this cluster to a geo cluster',
   help: optionsHelp(JOIN),
   examples: ['geo_join -y -c 192.168.10.10 --clusters paris=192.168.10.10,lyon=192.168.11.10'],
-  grammar: made(withOptions(JOIN), ({ options }) => ({
+  grammar: mapGrammar(withOptions(JOIN), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),
     clusters: parseClusters(required(options.clusters, '--clusters')),
@@ -87,7 +87,7 @@ export const GEO_INIT_ARBITRATOR = command({
   summary: 'Make this node the arbitrator of a geo cluster',
   help: optionsHelp(ARBITRATOR),
   examples: ['geo_init_arbitrator -y -c 192.168.10.10'],
-  grammar: made(withOptions(ARBITRATOR), ({ options }) => ({
+  grammar: mapGrammar(withOptions(ARBITRATOR), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),
   })),

@@ -40,7 +40,7 @@ export async function setupFor(session: Session, options: SetupOptions): Promise
     ]);
   };
   if (!options.validatesFirst) requireConfirmation();
-  // It would change the host's own files.
+  // In a lab, the operation would change the real host's files.
   if (!inLab && isLab(session.env)) {
     throw new CibError(
       'ENOTSUP',
@@ -81,15 +81,15 @@ export async function setupFor(session: Session, options: SetupOptions): Promise
   };
 }
 
-/** Root is the default, and needs an entry in core.hosts only to replace another. */
+/** Root is the default login, so it is written to core.hosts only to replace the host's existing entry. */
 function loginSettings(preferences: Preferences): Pick<Setup, 'setLogin' | 'saveLogins'> {
   let isChanged = false;
   return {
     setLogin(host, user) {
       const before = loginsIn(preferences);
-      const others = before.filter((entry) => parseAddress(entry).host !== host);
-      if (user === 'root' && others.length === before.length) return;
-      preferences.set('core.hosts', [...others, `${user}@${host}`].join(', '));
+      const otherLogins = before.filter((entry) => parseAddress(entry).host !== host);
+      if (user === 'root' && otherLogins.length === before.length) return;
+      preferences.set('core.hosts', [...otherLogins, `${user}@${host}`].join(', '));
       isChanged = true;
     },
     saveLogins() {

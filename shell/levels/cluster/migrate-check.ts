@@ -19,7 +19,7 @@ export interface CheckOptions {
   readonly quiet: boolean;
 }
 
-/** Without a terminal, a line of progress follows this many inputs. */
+/** How often progress is printed when there is no terminal. */
 const INPUTS_PER_PROGRESS_LINE = 200;
 
 /** @param report a path; the running cluster if undefined */

@@ -78,14 +78,14 @@ ${optionsHelp(OPTIONS)}`,
   async run({ options, words }, session): Promise<CommandResult<MigrationCheck>> {
     const pacemaker = { name: 'Pacemaker', directory: options.pacemaker ?? '/usr/sbin' };
     const limit = Number(options.inputs ?? (options.check ? Infinity : INPUTS_BEFORE_MIGRATION));
-    const checking = { directory: pacemaker.directory, limit, quiet: options.quiet };
+    const checkOptions = { directory: pacemaker.directory, limit, quiet: options.quiet };
     const extra = words[options.check ? 1 : 0];
     const misuse = (message: string) => ({ ...failure(message), status: 2 });
     if (extra !== undefined) return misuse(`Unexpected argument '${extra}': only --check takes one, a report`);
     if (options.check && (options.back || options.status)) return misuse('--check excludes --back and --status');
     const { checkFirst, runCheck } = await import('./migrate-check.js');
     if (options.check) {
-      const value = await runCheck(session, words[0], checking);
+      const value = await runCheck(session, words[0], checkOptions);
       return { value, failed: value.verdict === 'unsupported' };
     }
     const prefix = installPrefix();
@@ -95,7 +95,7 @@ ${optionsHelp(OPTIONS)}`,
     const metronome = { name: 'metronome', directory };
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
     if (options.status) return remarks(...(await migrationStatus(setup, [metronome, pacemaker])));
-    if (!options.back) await checkFirst(session, setup, checking);
+    if (!options.back) await checkFirst(session, setup, checkOptions);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
     await migrate(setup, pacemaker, metronome, options.back);
     await session.disconnect();

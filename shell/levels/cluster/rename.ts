@@ -27,13 +27,13 @@ export const RENAME = command({
     await checkRunning(setup, "Can't rename cluster when cluster service is stopped");
     if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `invalid cluster name '${name}'`);
     const nodes = namesInConfiguration(session);
-    const nameIn = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];
+    const parseClusterName = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];
     const setProperty = async (value: string) =>
       configure(await session.cib(), [clusterOptions({ 'cluster-name': value })]);
     const plan = async (): Promise<Step[]> => {
       const pending = await nodesWhere(
         nodes,
-        async (node) => nameIn(await setup.hosts.readConfiguration(node)) !== name,
+        async (node) => parseClusterName(await setup.hosts.readConfiguration(node)) !== name,
       );
       if (pending.length === 0) throw new CibError('EINVAL', 'Expected a different name');
       const root = readConfiguration(session.env);
@@ -41,7 +41,7 @@ export const RENAME = command({
         throw new CibError('EBUSY', "Cannot rename the cluster: the quorum device's certificate has the old name", {}, [
           "Run 'crm cluster remove --qdevice' first, and add the device again after the restart",
         ]);
-      const former = nameIn(writeDocument(root)) ?? name;
+      const former = parseClusterName(writeDocument(root)) ?? name;
       setAt(root, 'totem.cluster_name', name);
       return [
         { name: 'property', run: () => setProperty(name), undo: () => setProperty(former) },

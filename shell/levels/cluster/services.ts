@@ -13,7 +13,7 @@ import type { Session } from '../../session.js';
 import { setupFor } from './host-engine.js';
 import { chosenNodes, type NodeChoice, nodeChoice } from './nodes.js';
 
-/** A command on several nodes, which goes on without those that fail. */
+/** A command on several nodes, which skips failed nodes in later steps and continues with the rest. */
 class NodeRun {
   private readonly failures = new Map<string, CibError>();
   private readonly messages: Message[] = [];
@@ -23,7 +23,7 @@ class NodeRun {
     readonly nodes: readonly string[],
   ) {}
 
-  static async of(session: Session, choice: NodeChoice): Promise<NodeRun> {
+  static async create(session: Session, choice: NodeChoice): Promise<NodeRun> {
     const { dryRun } = choice;
     const setup = await setupFor(session, {
       quiet: !dryRun && !session.canAsk,
@@ -33,9 +33,12 @@ class NodeRun {
       sharesConnection: true,
     });
     const nodes = await chosenNodes(session, choice);
-    const others = nodes.filter((node) => node !== session.host);
-    if (others.length > 0 && !isLab(session.env) && (await session.preferences()).isOn('core.no_ssh'))
-      throw new CibError('ENOTCONN', `Cannot reach ${others.join(', ')}: ssh is disabled by the option core.no_ssh`);
+    const otherNodes = nodes.filter((node) => node !== session.host);
+    if (otherNodes.length > 0 && !isLab(session.env) && (await session.preferences()).isOn('core.no_ssh'))
+      throw new CibError(
+        'ENOTCONN',
+        `Cannot reach ${otherNodes.join(', ')}: ssh is disabled by the option core.no_ssh`,
+      );
     return new NodeRun(setup, nodes);
   }
 
@@ -48,13 +51,16 @@ class NodeRun {
     for (const result of results) if (!result.ok) this.failures.set(result.node, result.error);
   };
 
-  async where(test: (node: string) => Promise<boolean>): Promise<string[]> {
+  async filterNodes(test: (node: string) => Promise<boolean>): Promise<string[]> {
     const found = new Set<string>();
     await this.fanout(this.nodes, async (node) => (await test(node)) && found.add(node));
     return this.nodes.filter((node) => found.has(node));
   }
 
-  /** Without the lock: an operator must be able to start and stop nodes while another operation hangs. */
+  /**
+   * Runs the steps without taking the cluster lock: an operator must be able to start and stop nodes while another
+   * operation hangs.
+   */
   async perform(outcome: string, pending: readonly string[], steps: readonly Step[]): Promise<void> {
     if (pending.length > 0) await runOperation(this.setup, { name: outcome, nodes: [], plan: () => steps });
     for (const node of this.nodes.filter((each) => !this.failures.has(each))) {
@@ -80,7 +86,7 @@ const unitsOf = async ({ hosts }: Setup, node: string): Promise<Unit[]> =>
 
 async function start(run: NodeRun, isRestart = false): Promise<void> {
   const { setup } = run;
-  const pending = await run.where(async (node) => {
+  const pending = await run.filterNodes(async (node) => {
     if (isRestart) return true;
     for (const unit of await unitsOf(setup, node)) if (!(await isActive(setup.services, node, unit))) return true;
     return false;
@@ -92,7 +98,7 @@ async function start(run: NodeRun, isRestart = false): Promise<void> {
 async function waitForDc(run: NodeRun): Promise<void> {
   const { context, runner, services } = run.setup;
   await waitUntil(run.setup, async () => {
-    const running = await run.where((node) => isActive(services, node, 'pacemaker'));
+    const running = await run.filterNodes((node) => isActive(services, node, 'pacemaker'));
     const [first] = running;
     if (first === undefined) return undefined;
     const hasDc = running.includes(context.host)
@@ -104,7 +110,7 @@ async function waitForDc(run: NodeRun): Promise<void> {
 
 async function stop(session: Session, run: NodeRun): Promise<void> {
   const { setup } = run;
-  const pending = await run.where(async (node) => {
+  const pending = await run.filterNodes(async (node) => {
     for (const unit of UNITS.toReversed()) if (!isStopped(await setup.services.state(node, unit))) return true;
     return false;
   });
@@ -121,12 +127,12 @@ async function stop(session: Session, run: NodeRun): Promise<void> {
 const onNodes =
   (task: (run: NodeRun, session: Session, choice: NodeChoice) => Promise<void>) =>
   async (choice: NodeChoice, session: Session): Promise<CommandResult<never>> => {
-    const run = await NodeRun.of(session, choice);
+    const run = await NodeRun.create(session, choice);
     await task(run, session, choice);
     return run.result;
   };
 
-const switching = (name: 'enable' | 'disable', summary: string, extra: string): Command<NodeChoice> =>
+const bootSettingCommand = (name: 'enable' | 'disable', summary: string, extra: string): Command<NodeChoice> =>
   command({
     name,
     summary,
@@ -138,7 +144,8 @@ const switching = (name: 'enable' | 'disable', summary: string, extra: string): 
       const { setup, nodes } = run;
       const switchUnits = async (node: string): Promise<void> => {
         await setup.services[name](node, 'pacemaker');
-        // Corosync alone would start sbd and vote, and without systemd Pacemaker does not start it.
+        // Switch Corosync too. If left enabled, it would start sbd and vote without Pacemaker. If left disabled,
+        // nothing would start it on a host without systemd.
         if ((await setup.hosts.state(node, 'corosync')).enabled !== (name === 'enable'))
           await setup.services[name](node, 'corosync');
         const { enabled } = await setup.services.state(node, QDEVICE);
@@ -182,5 +189,5 @@ export const RESTART = command({
   }),
 });
 
-export const ENABLE = switching('enable', 'Enable the cluster services at boot', 'also starts the services');
-export const DISABLE = switching('disable', 'Disable the cluster services at boot', 'also stops the services');
+export const ENABLE = bootSettingCommand('enable', 'Enable the cluster services at boot', 'also starts the services');
+export const DISABLE = bootSettingCommand('disable', 'Disable the cluster services at boot', 'also stops the services');

@@ -6,7 +6,7 @@ import { INIT_STAGES, type InitRequest, type InitStage, init } from '../../../li
 import { JOIN_STAGES, join } from '../../../lib/setup/bootstrap/join.js';
 import { type DeviceRequest, dropDevice } from '../../../lib/setup/bootstrap/qdevice.js';
 import { removeFromCluster } from '../../../lib/setup/bootstrap/remove.js';
-import { made } from '../../grammar/argument.js';
+import { mapGrammar } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -120,12 +120,12 @@ type InitOptions = GivenOptions<typeof INIT>['options'];
 
 const invalid = (text: string): CibError => new CibError('EINVAL', text);
 
-/** Values that were given several times, or with `;` between them. */
-const split = (values: readonly string[]): string[] =>
+/** Flatten a repeated option whose values may be lists separated by `;` or spaces. */
+const splitValues = (values: readonly string[]): string[] =>
   values.flatMap((value) => value.split(/[;\s]+/)).filter((value) => value !== '');
 
 function initOptions(options: InitOptions, stage: InitStage | undefined): InitRequest {
-  const devices = split(options.sbdDevices);
+  const devices = splitValues(options.sbdDevices);
   if (devices.length > 0 && options.diskless) throw invalid("Can't use -s and -S options together");
   const storage = options.ocfs2.length > 0 || options.gfs2.length > 0;
   if (!storage && (options.lvm || options.mountPoint !== undefined)) {
@@ -136,7 +136,7 @@ function initOptions(options: InitOptions, stage: InitStage | undefined): InitRe
   }
   return {
     name: options.name ?? 'hacluster',
-    nodes: split(options.nodes),
+    nodes: splitValues(options.nodes),
     interfaces: options.interfaces,
     transport: (options.transport ?? (options.multicast ? 'udp' : 'knet')) as InitRequest['transport'],
     second: options.second || options.interfaces.length > 1,
@@ -146,11 +146,11 @@ function initOptions(options: InitOptions, stage: InitStage | undefined): InitRe
       devices.length > 0 || options.diskless
         ? { devices, diskless: options.diskless, watchdog: options.watchdog }
         : undefined,
-    device: deviceIn(options, stage),
+    device: parseDeviceRequest(options, stage),
   };
 }
 
-function deviceIn(options: InitOptions, stage: InitStage | undefined): DeviceRequest | undefined {
+function parseDeviceRequest(options: InitOptions, stage: InitStage | undefined): DeviceRequest | undefined {
   const { qnetd, qdevicePort, qdeviceAlgorithm, qdeviceTieBreaker, qdeviceTls, heuristics, heuristicsMode } = options;
   if (qnetd === undefined) {
     const given = [qdevicePort, qdeviceAlgorithm, qdeviceTieBreaker, qdeviceTls, heuristics, heuristicsMode];
@@ -176,7 +176,7 @@ function deviceIn(options: InitOptions, stage: InitStage | undefined): DeviceReq
 
 /** Options, and an optional stage. */
 const withStage = <const Table extends OptionTable, Stage extends string>(table: Table, stages: readonly Stage[]) =>
-  made(withOptions(table, oneOf('<stage>', stages)), ({ options, words }) => {
+  mapGrammar(withOptions(table, oneOf('<stage>', stages)), ({ options, words }) => {
     const stage = stages.find((each) => each === words[0]);
     if (words.length > 1 || (words.length > 0 && stage === undefined)) {
       throw invalid(`Invalid stage (${words.join(' ')}): expected one of ${stages.join(', ')}`);
@@ -184,7 +184,7 @@ const withStage = <const Table extends OptionTable, Stage extends string>(table:
     return { options, stage };
   });
 
-async function done(session: Session, isDryRun: boolean): Promise<CommandResult<never>> {
+async function finishSetup(session: Session, isDryRun: boolean): Promise<CommandResult<never>> {
   await session.disconnect();
   return { messages: [{ level: 'info', text: isDryRun ? 'Dry run: nothing was changed' : 'Done' }] };
 }
@@ -213,7 +213,7 @@ ${optionsHelp(INIT)}`,
       sharesConnection: true,
     };
     await init(await setupFor(session, setupOptions), request, stage);
-    return done(session, options.dryRun);
+    return finishSetup(session, options.dryRun);
   },
 });
 
@@ -246,7 +246,7 @@ ${optionsHelp(JOIN)}`,
     if (!seed?.trim()) throw invalid('No existing IP/hostname specified (use -c option)');
     if (parseAddress(seed).host === session.host) throw invalid('this node cannot join itself');
     await join(await setupFor(session, { ...options, sharesConnection: true }), { seed, interfaces }, stage);
-    return done(session, options.dryRun);
+    return finishSetup(session, options.dryRun);
   },
 });
 
@@ -279,6 +279,6 @@ ${optionsHelp(REMOVE)}`,
       await checkRunning(setup, "Cluster is not active - can't execute removing action");
       await dropDevice(setup);
     } else await removeFromCluster(setup, nodes, options.force || session.options.force);
-    return done(session, options.dryRun);
+    return finishSetup(session, options.dryRun);
   },
 });

@@ -60,7 +60,7 @@ export const STATUS: Command = command({
 const stateText = ({ active, sub, enabled }: ServiceState): string =>
   active === 'unknown' ? 'unknown' : [active, sub, enabled].filter(Boolean).join('/');
 
-const DEFAULT_SECONDS = 10;
+const DEFAULT_TIMEOUT_SECONDS = 10;
 
 /** Whether the CIB is readable and a DC is elected. */
 async function isUp(session: Session): Promise<boolean> {
@@ -78,15 +78,15 @@ async function isUp(session: Session): Promise<boolean> {
 export const WAIT_FOR_STARTUP = command({
   name: 'wait_for_startup',
   summary: 'Wait until the cluster has started',
-  help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_SECONDS} seconds).`,
+  help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_TIMEOUT_SECONDS} seconds).`,
   examples: ['wait_for_startup', 'wait_for_startup 60'],
   grammar: optional(word(oneOf('<seconds>', ['10', '60', '600']))),
-  async run(given = String(DEFAULT_SECONDS), session) {
+  async run(given = String(DEFAULT_TIMEOUT_SECONDS), session) {
     if (!/^\d+(\.\d+)?$/.test(given))
       throw new CibError('EINVAL', `Invalid timeout '${given}': expected a number of seconds`);
-    const end = session.now().getTime() + Number(given) * 1000;
+    const deadline = session.now().getTime() + Number(given) * 1000;
     while (!(await isUp(session))) {
-      if (session.now().getTime() >= end) throw new CibError('ETIME', 'Timed out waiting for cluster');
+      if (session.now().getTime() >= deadline) throw new CibError('ETIME', 'Timed out waiting for cluster');
       await session.sleep(1000);
     }
     return undefined;

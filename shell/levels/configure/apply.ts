@@ -14,7 +14,7 @@ import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js'
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
-import { contentOf, draftsIn } from './load.js';
+import { contentOf, parseDrafts } from './load.js';
 import { SELECTOR, selectExisting } from './selection.js';
 
 interface Apply {
@@ -101,7 +101,7 @@ async function applyFile(session: Session, { file, plan, test, selectors }: Appl
   const workspace = await session.workspace();
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
-  const drafts = draftsIn(text, file, xml, await session.parseContextOf(workspace));
+  const drafts = parseDrafts(text, file, xml, await session.parseContextOf(workspace));
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, file);
   const { declare } = await import('../../plan/declare.js');

@@ -4,7 +4,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
+import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
 import { conflictPolicy, Declined, isInteractive, reviewerFor } from '../review.js';
 
 interface CommitRequest extends CommitWords {
@@ -43,14 +43,14 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   for (const callback of session.onCommit.values()) callback();
   session.dropWorkspace();
-  if (workspace.isResumed) await forgetDraft(session);
-  if (version) sayDeadline(session, request);
+  if (workspace.isResumed) await discardDraft(session);
+  if (version) reportDeadline(session, request);
   else if (request.confirmWithin || isInteractive(session, request))
     session.say('info', 'no change is left to commit; the configuration is unchanged');
   return true;
 }
 
-async function forgetDraft(session: Session): Promise<void> {
+async function discardDraft(session: Session): Promise<void> {
   const { discardSavedEdits } = await import('../../drafts/offer.js');
   await discardSavedEdits(session);
 }

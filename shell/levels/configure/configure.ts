@@ -129,18 +129,18 @@ export const CONFIGURE = level({
 async function leave(session: Session, passing: boolean, agreed = false): Promise<boolean> {
   let ok = true;
   if (session.openWorkspace?.isChanged) {
-    const asks = !passing && session.canAsk;
-    if (session.commitFailed && (!asks || session.options.force)) {
+    const shouldAsk = !passing && session.canAsk;
+    if (session.commitFailed && (!shouldAsk || session.options.force)) {
       session.say('error', 'the staged edits were not committed, because `commit` failed');
       ok = false;
-    } else if (!asks || (await session.ask('There are changes pending. Do you want to commit them?'))) {
-      // The journal names the command, and the last one of a script may have changed nothing.
+    } else if (!shouldAsk || (await session.ask('There are changes pending. Do you want to commit them?'))) {
+      // Journal this as a commit, not as the script's last command, which may have changed nothing.
       if (!passing) session.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, agreed });
       if (ok && session.options.wait) ok = await (await import('../../wait.js')).awaitGoals(session);
     }
     // Save the edits as a draft, whether the commit was declined or failed.
-    if (asks && session.openWorkspace?.isChanged) {
+    if (shouldAsk && session.openWorkspace?.isChanged) {
       const { saveEdits } = await import('../../drafts/offer.js');
       await saveEdits(session);
     }

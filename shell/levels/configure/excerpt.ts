@@ -35,7 +35,7 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
       if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
       const remarks = revise(
         workspace,
-        () => readable(() => draftsOf(text)),
+        () => draftsOrEmpty(() => draftsOf(text)),
         drafts,
         selectShown(workspace, selectors),
       );
@@ -44,8 +44,8 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
   };
 }
 
-/** An edit may be the repair of a configuration whose text cannot be read back. */
-function readable(read: () => PlacedDraft[]): PlacedDraft[] {
+/** Ignore parse errors in the original text: the user may be editing the configuration to repair them. */
+function draftsOrEmpty(read: () => PlacedDraft[]): PlacedDraft[] {
   try {
     return read();
   } catch (error) {
@@ -54,7 +54,7 @@ function readable(read: () => PlacedDraft[]): PlacedDraft[] {
   }
 }
 
-function parsed(text: string, place: CibError['place']): Element {
+function parseXmlAt(text: string, place: CibError['place']): Element {
   try {
     checkXmlLimits(text);
     return parseXml(text);
@@ -66,7 +66,7 @@ function parsed(text: string, place: CibError['place']): Element {
 
 /** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
 export function draftsOfXml(text: string, place: CibError['place'] = {}): PlacedDraft[] {
-  const root = parsed(text, place);
+  const root = parseXmlAt(text, place);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB', place);
   const objects = objectsOf(normalized(root)).filter(({ element }) => topmost(element) === element);
   return objects.map(({ kind, element }) => {

@@ -18,7 +18,7 @@ import { conflictPolicy } from '../review.js';
 interface SavedLoad {
   readonly file: string;
   readonly saved: SavedFile;
-  /** The command, for advice. */
+  /** The command line, quoted in hints. */
   readonly line: string;
   /** The file may refer to objects that it does not define. */
   readonly isPartial: boolean;
@@ -67,14 +67,17 @@ async function baseOf(session: Session, { base, staged, hasCommitted }: SavedFil
   const wouldChange = async (edits: Edits, prefer: Side): Promise<boolean> =>
     changedObjects(current, (await new Reconciler(client, edits, { prefer }).merge(current)).cib).length > 0;
   // A commit is atomic: if any of the edits is in effect, the missing ones were reverted afterwards.
-  // Without a commit, that edit was made separately.
+  // If no commit was recorded, an edit that is in effect was made independently of this file.
   const isCommitted =
     !(await wouldChange({ base, cib: staged }, 'mine')) ||
     (hasCommitted && (await wouldChange({ base: staged, cib: base }, 'theirs')));
   return isCommitted ? editable(base, staged) : base;
 }
 
-/** The file on top of its base; on top of the present configuration if it needs staged edits or later objects. */
+/**
+ * Apply the file to its saved base. Use the current configuration instead if edits are staged, or if the file refers
+ * to objects created after the save.
+ */
 async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, present: Workspace): Promise<Edits> {
   const onBase = new Workspace(base);
   if (!present.isChanged) {
@@ -87,12 +90,12 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
   }
   const mine = new Workspace(present.cib);
   await loadInto(mine);
-  // Both sides have the later resources, so neither has created them.
+  // Add resources created after the save to the base, so that the merge does not see both sides creating them.
   const extended = base.clone();
   const resourcesIn = (cib: Element) => cib.child('configuration')?.child('resources');
   for (const resource of resourcesIn(present.base)?.elements() ?? []) {
-    const isLater = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
-    if (isLater && mine.find(resource.id ?? '')) resourcesIn(extended)?.append(resource.clone());
+    const isAddedSinceSave = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
+    if (isAddedSinceSave && mine.find(resource.id ?? '')) resourcesIn(extended)?.append(resource.clone());
   }
   rebaseStagedObjects(extended, present, mine.cib);
   return { base: extended, cib: mine.cib };
@@ -112,7 +115,9 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
   const isSame = (a?: ConfiguredObject, b?: ConfiguredObject): boolean =>
     a && b ? equal(a.element, b.element) : a === b;
   const [saved, staged, mine] = [topLevel(base), topLevel(present.cib), topLevel(loaded)];
-  const tops = new Map(objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, topmost(element)]));
+  const topLevelAncestors = new Map(
+    objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, topmost(element)]),
+  );
   const configuration = base.child('configuration') as Element;
   for (const [key, current] of topLevel(present.base)) {
     if (isSame(current, staged.get(key)) || !isSame(staged.get(key), mine.get(key))) continue;
@@ -121,8 +126,8 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
       kind: { section },
     } = current;
     const old = saved.get(key)?.element;
-    // A resource that has changed its container since would be in the base twice.
-    if (element.some(({ name, id }) => (tops.get(`${name} ${id}`) ?? old) !== old)) continue;
+    // Skip a resource that moved to another container after the save: the base would contain it twice.
+    if (element.some(({ name, id }) => (topLevelAncestors.get(`${name} ${id}`) ?? old) !== old)) continue;
     const parent =
       section === '' ? configuration : (configuration.child(section) ?? configuration.append(new Element(section)));
     parent.insert(element.clone(), old ? positionOf(old) : parent.children.length);
@@ -130,7 +135,9 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
   }
 }
 
-/** Name the changes since a file was saved that the staged edits discard. Restoring a deleted object discards nothing. */
+/**
+ * Warn if the staged edits overwrite changes made after the file was saved. Restoring a deleted object does not count.
+ */
 export function warnOfOverwritten(session: Session, file: string, saved: SavedFile, staged: Workspace): void {
   const base = (saved.hasCommitted && saved.staged) || saved.base;
   const existing = new Set(objectsOf(staged.base).map(objectName));

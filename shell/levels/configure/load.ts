@@ -68,12 +68,12 @@ export const LOAD = command({
 
 async function stage(session: Session, workspace: Workspace, load: Load, text: string): Promise<void> {
   const { xml, method, file, resolution } = load;
-  const loadInto = (target: Workspace): Promise<void> => put(session, target, load, text, false);
-  // Without resources, as after `erase`, the file is the only source.
+  const loadInto = (target: Workspace): Promise<void> => applyText(session, target, load, text, false);
+  // A configuration without resources, as after `erase`, has nothing to merge with the file.
   if (resolution === 'overwrite' || workspace.ofKind(PRIMITIVE.name).length === 0) return loadInto(workspace);
   const { digestOf, findSaved } = await import('../../drafts/saved.js');
   const found = await findSaved(session, file);
-  if (!found) return put(session, workspace, load, text, method !== 'update');
+  if (!found) return applyText(session, workspace, load, text, method !== 'update');
   const { saved, isRecent } = found;
   const { mergeSaved, warnOfOverwritten } = await import('./load-merge.js');
   const isEdited = saved.digest !== digestOf(text);
@@ -88,11 +88,11 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
       loadInto,
     });
   }
-  await put(session, workspace, load, text, true);
+  await applyText(session, workspace, load, text, true);
   if (!session.options.regression) warnOfOverwritten(session, file, saved, workspace);
 }
 
-async function put(
+async function applyText(
   session: Session,
   workspace: Workspace,
   load: Load,
@@ -100,15 +100,15 @@ async function put(
   keepsState: boolean,
 ): Promise<void> {
   const { xml, method, file } = load;
-  const drafts = draftsIn(text, file, xml, await session.parseContextOf(workspace));
+  const drafts = parseDrafts(text, file, xml, await session.parseContextOf(workspace));
   await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') refuseEmpty(session, drafts, file);
-  const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
+  const replacedObjects = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
   if (method === 'push') keepClusterState(workspace, drafts);
   const adding = method === 'update' && !xml;
   const remark = (line: string): void => session.say('info', line);
-  if (!keepsState) return update(workspace, drafts, part, remark, adding);
-  const kept = updateKeepingState(workspace, drafts, part, knownState(workspace), adding, remark);
+  if (!keepsState) return update(workspace, drafts, replacedObjects, remark, adding);
+  const kept = updateKeepingState(workspace, drafts, replacedObjects, knownState(workspace), adding, remark);
   if (kept.length > 0) {
     session.say('warning', `agent state is not changed unless you add \`overwrite\`: ${kept.join(', ')}`);
   }
@@ -134,11 +134,11 @@ export async function contentOf(file: string): Promise<string> {
 }
 
 async function download(url: string): Promise<string> {
-  const answer = await fetch(url);
-  if (!answer.ok) throw new CibError('EIO', `${url}: ${answer.status} ${answer.statusText}`);
+  const response = await fetch(url);
+  if (!response.ok) throw new CibError('EIO', `${url}: ${response.status} ${response.statusText}`);
   const chunks: Uint8Array[] = [];
   let size = 0;
-  for await (const chunk of answer.body ?? []) {
+  for await (const chunk of response.body ?? []) {
     size += chunk.length;
     if (size > MAX_INPUT_BYTES) throw tooLarge(url);
     chunks.push(chunk);
@@ -147,7 +147,7 @@ async function download(url: string): Promise<string> {
 }
 
 /** Parse the objects in a text of crm syntax or XML. @throws CibError with the position in the file */
-export const draftsIn = (
+export const parseDrafts = (
   text: string,
   file: string,
   xml: boolean,

@@ -9,7 +9,7 @@ import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 
 const GROUP = fromSources('<group>', (sources) => sources.ids('group'));
-const FREE = fromSources('<primitive>', (sources) =>
+const STANDALONE_PRIMITIVE = fromSources('<primitive>', (sources) =>
   sources.idsWhere(({ name, parent }) => name === 'primitive' && parent?.name === 'resources'),
 );
 const memberOf = (group: string): Expectation =>
@@ -25,11 +25,11 @@ const argumentsFor = (members: Expectation, primitives: Expectation) =>
 
 /** The group and the action decide which primitives are completed. */
 const GRAMMAR: ReturnType<typeof argumentsFor> = {
-  ...argumentsFor(FREE, FREE),
+  ...argumentsFor(STANDALONE_PRIMITIVE, STANDALONE_PRIMITIVE),
   read(reader, session) {
     const [group = '', action] = reader.words.slice(reader.at).map(({ text }) => text);
     const members = memberOf(group);
-    return argumentsFor(members, action === 'remove' ? members : FREE).read(reader, session);
+    return argumentsFor(members, action === 'remove' ? members : STANDALONE_PRIMITIVE).read(reader, session);
   },
 };
 
@@ -71,11 +71,11 @@ export const MODGROUP = command({
         throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}`);
       if (parent?.name !== 'resources')
         throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`, { object: primitive });
-      const beside = place && editor.findResource(place.member)?.element;
-      if (place && beside?.parent !== found.element) {
+      const sibling = place && editor.findResource(place.member)?.element;
+      if (place && sibling?.parent !== found.element) {
         throw new CibError('EINVAL', `${place.member} is not member of ${group}`);
       }
-      editor.insert(found.element, member.element, beside && positionOf(beside) + (place?.where === 'after' ? 1 : 0));
+      editor.insert(found.element, member.element, sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0));
       for (const { id } of constraintsOn(editor, primitive)) {
         session.say('warning', `${id}: resource ${primitive} is grouped, constraints should apply to the group`);
       }

@@ -16,7 +16,7 @@ import type { ObjectSyntax, ParseContext } from '../../syntax/kind.js';
 import { SYNTAXES } from '../../syntax/kinds.js';
 import { readObject } from '../../syntax/read.js';
 import { vocabularyOf } from '../../syntax/vocabulary.js';
-import { clearRedundant, type Redundant, redundantMaintenance } from '../redundant-settings.js';
+import { clearRedundant, type RedundantSetting, redundantMaintenance } from '../redundant-settings.js';
 import { DESCRIPTIONS } from './descriptions.js';
 import { GET_PROPERTY, PROPERTY_LIST } from './get_property.js';
 
@@ -44,9 +44,9 @@ const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statemen
   read(reader, session) {
     const first = reader.next;
     const body = first?.startsWith('id=') ? withoutPrefix(reader) : reader;
-    const short = body.left < syntax.minArguments;
-    const element = readWhole(body, syntax, session, short);
-    if (short) body.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
+    const hasTooFewWords = body.left < syntax.minArguments;
+    const element = readWhole(body, syntax, session, hasTooFewWords);
+    if (hasTooFewWords) body.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
     refuseOptions(body, element);
     if (body !== reader) {
       body.finish();
@@ -65,11 +65,12 @@ function refuseOptions(reader: Reader, element: Element): void {
 }
 
 /** A line with too few words is still parsed, for its completions. Its error then reports the missing arguments. */
-function readWhole(reader: Reader, syntax: ObjectSyntax, session: Session, short: boolean): Element {
+function readWhole(reader: Reader, syntax: ObjectSyntax, session: Session, hasTooFewWords: boolean): Element {
   try {
     return syntax.read(reader, parseContextOf(session));
   } catch (error) {
-    if (short && error instanceof SyntaxFault) reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
+    if (hasTooFewWords && error instanceof SyntaxFault)
+      reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
     throw error;
   }
 }
@@ -103,7 +104,10 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
   });
 });
 
-/** Node names ignore case. A renamed alert keeps the recipient ids that the parser derives from its former name. */
+/**
+ * Reuse an existing node's spelling, since node names are case-insensitive. Drop recipient ids that are already in
+ * use: a renamed alert keeps the ids derived from its former name.
+ */
 function avoidDuplicates({ kind, element }: DraftObject, workspace: Workspace): void {
   const known = kind === NODE && !element.has('id') && workspace.nodeName(element.get('uname') ?? '');
   if (known) element.set('uname', known);
@@ -162,7 +166,7 @@ async function conflictingMaintenance(
   { kind, element }: DraftObject,
   session: Session,
   workspace: Workspace,
-): Promise<Redundant[]> {
+): Promise<RedundantSetting[]> {
   const [first] = kind === PROPERTY ? [...element.elements('nvpair')] : [];
   if (first?.get('name') !== 'maintenance-mode') return [];
   return redundantMaintenance(session, workspace, workspace.nodes, true);

@@ -61,7 +61,7 @@ class ResourceTester {
     private readonly resources: readonly Element[],
   ) {}
 
-  private async attempt(node: string, resource: Element, action: string) {
+  private async runAction(node: string, resource: Element, action: string) {
     const runner = await this.session.runner();
     const host = node === this.session.host ? undefined : node;
     return runDirectly(
@@ -82,7 +82,7 @@ class ResourceTester {
     let stopped = true;
     for (const resource of this.resources.filter((each) => each.get('class') !== 'stonith')) {
       for (const node of nodes) {
-        const { state } = await this.attempt(node, resource, 'monitor');
+        const { state } = await this.runAction(node, resource, 'monitor');
         if (state === 'stopped') continue;
         const text = {
           ok: 'resource running at',
@@ -105,7 +105,7 @@ class ResourceTester {
       const actions =
         resource.get('class') === 'stonith' ? ['monitor'] : isInPromotable(resource) ? ['start', 'promote'] : ['start'];
       for (const action of actions) {
-        const { state, status, stdout, stderr } = await this.attempt(node, resource, action);
+        const { state, status, stdout, stderr } = await this.runAction(node, resource, action);
         if (action === 'start') started.unshift(resource);
         if (state === 'ok') continue;
         this.reportFailure(node, resource, `${action} failed with rc=${status}`, stdout + stderr);
@@ -119,8 +119,8 @@ class ResourceTester {
   }
 
   private async stop(node: string, resource: Element): Promise<boolean> {
-    if (isInPromotable(resource)) await this.attempt(node, resource, 'demote');
-    const { state, stdout, stderr } = await this.attempt(node, resource, 'stop');
+    if (isInPromotable(resource)) await this.runAction(node, resource, 'demote');
+    const { state, stdout, stderr } = await this.runAction(node, resource, 'stop');
     if (state === 'ok') return true;
     this.reportFailure(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
     return false;

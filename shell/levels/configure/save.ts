@@ -54,7 +54,7 @@ export const SAVE = command({
   output: textShape('The file contents'),
 });
 
-/** In a file, the temporary stop of a restart or removal would become permanent. */
+/** Omit the temporary stops set by a restart or removal, which loading the file would make permanent. */
 function withHoldsReleased(workspace: Workspace): Workspace {
   const cib = withoutHolds(workspace.cib, isHeld);
   if (cib === workspace.cib) return workspace;

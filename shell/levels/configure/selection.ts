@@ -27,18 +27,20 @@ export const SELECTORS = many(word(SELECTOR));
  * @throws CibError `ENXIO` if an id or pattern matches nothing
  */
 export const select = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
-  selectBy(workspace, selectors, isAgent);
+  selectBy(workspace, selectors, usesAgent);
 
 /**
- * As `select`, for commands that show what they select: there `related:` also takes a part of an
- * agent's name, which elsewhere could select resources by accident.
+ * As `select`, but `related:` also matches a substring of an agent's name. Only for commands that display the
+ * selection: other commands could change an accidental match unnoticed.
  */
 export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
-  selectBy(workspace, selectors, (element, name) => (workspace.find(name) ? isAgent : isLikeAgent)(element, name));
+  selectBy(workspace, selectors, (element, name) =>
+    (workspace.find(name) ? usesAgent : agentNameContains)(element, name),
+  );
 
 /** As `select`, but an id or pattern may match nothing. */
 export const selectExisting = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
-  selectBy(workspace, selectors, isAgent, false);
+  selectBy(workspace, selectors, usesAgent, false);
 
 type AgentTest = (resource: Element, name: string) => boolean;
 
@@ -50,18 +52,18 @@ function selectBy(
 ): readonly ConfiguredObject[] {
   if (selectors.length === 0) return workspace.objects;
   let found = new Set<ConfiguredObject>();
-  let both: Set<ConfiguredObject> | undefined;
+  let leftOperand: Set<ConfiguredObject> | undefined;
   for (const selector of selectors) {
     if (selector === 'or') continue;
     if (selector === 'and') {
-      both = found;
+      leftOperand = found;
       found = new Set();
       continue;
     }
     for (const object of matches(workspace, selector, hasAgent, mustExist)) found.add(object);
-    if (!both) continue;
-    found = new Set([...found].filter((object) => both?.has(object)));
-    both = undefined;
+    if (!leftOperand) continue;
+    found = new Set([...found].filter((object) => leftOperand?.has(object)));
+    leftOperand = undefined;
   }
   return [...found];
 }
@@ -100,9 +102,9 @@ function matches(
 
 function byPattern(workspace: Workspace, pattern: string): ConfiguredObject[] {
   if (!/[*?[]/.test(pattern)) return workspace.named(pattern);
-  const wanted = glob(pattern);
+  const regex = glob(pattern);
   return workspace.objects.filter(
-    ({ kind, id, element }) => wanted.test(id) || (kind === NODE && wanted.test(element.get('uname') ?? '')),
+    ({ kind, id, element }) => regex.test(id) || (kind === NODE && regex.test(element.get('uname') ?? '')),
   );
 }
 
@@ -114,7 +116,7 @@ function taggedBy(workspace: Workspace, tag: string): ConfiguredObject[] {
   return ids.flatMap((id) => workspace.findResource(id) ?? []);
 }
 
-/** Constraints on a resource, tags and containers that hold it. */
+/** The constraints, tags and containers that refer to or contain a resource. */
 function relatedTo(objects: readonly ConfiguredObject[], id: string): ConfiguredObject[] {
   return objects.filter(({ kind, element }) => {
     if (kind.section === 'constraints') return resourcesOf(element).includes(id);
@@ -127,13 +129,13 @@ function relatedTo(objects: readonly ConfiguredObject[], id: string): Configured
 }
 
 /** Whether a resource has the agent `type`, `class:type` or `class:provider:type`. */
-function isAgent(resource: Element, name: string): boolean {
+function usesAgent(resource: Element, name: string): boolean {
   const [standard, provider, type] = ['class', 'provider', 'type'].map((attribute) => resource.get(attribute));
   return type !== undefined && [type, `${standard}:${type}`, `${standard}:${provider}:${type}`].includes(name);
 }
 
-/** Whether a text is part of the name of a resource's agent, in any case. */
-function isLikeAgent(resource: Element, text: string): boolean {
+/** Whether a text is part of the name of a resource's agent, ignoring case. */
+function agentNameContains(resource: Element, text: string): boolean {
   if (!resource.has('class') || text === '') return false;
   const parts = ['class', 'provider', 'type'].flatMap((attribute) => resource.get(attribute) ?? []);
   return [parts.join(':'), `${parts[0]}:${parts.at(-1)}`].some((name) =>

@@ -14,11 +14,11 @@ const PATH: Expectation = {
   title: '<id>.[<operation>.][<interval>.]<name>',
   complete: (sources, partial) =>
     partial.includes('.') ? [] : sources.ids().map((id) => ({ text: `${id}.`, open: true })),
-  find: ({ session }, partial) => pathsIn(session, partial.slice(0, partial.indexOf('.'))),
+  find: ({ session }, partial) => settablePaths(session, partial.slice(0, partial.indexOf('.'))),
 };
 
 /** The paths of an object's settable values. */
-async function pathsIn(session: Session, id: string): Promise<Candidate[]> {
+async function settablePaths(session: Session, id: string): Promise<Candidate[]> {
   const element = id === '' ? undefined : (await session.workspace()).find(id)?.element;
   const paths: string[] = [];
   for (const part of element?.walk() ?? []) {
@@ -82,7 +82,7 @@ export const SET = command({
   },
 });
 
-/** The object's own pairs of that name, or else those of its members. */
+/** The object's nvpairs with this name. If it has none, its members' nvpairs with this name. */
 function pairsNamed(object: Element, name: string): Element[] {
   const all = [...object.walk()].filter((element) => element.name === 'nvpair' && element.get('name') === name);
   const own = all.filter((pair) => ownerOf(pair) === object);

@@ -5,7 +5,13 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Paint, PLAIN } from '../../syntax/paint.js';
 import { ConfigurationPrinter } from '../../syntax/printer.js';
-import { CONFIGURATION, type Described, definitions, described, describedCib } from '../description.js';
+import {
+  CONFIGURATION,
+  type DescribedConfiguration,
+  definitions,
+  describeCib,
+  describeObjects,
+} from '../description.js';
 import { secretNames } from '../secrets.js';
 import { SELECTORS, selectShown } from './selection.js';
 
@@ -13,7 +19,7 @@ import { SELECTORS, selectShown } from './selection.js';
 async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
   const sorted = (await session.preferences()).isOn('core.sort_elements');
   const printer = new ConfigurationPrinter(workspace.cib, secret);
-  const chosen = chosenFrom(printer.objects, workspace, selectors);
+  const chosen = filterBySelectors(printer.objects, workspace, selectors);
   return { printer, objects: printer.sorted(chosen, sorted ? undefined : workspace.bySequence) };
 }
 
@@ -29,14 +35,14 @@ export async function shownText(
   return objects.map((object) => `${printer.text(object, paint)}\n`).join('');
 }
 
-function chosenFrom(
+function filterBySelectors(
   objects: readonly ConfiguredObject[],
   workspace: Workspace,
   selectors: readonly string[],
 ): readonly ConfiguredObject[] {
   if (selectors.length === 0) return objects;
-  const wanted = new Set(selectShown(workspace, selectors).map(objectKey));
-  return objects.filter((object) => wanted.has(objectKey(object)));
+  const selectedKeys = new Set(selectShown(workspace, selectors).map(objectKey));
+  return objects.filter((object) => selectedKeys.has(objectKey(object)));
 }
 
 export const SHOW = command({
@@ -49,7 +55,7 @@ export const SHOW = command({
     'core.obscure_pattern, which matches passwords.',
   examples: ['show', 'show type:primitive', 'show xml vip', 'show related:vip', 'show obscure:secret*'],
   grammar: SELECTORS,
-  async run(words, session): Promise<{ value: string | Described }> {
+  async run(words, session): Promise<{ value: string | DescribedConfiguration }> {
     const workspace = await session
       .workspace()
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
@@ -59,13 +65,13 @@ export const SHOW = command({
     if (selectors[0] === 'xml') {
       const { partOf, textOf } = await import('./xml.js');
       const cib = partOf(workspace, selectors.slice(1), secret);
-      return { value: session.answer ? describedCib(cib, textOf(cib)) : `${textOf(cib)}\n` };
+      return { value: session.answer ? describeCib(cib, textOf(cib)) : `${textOf(cib)}\n` };
     }
     if (!session.answer) {
       return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
     }
     const { printer, objects } = await selection(session, workspace, selectors, secret);
-    return { value: described(printer, objects, secret) };
+    return { value: describeObjects(printer, objects, secret) };
   },
   output: CONFIGURATION,
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },

@@ -23,7 +23,7 @@ export const SIMULATE = command({
   async run(words, session): Promise<CommandResult> {
     const unknown = words.find((text) => !WORDS.includes(text) && !/^v+$/.test(text));
     if (unknown !== undefined) throw new CibError('EINVAL', `bad usage: ${words.join(' ')}`);
-    const cib = await simulated(session);
+    const cib = await simulationInput(session);
     const verbosity = words.findLast((text) => /^v+$/.test(text));
     const args = ['-S', ...(verbosity ? [`-${verbosity.toUpperCase()}`] : [])];
     if (words.includes('scores')) args.push('-s');
@@ -32,7 +32,7 @@ export const SIMULATE = command({
     const { status, output, errorOutput } = await simulate(session, args, cib);
     if (errorOutput !== '') session.console.err(errorOutput);
     if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
-    return { value: words.includes('actions') ? actionsIn(output) : output };
+    return { value: words.includes('actions') ? extractActions(output) : output };
   },
   output: SIMULATION_OUTPUT,
 });
@@ -73,19 +73,19 @@ async function structuredResult(
 }
 
 /** The staged configuration, with the status from `cibstatus` or else the current one. */
-export async function simulated(session: Session): Promise<Element> {
+export async function simulationInput(session: Session): Promise<Element> {
   const workspace = await session.workspace();
-  const whole = workspace.cib.cloneShallow();
-  for (const child of workspace.cib.elements()) if (child.name !== 'status') whole.append(child.clone());
+  const input = workspace.cib.cloneShallow();
+  for (const child of workspace.cib.elements()) if (child.name !== 'status') input.append(child.clone());
   const { simulatedStatus } = await import('../cibstatus/draft.js');
   const editedStatus = await simulatedStatus(session);
   const status = editedStatus ?? (await (await session.cib()).call({ operation: 'query', section: 'status' })).output;
-  whole.append(status?.clone() ?? new Element('status'));
-  return whole;
+  input.append(status?.clone() ?? new Element('status'));
+  return input;
 }
 
 /** The transition summary in a simulation's output. */
-function actionsIn(output: string): string {
+function extractActions(output: string): string {
   const summary = /^Transition Summary:\n((?:[ \t]+.*\n)*)/m.exec(output)?.[1] ?? '';
   return summary === '' ? 'No actions found.\n' : summary;
 }

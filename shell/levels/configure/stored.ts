@@ -7,7 +7,7 @@ import type { Session } from '../../session.js';
 
 /**
  * The configuration on a stopped node's disk, to be shown. It never becomes the session's workspace.
- * @param failure of the connection; thrown again if the node is not stopped, or has no readable CIB
+ * @param failure the connection error; rethrown if the node is not stopped, or has no readable CIB
  */
 export async function storedConfiguration(session: Session, failure: unknown): Promise<Workspace> {
   if (!(failure instanceof CibError) || failure.code !== 'ENOTCONN') throw failure;

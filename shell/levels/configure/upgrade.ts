@@ -3,7 +3,7 @@ import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 
 /** Schemas whose configurations have to be upgraded before anything else can be done. */
-const ANCIENT = /^(pacemaker-)?0\.6/;
+const OBSOLETE_SCHEMAS = /^(pacemaker-)?0\.6/;
 
 export const UPGRADE = command({
   name: 'upgrade',
@@ -14,7 +14,7 @@ export const UPGRADE = command({
   async run(force, session) {
     const workspace = await session.workspace();
     const current = workspace.cib.get('validate-with') ?? '';
-    if (!force && !session.options.force && current !== '' && !ANCIENT.test(current)) {
+    if (!force && !session.options.force && current !== '' && !OBSOLETE_SCHEMAS.test(current)) {
       throw new CibError('EINVAL', `${current} is still supported: use force to upgrade anyway`);
     }
     if (workspace.isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');

@@ -30,7 +30,7 @@ export const VALIDATE_ALL = command({
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
     const resource = await definitionOn(session, found.element, session.host, 'validate-all');
-    if (isCopy(session.env)) return { messages: messageOf(`${id}: a stand-in accepts any parameters`) };
+    if (isCopy(session.env)) return { messages: parseLogLine(`${id}: a stand-in accepts any parameters`) };
     const agent = agentOf(resource);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;
     const file = agentFile(agent, session.env);
@@ -39,11 +39,11 @@ export const VALIDATE_ALL = command({
     }
     const parameters = agentParameters(resource, 'validate-all');
     const { status, lines } = await runAgent(agent, 'validate-all', parameters, session.env, { instance: id });
-    return { messages: lines.flatMap(messageOf), failed: status !== 0 };
+    return { messages: lines.flatMap(parseLogLine), failed: status !== 0 };
   },
 });
 
-function messageOf(line: string): Message[] {
+function parseLogLine(line: string): Message[] {
   if (line.trim() === '') return [];
   const [, mark = '', text] = /^(ERROR|WARNING|INFO|DEBUG): (.*)$/.exec(line) ?? [];
   return [{ level: LEVELS[mark] ?? 'info', text: text ?? line }];

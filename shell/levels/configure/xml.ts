@@ -16,16 +16,16 @@ export const textOf = (cib: Element): string => `<?xml version="1.0" ?>\n${xmlLi
 
 /** As `xmlOf`, but returns the tree. @param secret matches the names of attributes to mask */
 export function partOf(workspace: Workspace, selectors: readonly string[], secret?: RegExp): Element {
-  const wanted = new Set(selectShown(workspace, selectors).map(objectKey));
+  const selectedKeys = new Set(selectShown(workspace, selectors).map(objectKey));
   const objects = objectsOf(normalized(workspace.cib));
-  const chosen = objects.filter((object) => wanted.has(objectKey(object)));
+  const chosen = objects.filter((object) => selectedKeys.has(objectKey(object)));
   const outermost = new Map(objects.map(({ element }) => [`${element.name} ${element.id}`, element]));
   const configuration = new Element('configuration');
   for (const name of SECTIONS) configuration.append(new Element(name));
   const done = new Set<Element>();
   for (const { element, kind } of chosen) {
-    const holder = topmost(element);
-    const top = holder === element ? element : (outermost.get(`${holder.name} ${holder.id}`) ?? holder);
+    const ancestor = topmost(element);
+    const top = ancestor === element ? element : (outermost.get(`${ancestor.name} ${ancestor.id}`) ?? ancestor);
     if (done.has(top)) continue;
     done.add(top);
     const section =

@@ -108,7 +108,7 @@ export const XPATH = command({
     if (!isPlain(expression)) await loadEngine();
     const workspace = await session.workspace();
     const secret = await secretNames(session);
-    const scalar = await scalarIn(workspace.cib, expression, secret);
+    const scalar = await evaluateScalar(workspace.cib, expression, secret);
     if (scalar !== undefined) {
       if (action !== 'show') throw new CibError('EINVAL', `cannot ${action} ${expression}: it is a value, not a path`);
       return { value: { action, count: 1, matches: [{ path: expression, text: scalar }] } };
@@ -116,7 +116,7 @@ export const XPATH = command({
     const found = matchesOf(workspace.cib, expression);
     const matches = found.map((match) => ({
       path: pathTo(match),
-      ...(action === 'show' && { text: shown(match, secret) }),
+      ...(action === 'show' && { text: renderMatch(match, secret) }),
     }));
     if (action !== 'show') {
       checkEditable(found);
@@ -144,13 +144,17 @@ export const XPATH = command({
 });
 
 /** The value of an expression such as `count(//op)`, in a configuration whose secrets are masked. */
-async function scalarIn(cib: Element, expression: string, secret: RegExp | undefined): Promise<string | undefined> {
+async function evaluateScalar(
+  cib: Element,
+  expression: string,
+  secret: RegExp | undefined,
+): Promise<string | undefined> {
   if (isPlain(expression) || select(cib, expression).length > 0) return undefined;
   const masked = maskedCopy(cib, secret);
   return (await import('../../../cib/xpath/engine.js')).scalarOf(masked, expression);
 }
 
-/** The validator's errors at the commit would not name a mistyped attribute. */
+/** Reject unknown attribute names now, because schema errors at commit time would not identify the typo. */
 async function checkAttributeNames(
   cib: Element,
   matches: readonly XpathMatch[],
@@ -174,7 +178,7 @@ function pathTo(match: XpathMatch): string {
   return `${pathOf(ownerOf(match))}/${match.kind === 'attribute' ? `@${match.name}` : `${match.kind}()`}`;
 }
 
-function shown(match: XpathMatch, secret: RegExp | undefined): string {
+function renderMatch(match: XpathMatch, secret: RegExp | undefined): string {
   if (match.kind === 'comment' || match.kind === 'text') return maskedCopy(match, secret).text;
   const copy = maskedCopy(match.kind === 'element' ? match : match.element.cloneShallow(), secret);
   return match.kind === 'element' ? serializePretty(copy).trimEnd() : (copy.get(match.name) ?? '');
@@ -196,7 +200,7 @@ async function edit(session: Session, workspace: Workspace, expression: string):
     (element) => new Element('match', { path: pathOf(element) }, [element.clone()]),
   );
   const note = new Comment(' Edit inside each match element. Leave one empty to delete its content. ');
-  const replacementsIn = (text: string): Node[][] => {
+  const parseReplacements = (text: string): Node[][] => {
     const edited = parseXml(text).elements();
     if (edited.length !== slots.length || edited.some((slot, at) => slot.get('path') !== slots[at]?.get('path'))) {
       throw new CibError('EINVAL', `expected the ${slots.length} <match> elements in their original order`);
@@ -207,8 +211,8 @@ async function edit(session: Session, workspace: Workspace, expression: string):
     session,
     serializePretty(new Element('matches', {}, [note, ...slots])),
     'xpath.xml',
-    replacementsIn,
+    parseReplacements,
   );
   if (text === undefined) throw new CibError('ECANCELED', 'edit cancelled; nothing was changed');
-  replaceByXpath(workspace, expression, replacementsIn(text));
+  replaceByXpath(workspace, expression, parseReplacements(text));
 }

@@ -39,7 +39,7 @@ async function changeConfiguration(session: Session, change: (root: Section) => 
 }
 
 /** Reminds the user that only the local file has changed. */
-const changed = ({ env }: Session): CommandResult<never> =>
+const pushReminder = ({ env }: Session): CommandResult<never> =>
   remarks(`${configurationFile(env)} has changed: run \`corosync push\`, then \`corosync reload\``);
 
 const GET = command({
@@ -64,7 +64,7 @@ const SET = command({
   async run({ path, value, index = '0' }, session) {
     if (!/^\d+$/.test(index)) throw new CibError('EINVAL', `invalid index '${index}'`);
     await changeConfiguration(session, (root) => setAt(root, path, value, Number(index)));
-    return changed(session);
+    return pushReminder(session);
   },
 });
 
@@ -104,7 +104,7 @@ const EDIT = command({
     if (after === before) return undefined;
     await checkChange(session, await session.runner(), undefined, after);
     await saveLocalFile(session, writeDocument(parseDocument(after)), before);
-    return changed(session);
+    return pushReminder(session);
   },
 });
 
@@ -139,7 +139,7 @@ const ADD_NODE = command({
   skill: 'administrator',
   async run({ address, name }, session) {
     await changeConfiguration(session, (root) => addNode(root, [address], name));
-    return changed(session);
+    return pushReminder(session);
   },
 });
 
@@ -150,9 +150,9 @@ const DEL_NODE = command({
   help: 'Specify the node by name or address.',
   grammar: node,
   skill: 'administrator',
-  async run(which, session) {
-    await changeConfiguration(session, (root) => removeNode(root, which));
-    return changed(session);
+  async run(nameOrAddress, session) {
+    await changeConfiguration(session, (root) => removeNode(root, nameOrAddress));
+    return pushReminder(session);
   },
 });
 

@@ -28,7 +28,7 @@ export interface LinkEdit {
 
 /**
  * If a node is unreachable, only the local file changes: the links may be the reason.
- * @param edit returns the message for its success
+ * @param edit returns the success message
  */
 export async function changeLinks(
   session: Session,
@@ -70,10 +70,10 @@ export async function isUnfinished({ setup, nodes, root }: LinkEdit, link: numbe
 export async function checkAddresses(setup: Setup, addresses: Addresses): Promise<void> {
   if (setup.isForced || isLab(setup.context.env)) return;
   for (const [node, given] of Object.entries(addresses).filter(([, address]) => isIP(address))) {
-    const wanted = new SocketAddress({ address: given, family: isIPv6(given) ? 'ipv6' : 'ipv4' }).address;
+    const normalized = new SocketAddress({ address: given, family: isIPv6(given) ? 'ipv6' : 'ipv4' }).address;
     const [result] = await onEach([node], () => localAddresses(setup, isIPv6(given), node));
     if (!result?.ok) setup.warn(`Cannot check the address ${given}: ${result?.error.message}`);
-    else if (!result.value.some(({ address }) => address === wanted))
+    else if (!result.value.some(({ address }) => address === normalized))
       throw new CibError(
         'EINVAL',
         `${given} is not a configured interface address on ${node}: add it first, or use 'crm --force'`,
@@ -86,7 +86,7 @@ export async function checkRedundant({ setup, nodes }: LinkEdit, link: number): 
   if (setup.isForced) return;
   for (const node of nodes) {
     const { status, stdout, stderr } = await setup.runner.run(node, ['corosync-cfgtool', '-s']);
-    // It also fails for a link that is down.
+    // corosync-cfgtool also exits nonzero when a link is down, but then still lists the links.
     if (status !== 0 && !stdout.includes('LINK ID') && (await setup.hosts.state(node, 'corosync')).running)
       throw new CibError('EIO', `Cannot read the state of the links on ${node}: ${stderr.trim()}`);
     const [peer] = peersDependingOn(link, stdout);

@@ -50,14 +50,14 @@ const linkArguments = (allowsEmpty: boolean): Grammar<LinkArguments> => ({
     if (at >= 0 && options.length === 0) throw new CibError('EINVAL', 'no options are specified');
     return {
       addresses: Object.fromEntries(
-        words.slice(0, at < 0 ? undefined : at).map((text) => pairOf(text, 'node address', false)),
+        words.slice(0, at < 0 ? undefined : at).map((text) => parsePair(text, 'node address', false)),
       ),
-      options: Object.fromEntries(options.map((text) => pairOf(text, 'option', allowsEmpty))),
+      options: Object.fromEntries(options.map((text) => parsePair(text, 'option', allowsEmpty))),
     };
   },
 });
 
-function pairOf(text: string, what: string, allowsEmpty: boolean): [string, string] {
+function parsePair(text: string, what: string, allowsEmpty: boolean): [string, string] {
   const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   if (name === undefined || (value === '' && !allowsEmpty)) {
     throw new CibError('EINVAL', `invalid ${what} specification: ${text}`);
@@ -81,9 +81,9 @@ const SHOW = command({
   render: { text: (links: readonly Link[]) => links.map(linkText).join('') },
 });
 
-function linkText({ number: which, nodes, options }: Link): string {
+function linkText({ number: linkNumber, nodes, options }: Link): string {
   const lines = [
-    `Link ${which}:`,
+    `Link ${linkNumber}:`,
     '  Node addresses:',
     ...nodes.map(({ id, name, address }) => `    Node ${id}: ${name}\t${address}`),
     '',
@@ -118,15 +118,15 @@ const UPDATE = command({
   help: 'An option without a value is reset to its default. A new address, port or transport takes effect when the cluster restarts.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
   grammar: withDryRun(sequence({ which: number, change: linkArguments(true) })),
-  async run({ input: { which, change }, dryRun }, session) {
+  async run({ input: { which: linkNumber, change }, dryRun }, session) {
     const { addresses, options } = change;
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');
     // A reload rejects a new address or transport, and ignores a new port.
     const needsRestart = Object.keys(addresses).length > 0 || 'knet_transport' in options || 'mcastport' in options;
     return changeLinks(session, { dryRun, needsRestart }, async ({ root, setup }) => {
-      updateLink(root, which, addresses, options);
+      updateLink(root, linkNumber, addresses, options);
       await checkAddresses(setup, addresses);
-      return `link ${which} updated`;
+      return `link ${linkNumber} updated`;
     });
   },
 });
@@ -136,11 +136,12 @@ const REMOVE = command({
   summary: 'Remove a link',
   help: 'Refused if it is the only connected link between two nodes.',
   grammar: withDryRun(number),
-  run: ({ input: which, dryRun }, session) =>
+  run: ({ input: linkNumber, dryRun }, session) =>
     changeLinks(session, { dryRun }, async (target) => {
-      if (hasLink(target.root, which) || !(await isUnfinished(target, which))) removeLink(target.root, which);
-      await checkRedundant(target, which);
-      return `link ${which} removed`;
+      if (hasLink(target.root, linkNumber) || !(await isUnfinished(target, linkNumber)))
+        removeLink(target.root, linkNumber);
+      await checkRedundant(target, linkNumber);
+      return `link ${linkNumber} removed`;
     }),
 });
 

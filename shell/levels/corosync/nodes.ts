@@ -10,7 +10,7 @@ import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
-import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../cluster/files.js';
+import { COMPARE_ARGUMENTS, COMPARISON_OUTPUT, COMPARISON_RENDERER, compare, push } from '../cluster/files.js';
 import { checkLocalFile, engineFor, saveLocalFile, withDryRun, withThisHost } from './operation.js';
 
 /** The commands that copy, compare and reload corosync.conf. */
@@ -54,7 +54,7 @@ export const RELOAD = command({
       await checkLocalFile(setup);
       return reloadSteps(setup, session.host);
     };
-    // Other operations lock all nodes, so this one's lock excludes them, and needs no SSH.
+    // Locking only the local node needs no SSH, and still excludes other operations, since they lock every node.
     await runOperation(setup, { name: 'reload', nodes: withThisHost(session, []), plan });
     return dryRun ? undefined : remarks('Corosync configuration reloaded on all nodes');
   },
@@ -84,8 +84,8 @@ export const DIFF = command({
   summary: 'Compare the configuration between nodes',
   help: 'Compares the local corosync.conf with that of each other node. `--checksum` shows only checksums.',
   examples: ['diff', 'diff --checksum', 'diff beta gamma'],
-  grammar: compared,
+  grammar: COMPARE_ARGUMENTS,
   run: (words, session: Session) => compare(session, configurationFile(session.env), words),
   output: COMPARISON_OUTPUT,
-  render: comparison,
+  render: COMPARISON_RENDERER,
 });

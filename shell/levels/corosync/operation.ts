@@ -24,7 +24,10 @@ export const withDryRun = <Input>(grammar: Grammar<Input>): Grammar<{ input: Inp
 export const engineFor = (session: Session, dryRun: boolean): Promise<Setup> =>
   setupFor(session, { quiet: !dryRun, yes: true, inLab: true, dryRun, sharesConnection: true });
 
-/** Adds this host, which may have another name than its node. A lab's client has no files of its own. */
+/**
+ * Adds the local host, whose host name may differ from its node name. A lab's client host is not added, since it has
+ * no cluster files.
+ */
 export const withThisHost = ({ env, host }: Session, nodes: readonly string[]): readonly string[] =>
   nodes.includes(host) || (isLab(env) && env['METRONOME_NODE'] === undefined) ? nodes : [host, ...nodes];
 

@@ -20,7 +20,7 @@ interface StatusQuery {
   readonly nodes?: boolean;
 }
 
-function deviceOf(session: Session): ReturnType<typeof readConfiguration> {
+function requireQdeviceConfig(session: Session): ReturnType<typeof readConfiguration> {
   const root = readConfiguration(session.env);
   if (!hasDevice(root)) throw new CibError('ENXIO', 'QDevice/QNetd not configured!');
   return root;
@@ -28,14 +28,14 @@ function deviceOf(session: Session): ReturnType<typeof readConfiguration> {
 
 const QUERIES = {
   ring: () => ({ argv: ['corosync-cfgtool', '-s'] }),
-  // It exits with 2 if there is no quorum.
+  // corosync-quorumtool exits with 2 if there is no quorum.
   quorum: () => ({ argv: ['corosync-quorumtool', '-s'], okStatuses: [0, 2], nodes: true }),
   qdevice: (session) => {
-    deviceOf(session);
+    requireQdeviceConfig(session);
     return { argv: ['corosync-qdevice-tool', '-sv'], nodes: true };
   },
   qnetd: (session) => {
-    const root = deviceOf(session);
+    const root = requireQdeviceConfig(session);
     const [name] = valuesAt(root, 'totem.cluster_name');
     if (name === undefined) throw new CibError('ENXIO', 'cluster_name not configured!');
     const [host] = valuesAt(root, 'quorum.device.net.host');

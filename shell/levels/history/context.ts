@@ -27,10 +27,11 @@ export async function reportContext(session: Session): Promise<ReportContext> {
 
 /** The user's directory for live reports and saved sessions. */
 export async function historyCache(session: Session): Promise<string> {
-  const { XDG_CACHE_HOME: own, HOME: home = '/' } = session.env;
-  const shared = (await session.preferences()).get('path.cache');
+  const { XDG_CACHE_HOME: userCache, HOME: home = '/' } = session.env;
+  const systemCache = (await session.preferences()).get('path.cache');
   const name = `history-${ownName()}`;
   // Only root can create directories in the system's cache
-  const isUsable = shared !== nodeDirectories({}).cache || process.getuid?.() === 0 || existsSync(join(shared, name));
-  return isUsable ? join(shared, name) : join(own || join(home, '.cache'), 'crm', name);
+  const isUsable =
+    systemCache !== nodeDirectories({}).cache || process.getuid?.() === 0 || existsSync(join(systemCache, name));
+  return isUsable ? join(systemCache, name) : join(userCache || join(home, '.cache'), 'crm', name);
 }

@@ -14,7 +14,7 @@ import { flags, sequence, word } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { askTool, runTool } from '../../tool.js';
-import { CONFIGURATION, type Described, definitions, described } from '../description.js';
+import { CONFIGURATION, type DescribedConfiguration, definitions, describeObjects } from '../description.js';
 import { secretNames } from '../secrets.js';
 import { explorerOf } from './state.js';
 import { PE } from './transitions.js';
@@ -22,20 +22,20 @@ import { PE } from './transitions.js';
 /** Commands that show and compare scheduler inputs. */
 
 /** The XML of a scheduler input or of the current CIB. */
-async function inputOf(session: Session, which: string): Promise<string> {
-  if (which === LIVE) return (await session.cib()).queryText({ operation: 'query' });
-  const { path } = await (await explorerOf(session)).find(which);
+async function inputOf(session: Session, inputName: string): Promise<string> {
+  if (inputName === LIVE) return (await session.cib()).queryText({ operation: 'query' });
+  const { path } = await (await explorerOf(session)).find(inputName);
   return readText(path);
 }
 
 /** The configuration or status of a transition, as text. */
-async function inputText(session: Session, which: string, status: boolean, secret?: RegExp): Promise<string> {
-  const input = await inputOf(session, which);
+async function inputText(session: Session, inputName: string, status: boolean, secret?: RegExp): Promise<string> {
+  const input = await inputOf(session, inputName);
   if (!status) {
     const { showAll } = await import('../../syntax/printer.js');
     return showAll(parseDocument(input), secret);
   }
-  return onCib(session, input, async (cib) => {
+  return withTemporaryCib(session, input, async (cib) => {
     const { output, status, errorOutput } = await runTool(session, 'crm_mon', ['-1'], { cib });
     if (status !== 0) throw new CibError('error', `crm_mon exited with code ${status} and said: ${errorOutput.trim()}`);
     return output;
@@ -43,14 +43,18 @@ async function inputText(session: Session, which: string, status: boolean, secre
 }
 
 /** As `inputText`, for structured output. */
-async function describedInput(session: Session, which: string, status: boolean): Promise<Described | Elements> {
-  const input = await inputOf(session, which);
+async function describedInput(
+  session: Session,
+  inputName: string,
+  status: boolean,
+): Promise<DescribedConfiguration | Elements> {
+  const input = await inputOf(session, inputName);
   if (!status) {
     const { ConfigurationPrinter } = await import('../../syntax/printer.js');
     const printer = new ConfigurationPrinter(parseDocument(input));
-    return described(printer, printer.sorted());
+    return describeObjects(printer, printer.sorted());
   }
-  return onCib(
+  return withTemporaryCib(
     session,
     input,
     async (cib) => new Elements((await askTool(session, 'crm_mon', ['-1'], { cib })).elements),
@@ -58,10 +62,10 @@ async function describedInput(session: Session, which: string, status: boolean):
 }
 
 /** Runs a function on a temporary CIB file. */
-async function onCib<T>(
+async function withTemporaryCib<T>(
   session: Session,
   text: string,
-  act: (cib: () => Promise<CibClient>) => Promise<T>,
+  action: (cib: () => Promise<CibClient>) => Promise<T>,
 ): Promise<T> {
   const directory = mkdtempSync(join(tmpdir(), 'crm-pe-'));
   try {
@@ -71,7 +75,7 @@ async function onCib<T>(
     const { openCib } = await import('../../../lib/clients/cib/open.js');
     const client = await openCib({ ...env, CIB_file: file }, 'crm', undefined, { unchecked: true });
     try {
-      return await act(async () => client);
+      return await action(async () => client);
     } finally {
       await client.close();
     }
@@ -88,9 +92,9 @@ export const SHOW = command({
   examples: ['show 49', 'show 49 status'],
   grammar: sequence({ which: word(PE), status: STATUS_FLAG }),
   skill: 'administrator',
-  async run({ which, status }, session): Promise<CommandResult<string | Described | Elements>> {
+  async run({ which: inputName, status }, session): Promise<CommandResult<string | DescribedConfiguration | Elements>> {
     const show = session.answer ? describedInput : inputText;
-    return { value: await show(session, which, status.has('status')) };
+    return { value: await show(session, inputName, status.has('status')) };
   },
   output: either(CONFIGURATION, STATUS_OUTPUT),
   render: {
@@ -107,9 +111,10 @@ const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, 
     skill: 'administrator',
     async run({ one, other, status }, session) {
       const secret = await secretNames(session);
-      // Sequentially, since the first may collect the logs from all nodes.
+      // Read the inputs sequentially, since the first read may collect the logs from all nodes.
       const texts: string[] = [];
-      for (const which of [one, other]) texts.push(await inputText(session, which, status.has('status'), secret));
+      for (const inputName of [one, other])
+        texts.push(await inputText(session, inputName, status.has('status'), secret));
       const directory = mkdtempSync(join(tmpdir(), 'crm-diff-'));
       try {
         const files = texts.map((text, at) => {

@@ -13,7 +13,7 @@ import { logOf } from './transitions.js';
 
 /** Commands that select and filter the history source, and show its logs. */
 
-const shown = (lines: readonly string[]) => ({ value: lines });
+const linesResult = (lines: readonly string[]) => ({ value: lines });
 const linesText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 const asLines = { output: LINES, render: { text: linesText } };
 
@@ -62,7 +62,7 @@ export const INFO = command({
   async run(_, session) {
     const explorer = await explorerOf(session);
     const { report } = explorer;
-    const when = (side: 'from' | 'to') => {
+    const boundField = (side: 'from' | 'to') => {
       const time = explorer.limit(side);
       return time === undefined ? {} : { [side]: `${dateText(time)} ${clockText(time)}` };
     };
@@ -70,8 +70,8 @@ export const INFO = command({
       source: report.source,
       created: report.created,
       creator: report.creator,
-      ...when('from'),
-      ...when('to'),
+      ...boundField('from'),
+      ...boundField('to'),
       nodes: report.nodes,
       groups: [...report.groups.keys()],
       clones: [...report.clones.keys()],
@@ -138,7 +138,7 @@ export const LOG = command({
   help: 'Defaults to all nodes.',
   grammar: many(word(NODE)),
   skill: 'administrator',
-  run: async (nodes, session) => shown((await explorerOf(session)).log(nodes)),
+  run: async (nodes, session) => linesResult((await explorerOf(session)).log(nodes)),
   ...asLines,
 });
 

@@ -11,7 +11,7 @@ import type { Session } from '../../session.js';
 import { historyCache } from './context.js';
 import { closeSavedSession, explorerOf, restoreSession, setExplorer } from './state.js';
 
-const NAMED = ['save', 'load', 'delete'];
+const ACTIONS_REQUIRING_NAME = ['save', 'load', 'delete'];
 
 export const SESSION = command({
   name: 'session',
@@ -34,13 +34,16 @@ export const SESSION = command({
     }
     const explorer = await explorerOf(session);
     if (action === undefined) return { value: explorer.session === undefined ? {} : { session: explorer.session } };
-    const which = name ?? (NAMED.includes(action) ? undefined : explorer.session);
-    if (which === undefined) {
-      const need = 'need to load a history session before update/pack';
-      throw new CibError('EINVAL', NAMED.includes(action) ? `Bad usage: 'session ${action}'` : need);
+    const sessionName = name ?? (ACTIONS_REQUIRING_NAME.includes(action) ? undefined : explorer.session);
+    if (sessionName === undefined) {
+      const notLoadedMessage = 'need to load a history session before update/pack';
+      throw new CibError(
+        'EINVAL',
+        ACTIONS_REQUIRING_NAME.includes(action) ? `Bad usage: 'session ${action}'` : notLoadedMessage,
+      );
     }
-    if (action === 'pack') return { value: { archive: pack(session, requireSession(cache, which)) } };
-    saveSession(cache, explorer, which, action === 'update');
+    if (action === 'pack') return { value: { archive: pack(session, requireSession(cache, sessionName)) } };
+    saveSession(cache, explorer, sessionName, action === 'update');
     return undefined;
   },
   output: object({

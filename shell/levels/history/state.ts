@@ -14,7 +14,7 @@ import { historyCache, reportContext } from './context.js';
 const explorers = new WeakMap<Session, Explorer>();
 
 /**
- * The selected source, which defaults to that of -H and then to the live cluster.
+ * The selected source, which defaults to the -H option and then to the live cluster.
  * @throws CibError if it cannot be opened
  */
 export async function explorerOf(session: Session): Promise<Explorer> {
@@ -51,7 +51,7 @@ async function defaultReportOptions(session: Session): Promise<ReportOptions> {
   return reportOptions(session, REPORT_GRAMMAR.read(reader, session));
 }
 
-const MINUTE = 60_000;
+const MAX_REPORT_AGE_MS = 60_000;
 const nodes = new WeakMap<Session, readonly string[]>();
 
 /** Selects the nodes whose logs are collected. */
@@ -69,9 +69,9 @@ export async function refreshLive(session: Session, request: Partial<LiveReportO
   }
   const old = await explorerOf(session);
   if (!old.live) return old;
-  const stale = session.now().getTime() - old.live.made >= MINUTE;
-  const short = request.from !== undefined && request.from < old.live.from;
-  if (!stale && !short && !request.force) return old;
+  const stale = session.now().getTime() - old.live.made >= MAX_REPORT_AGE_MS;
+  const startsTooLate = request.from !== undefined && request.from < old.live.from;
+  if (!stale && !startsTooLate && !request.force) return old;
   const from = Math.min(request.from ?? old.live.from, old.live.from);
   const explorer = await openLive(session, { ...request, from, force: true });
   explorer.session = old.session;

@@ -27,7 +27,7 @@ const tagsOf = ({ tags }: Transition): string => [...tags].sort().join(' ');
 interface Summary {
   readonly name: string;
   readonly node: string;
-  /** Its saved input. */
+  /** The path of the saved scheduler input. */
   readonly path: string;
   readonly start: string;
   readonly end?: string;
@@ -76,25 +76,25 @@ export const PEINPUTS = command({
   skill: 'administrator',
   async run(words, session) {
     const explorer = await explorerOf(session);
-    const ranges = words.filter((text) => text !== 'v').map(rangeOf);
+    const ranges = words.filter((text) => text !== 'v').map(parseRange);
     const all = await explorer.transitions();
     const chosen =
       ranges.length === 0
         ? all
         : ranges.flatMap(([from, to]) => all.filter(({ file }) => numberOf(file) >= from && numberOf(file) <= to));
     if (chosen.length === 0) throw new CibError('ENXIO', 'no such transitions found in the source');
-    return { value: words.includes('v') ? await Promise.all(chosen.map(detailed)) : chosen.map(summaryOf) };
+    return { value: words.includes('v') ? await Promise.all(chosen.map(summaryWithAuthor)) : chosen.map(summaryOf) };
   },
   output: list('transition', object({ ...SUMMARY_FIELDS, by: maybe(AUTHOR) })),
   render: { text: inputsText },
 });
 
 /** Adds the author of the last change, as recorded in the input. */
-interface Authored extends Summary {
+interface SummaryWithAuthor extends Summary {
   readonly by?: { readonly client?: string; readonly user?: string; readonly origin?: string };
 }
 
-function inputsText(transitions: readonly Authored[]): string {
+function inputsText(transitions: readonly SummaryWithAuthor[]): string {
   if (!transitions.some(({ by }) => by)) return linesText(transitions.map(({ path }) => path));
   return linesText([
     'Date       Start    End       Filename      Client     User       Origin      Tags',
@@ -103,7 +103,7 @@ function inputsText(transitions: readonly Authored[]): string {
   ]);
 }
 
-function rangeOf(text: string): [number, number] {
+function parseRange(text: string): [number, number] {
   const [, from, to = from] = /^(\d+)(?::(\d+))?$/.exec(text) ?? [];
   if (from === undefined || Number(to) < Number(from)) throw new CibError('EINVAL', `${text}: invalid peinputs range`);
   return [Number(from), Number(to)];
@@ -111,17 +111,17 @@ function rangeOf(text: string): [number, number] {
 
 const AUTHOR_FIELDS = ['client', 'user', 'origin'] as const;
 
-async function detailed(transition: Transition): Promise<Authored> {
+async function summaryWithAuthor(transition: Transition): Promise<SummaryWithAuthor> {
   const head = await attributesOf(transition.path);
-  const known = AUTHOR_FIELDS.flatMap((what) => {
-    const value = head?.get(`update-${what}`);
-    return value === undefined ? [] : [[what, value]];
+  const known = AUTHOR_FIELDS.flatMap((field) => {
+    const value = head?.get(`update-${field}`);
+    return value === undefined ? [] : [[field, value]];
   });
   return { ...summaryOf(transition), by: Object.fromEntries(known) };
 }
 
-function detailsText({ name, start, end, tags, by = {} }: Authored): string {
-  const author = AUTHOR_FIELDS.map((what) => (by[what] ?? `no-${what}`).padEnd(10));
+function detailsText({ name, start, end, tags, by = {} }: SummaryWithAuthor): string {
+  const author = AUTHOR_FIELDS.map((field) => (by[field] ?? `no-${field}`).padEnd(10));
   return `${start} ${clockOf(end)}  ${name.padEnd(13)} ${author.join(' ')}   ${tags.join(' ')}`;
 }
 
@@ -224,13 +224,13 @@ function transitionLines({ node, name, start, end, actions, events }: ShownTrans
 async function show(session: Session, explorer: Explorer, transition: Transition, options: readonly string[]) {
   const { path, actions } = transition;
   session.say('info', `running ptest with ${path}`);
-  const shown = [
+  const outputFlags = [
     ...(options.includes('scores') ? ['-s'] : []),
     ...(options.includes('utilization') ? ['-U'] : []),
     ...options.filter((text) => /^v+$/.test(text)).map((text) => `-${text.toUpperCase()}`),
   ];
-  const args = ['-x', path, '-S', ...shown];
-  const simulates = shown.length > 0 || options.includes('actions');
+  const args = ['-x', path, '-S', ...outputFlags];
+  const simulates = outputFlags.length > 0 || options.includes('actions');
   if (simulates && !session.answer) await showTool(session, 'crm_simulate', args);
   const simulation = simulates && session.answer && (await askTool(session, 'crm_simulate', args)).elements;
   const value: ShownTransition = {

@@ -1,4 +1,4 @@
-/** `lab up --from`. */
+/** Implements `lab up --from`: creates a lab copy of a cluster from a file. */
 import { emptyCib } from '../../../cib/document/empty.js';
 import { CibError, inFile } from '../../../cib/result/error.js';
 import { validateConfigured } from '../../../cib/schema/validate.js';
@@ -12,13 +12,13 @@ import { completeShutdowns, startCopy } from '../../../lib/lab/copy/start.js';
 import type { Lab } from '../../../lib/lab/lab.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { Session } from '../../session.js';
-import { contentOf, draftsIn } from '../configure/load.js';
+import { contentOf, parseDrafts } from '../configure/load.js';
 
 async function readCib(session: Session, file: string): Promise<Element> {
   const text = await contentOf(file);
   if (text.trimStart().startsWith('<')) return inFile(file, () => parseXml(text));
   const workspace = new Workspace(emptyCib());
-  update(workspace, draftsIn(text, file, false, await session.parseContextOf(workspace)), [], () => {}, true);
+  update(workspace, parseDrafts(text, file, false, await session.parseContextOf(workspace)), [], () => {}, true);
   return workspace.cib;
 }
 
@@ -31,7 +31,7 @@ export async function copyFromFile(session: Session, lab: Lab, file: string): Pr
   if (invalid) throw new CibError('EINVAL', `invalid configuration: ${invalid.message}`, { file });
   const plan = await planCopy(cib, session.now().getTime());
   const isNew = !lab.layout.exists;
-  // A half-made copy would come up in maintenance mode.
+  // Delete a partially created lab copy, which would otherwise start in maintenance mode.
   const discard = async (): Promise<void> => {
     if (isNew) lab.destroy();
   };

@@ -48,7 +48,7 @@ export const STATUS = command({
 const SHELL_METACHARACTERS = /[\s=|&;<>()$`"'\\*?[\]{}~#!]/;
 
 /** As with ssh, one argument may be a whole command line. */
-const programIn = (words: readonly string[], { env }: Session): readonly string[] => {
+const toArgv = (words: readonly string[], { env }: Session): readonly string[] => {
   const [first = env['SHELL'] || '/bin/sh', ...more] = words;
   return words.length === 1 && SHELL_METACHARACTERS.test(first) ? ['sh', '-c', first] : [first, ...more];
 };
@@ -63,7 +63,7 @@ export const SH = command({
   grammar: sequence({ node: labMachine, words: many(word(verbatim('<command>'))) }),
   async run({ node, words }, session) {
     const lab = openLab(session);
-    const program = programIn(words, session);
+    const program = toArgv(words, session);
     const { runInTerminal } = session.console;
     const [env = '', ...args] = lab.commandOn(node, program);
     const status = runInTerminal ? await runInTerminal(env, args) : spawnSync(env, args, { stdio: 'inherit' }).status;
@@ -85,7 +85,7 @@ export const LOGS = command({
       try {
         return readFileSync(lab.layout.logFile(one), 'utf8').trimEnd().split('\n').slice(-MAX_LOG_LINES);
       } catch {
-        // It has never run.
+        // A node that has never run has no log file.
         return [];
       }
     });

@@ -1,13 +1,13 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CLIENT, type LabKind, MAX_NODES } from '../../../lib/lab/layout.js';
-import { made, nothing } from '../../grammar/argument.js';
+import { mapGrammar, nothing } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { chosenLab, openLab } from './open.js';
 
-/** Allows for a busy host. */
+/** Long enough for a heavily loaded host. */
 const IDLE_TIMEOUT_MS = 60_000;
 
 const UP_OPTIONS = {
@@ -30,8 +30,8 @@ const DOWN_OPTIONS = {
   delete: { flags: ['--delete'], summary: 'also delete the lab files' },
 } as const satisfies OptionTable;
 
-/** An undefined count or kind stays unchanged. */
-const UP_ARGUMENTS = made(withOptions(UP_OPTIONS, free('<number of nodes>')), ({ options, words }) => {
+/** If the node count or lab kind is omitted, an existing lab keeps its current setting. */
+const UP_ARGUMENTS = mapGrammar(withOptions(UP_OPTIONS, free('<number of nodes>')), ({ options, words }) => {
   const [count, ...more] = words;
   const isCount = count === undefined || (/^\d+$/.test(count) && Number(count) > 0 && Number(count) <= MAX_NODES);
   if (!isCount || more.length > 0)

@@ -14,7 +14,10 @@ export function chosenLab({ env }: Pick<Session, 'env'>): Lab {
   return new Lab(env['METRONOME_LAB'] || join(state, 'metronome', 'lab'), env);
 }
 
-/** The same for commands that need one. @throws CibError `ENXIO` with the running labs, if the default one is missing */
+/**
+ * As `chosenLab`, for commands that need an existing lab.
+ * @throws CibError `ENXIO` listing the running labs, if there are any and the default lab does not exist
+ */
 export function openLab(session: Pick<Session, 'env'>): Lab {
   const lab = chosenLab(session);
   if (lab.layout.exists || session.env['METRONOME_LAB']) return lab;

@@ -1,4 +1,4 @@
-/** The commands for the stand-ins of a copy. */
+/** Commands that control the stand-ins (simulated agents) of a lab copy. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -25,7 +25,7 @@ import { labNode, openLab } from './open.js';
 
 const RESOURCE = word(free('<rsc>'));
 
-function openCopy(session: Session): { readonly lab: Lab; readonly store: CopyStore } {
+function openLabCopy(session: Session): { readonly lab: Lab; readonly store: CopyStore } {
   const lab = openLab(session);
   const store = lab.layout.settings.isCopy && lab.layout.copy;
   if (!store) throw new CibError('ENOTSUP', "this lab has no stand-ins: create one with 'crm lab up --from FILE'");
@@ -33,7 +33,7 @@ function openCopy(session: Session): { readonly lab: Lab; readonly store: CopySt
 }
 
 /** @throws CibError `ENXIO` if the resource is not configured */
-async function clusterWith(session: Session, lab: Lab, id: string): Promise<Cluster> {
+async function loadClusterWithResource(session: Session, lab: Lab, id: string): Promise<Cluster> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
   const client = await openLive(lab.layout.clientEnvironment(session.env), 'crm');
@@ -57,9 +57,9 @@ export const FAIL = command({
     node: optional(labNode),
   }),
   async run({ action, id, node }, session) {
-    const { lab, store } = openCopy(session);
+    const { lab, store } = openLabCopy(session);
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
-    const all = failureTargets(await clusterWith(session, lab, id), id);
+    const all = failureTargets(await loadClusterWithResource(session, lab, id), id);
     const ids = [...new Set(all.map((each) => withoutInstance(each.id)))];
     const where = node === undefined ? '' : ` on ${node}`;
     if (action === 'fence' && !all[0]?.fenceDevice) throw new CibError('EINVAL', `${id} is not a fence device`);
@@ -90,8 +90,11 @@ export const REPAIR = command({
   examples: ['repair', 'repair database'],
   grammar: optional(RESOURCE),
   async run(id, session) {
-    const { lab, store } = openCopy(session);
-    await removeFaults(store, id === undefined ? undefined : resourcesNamed(await clusterWith(session, lab, id), id));
+    const { lab, store } = openLabCopy(session);
+    await removeFaults(
+      store,
+      id === undefined ? undefined : resourcesNamed(await loadClusterWithResource(session, lab, id), id),
+    );
     return remarks(`The operations of ${id ?? 'all resources'} succeed again`);
   },
 });
@@ -128,7 +131,7 @@ export const ACTIONS = command({
   grammar: optional(labNode),
   output: object({ actions: list('action', object({ time: text(), node: text(), text: text() })) }),
   run(given, session): CommandResult<Actions> {
-    const { lab, store } = openCopy(session);
+    const { lab, store } = openLabCopy(session);
     if (given !== undefined) lab.check(given);
     const actions = store.records
       .filter(({ node }) => (given ?? node) === node)

@@ -24,7 +24,7 @@ const MIN_TIMEOUT_MS = 60_000;
 
 /** The result of an agent action. */
 export interface ActionRun {
-  /** Absent if it failed. */
+  /** Absent if the action failed. */
   readonly state?: string;
   /** Exit status of the agent. */
   readonly status: number;
@@ -96,11 +96,15 @@ export async function runEverywhere(
     const output = result.ok ? `${result.value.stdout}${result.value.stderr}`.split('\n').filter(Boolean) : [];
     return output.map((line) => `[${result.node}] ${line}`);
   });
-  const worst = results.find((result) => !result.ok || !isExpected(result.value.state));
+  const firstFailure = results.find((result) => !result.ok || !isExpected(result.value.state));
   const stopped = results.find((result) => result.ok && result.value.state === 'stopped');
-  if (!worst && stopped?.ok) {
+  if (!firstFailure && stopped?.ok) {
     return { messages, value: { state: 'not running', status: stopped.value.status, lines }, failed: true };
   }
-  const status = worst ? (worst.ok ? worst.value.status : 1) : 0;
-  return { messages, value: { ...(worst ? {} : { state: 'ok' }), status, lines }, failed: worst !== undefined };
+  const status = firstFailure ? (firstFailure.ok ? firstFailure.value.status : 1) : 0;
+  return {
+    messages,
+    value: { ...(firstFailure ? {} : { state: 'ok' }), status, lines },
+    failed: firstFailure !== undefined,
+  };
 }

@@ -72,9 +72,9 @@ const ACTIONS = [
   'recover',
 ] as const;
 
-/** With `ssh` these still run on this node only: anywhere else they would make a second active instance. */
+/** Actions that run only on this node, even with `ssh`, to avoid creating a second active instance. */
 const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'meta-data']);
-/** These do not need the resource to be running on this node. */
+/** Actions that do not need the resource to be running on this node. */
 const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-all']);
 
 /** `maintenance on` sets the attribute on the clone of a primitive, and members inherit it. */
@@ -100,14 +100,14 @@ async function checkRunsHere(session: Session, id: string): Promise<void> {
   const client = await session.cib();
   if (client.backend !== 'live' || session.options.force) return;
   const { activeResources, currentState } = await import('../../../lib/editing/state.js');
-  const here = await nodeName(session);
+  const localNode = await nodeName(session);
   if (
     activeResources((await currentState(client, session.now())).cluster)
       .get(id)
-      ?.nodes.has(here)
+      ?.nodes.has(localNode)
   )
     return;
-  throw new CibError('EINVAL', `Resource ${id} must be running on this node (${here})`);
+  throw new CibError('EINVAL', `Resource ${id} must be running on this node (${localNode})`);
 }
 
 const ACTION = command({

@@ -15,10 +15,10 @@ const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Rec
 
 const namesIn = (set: 'instance_attributes' | 'utilization') =>
   fromSources('<attr>', (sources) => sources.nodeAttributes(set));
-const about = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute', waits: true };
+const commonFields = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute', waits: true };
 
 export const ATTRIBUTE: Command = attributeCommand({
-  ...about,
+  ...commonFields,
   name: 'attribute',
   summary: 'Set, delete or show an attribute of a node',
   examples: ['attribute alpha set rack 4', 'attribute alpha show rack'],
@@ -26,7 +26,7 @@ export const ATTRIBUTE: Command = attributeCommand({
 });
 
 export const UTILIZATION: Command = attributeCommand({
-  ...about,
+  ...commonFields,
   attribute: namesIn('utilization'),
   name: 'utilization',
   summary: 'Set, delete or show a utilization attribute of a node',
@@ -35,7 +35,7 @@ export const UTILIZATION: Command = attributeCommand({
 });
 
 export const STATUS_ATTR: Command = attributeCommand({
-  ...about,
+  ...commonFields,
   name: 'status-attr',
   summary: 'Set, delete or show a transient node attribute',
   examples: ['status-attr alpha set pingd 1000', 'status-attr alpha show pingd'],

@@ -69,23 +69,24 @@ export const CLEARSTATE = command({
     if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
       return succeeded(await showTool(session, 'crm_resource', ['--cleanup', '--node', name]));
     }
-    // As in crmsh, except for a node that the cluster has lost: it may have booted into Corosync alone.
+    // Refuse a Corosync member, as crmsh does. A node that was lost unexpectedly is exempt: it may have rebooted and
+    // started only Corosync.
     if (TRUE.test(state?.get('in_ccm') ?? '') && state?.get('expected') !== 'member') {
       const text = `Node is offline according to Pacemaker, but online according to corosync. First shut down node '${name}'`;
       return { messages: [{ level: 'warning', text }], failed: true };
     }
-    // The copy's status may be outdated, and the fencer would take a running node for fenced.
+    // The status in a file or shadow copy may be stale, so a running node could be recorded as fenced.
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'confirming that a node is down needs a running cluster, not a copy of the CIB');
     }
-    return fencer(session, ['--confirm', name], 'confirming that a node is down');
+    return runFencerCommand(session, ['--confirm', name], 'confirming that a node is down');
   },
 });
 
 const stateOf = (cib: Element, name: string): Element | undefined =>
   [...(cib.child('status')?.elements('node_state') ?? [])].find((state) => state.get('uname') === name);
 
-async function fencer(
+async function runFencerCommand(
   session: Session,
   args: readonly string[],
   what: string,
@@ -121,7 +122,7 @@ export const FENCE = command({
     }
     const warning = `Fencing ${name} will shut down the node and migrate any resources that are running on it! Do you want to fence ${name}?`;
     if (!session.options.force && !(await session.ask(warning))) return unconfirmed(session);
-    if (isRemote(found)) return fencer(session, ['-F', name], 'fencing a remote node');
+    if (isRemote(found)) return runFencerCommand(session, ['-F', name], 'fencing a remote node');
     // The scheduler fences a node that has the `terminate` attribute.
     const request = ['-t', 'status', '-N', name, '-n', 'terminate', '-v', 'true'];
     return succeeded(await showTool(session, 'crm_attribute', request));

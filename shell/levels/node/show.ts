@@ -17,27 +17,27 @@ interface NodeAttribute {
 }
 
 /** A node in the output of `node show`. */
-export interface ShownNode {
+export interface NodeSummary {
   readonly name: string;
   readonly id: string;
   readonly type: string;
   readonly online: boolean;
-  /** Further attributes of its element. */
+  /** The node element's other XML attributes. */
   readonly further: Readonly<Record<string, string>>;
   /** Its node attributes, by set. */
   readonly sets: readonly (readonly NodeAttribute[])[];
 }
 
-const KNOWN = ['id', 'uname', 'type'];
+const STANDARD_ATTRIBUTES = ['id', 'uname', 'type'];
 
-function shown(element: Element, online: ReadonlySet<string>): ShownNode {
+function summarizeNode(element: Element, online: ReadonlySet<string>): NodeSummary {
   const name = element.get('uname') ?? '';
   return {
     name,
     id: element.get('id') ?? '',
     type: element.get('type') || 'member',
     online: online.has(name),
-    further: Object.fromEntries([...element.attributes()].filter(([key]) => !KNOWN.includes(key))),
+    further: Object.fromEntries([...element.attributes()].filter(([key]) => !STANDARD_ATTRIBUTES.includes(key))),
     sets: [...element.elements('instance_attributes')].map((set) =>
       (resolveReference(set, {}) ?? set)
         .elements('nvpair')
@@ -53,7 +53,7 @@ export async function wholeCib(session: Session): Promise<Element> {
   return output;
 }
 
-/** The elements of some nodes, or of all. Remote and guest nodes that have none get one in this copy of the CIB. */
+/** The `node` elements for `names`, or for all nodes. Missing remote and guest node elements are added to `cib`. */
 function nodesNamed(cib: Element, names: readonly string[]): Element[] {
   const wanted = nodeNamesIn(cib).filter((name) => names.length === 0 || spelledAsIn(names, name));
   return wanted.flatMap((name) => nodeNamed(cib, name) ?? []);
@@ -73,7 +73,7 @@ export const SHOW = command({
     ]);
     const online = onlineNodes(cib, session.now().getTime());
     const nodes = nodesNamed(cib, name === undefined ? [] : [name]);
-    return { value: nodes.map((element) => shown(element, online)) };
+    return { value: nodes.map((element) => summarizeNode(element, online)) };
   },
   output: list(
     'node',
@@ -86,10 +86,10 @@ export const SHOW = command({
       sets: list('set', list('attribute', object({ name: text(), value: text() })), 'Node attributes, by set'),
     }),
   ),
-  render: { text: (nodes: readonly ShownNode[]) => nodes.map(nodeText).join('') },
+  render: { text: (nodes: readonly NodeSummary[]) => nodes.map(nodeText).join('') },
 });
 
-function nodeText({ name, id, type, online, further, sets }: ShownNode): string {
+function nodeText({ name, id, type, online, further, sets }: NodeSummary): string {
   const title = name === id ? name : `${name}(${id})`;
   const lines = [
     `${title}: ${type}${online ? '' : '(offline)'}`,

@@ -16,11 +16,11 @@ const NODES = { ...many(word({ ...NODE_OR_ALL, options: ['--all'] })), usage: '[
 const LIFETIMES = ['reboot', 'forever'];
 
 /** Edit several nodes in one CIB update. */
-async function change(
+async function editNodes(
   session: Session,
   words: readonly string[],
   verb: 'standby' | 'online',
-  edit: (cib: Element, node: Element, used: Set<string>) => void,
+  edit: (cib: Element, node: Element, usedIds: Set<string>) => void,
 ): Promise<CommandResult> {
   const all = words.includes('--all');
   const named = words.filter((text) => text !== '--all');
@@ -30,18 +30,18 @@ async function change(
   const current = (await client.call({ operation: 'query' })).output as Element;
   const known = nodeNamesIn(current);
   if (!all && named.length === 0) named.push(await nodeName(session));
-  const wanted = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
-  const unknown = wanted.filter((name) => !known.includes(name));
+  const targets = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
+  const unknown = targets.filter((name) => !known.includes(name));
   if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
   const transient = new Map<string, string | undefined>();
   const overrides = new Map<string, string[]>();
   await changeCib(client, (cib) => {
-    const used = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
-    for (const name of wanted) {
+    const usedIds = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
+    for (const name of targets) {
       const node = nodeNamed(cib, name);
       if (!node) continue;
       const before = transientStandby(cib, node);
-      edit(cib, node, used);
+      edit(cib, node, usedIds);
       const after = transientStandby(cib, node);
       if (after !== before) transient.set(name, after);
       const setting = { owner: node, kind: 'instance_attributes', name: 'standby', value: String(verb === 'standby') };
@@ -49,7 +49,7 @@ async function change(
     }
   });
   for (const text of [...overrides.values()].flat()) session.say('warning', text);
-  // The attribute manager would write its own, older value back. A file or shadow copy has no such daemon.
+  // On a live cluster, update the attribute manager too, or it would write its stale value back to the CIB.
   for (const [name, value] of client.backend === 'live' ? transient : []) {
     await session.runTool('attrd_updater', [
       '--node',
@@ -59,18 +59,18 @@ async function change(
       ...(value ? ['--update', value] : ['--delete']),
     ]);
   }
-  const goals = verb === 'standby' ? wanted.map((node) => ({ kind: verb, node })) : [];
-  return { ...remarks(...wanted.map((name) => `${verb} node ${name}`)), goals };
+  const goals = verb === 'standby' ? targets.map((node) => ({ kind: verb, node })) : [];
+  return { ...remarks(...targets.map((name) => `${verb} node ${name}`)), goals };
 }
 
-const standbyIn = (owner: Element | undefined): Element[] =>
+const standbyPairs = (owner: Element | undefined): Element[] =>
   owner ? plainPairs(owner, 'instance_attributes', 'standby') : [];
 
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
 
 const transientStandby = (cib: Element, node: Element): string | undefined =>
-  standbyIn(stateOf(cib, node)?.child('transient_attributes'))[0]?.get('value');
+  standbyPairs(stateOf(cib, node)?.child('transient_attributes'))[0]?.get('value');
 
 export const STANDBY = command({
   name: 'standby',
@@ -82,17 +82,17 @@ export const STANDBY = command({
   run(words, session) {
     const lifetime = LIFETIMES.includes(words.at(-1) ?? '') ? words.at(-1) : undefined;
     const nodes = lifetime === undefined ? words : words.slice(0, -1);
-    return change(session, nodes, 'standby', (cib, node, used) => {
+    return editNodes(session, nodes, 'standby', (cib, node, usedIds) => {
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
       const isPermanent = lifetime !== 'reboot';
-      for (const pair of standbyIn(isPermanent ? transient : node)) pair.remove();
-      if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], used, `nodes-${node.id}`);
+      for (const pair of standbyPairs(isPermanent ? transient : node)) pair.remove();
+      if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], usedIds, `nodes-${node.id}`);
       const id = node.get('id') ?? '';
       const status = cib.child('status') ?? cib.append(new Element('status'));
-      const place = state ?? status.append(new Element('node_state', { id, uname: node.get('uname') ?? '' }));
-      const attributes = transient ?? place.append(new Element('transient_attributes', { id }));
-      setAttribute(attributes, 'instance_attributes', ['standby', 'on'], used, `status-${id}`);
+      const nodeState = state ?? status.append(new Element('node_state', { id, uname: node.get('uname') ?? '' }));
+      const attributes = transient ?? nodeState.append(new Element('transient_attributes', { id }));
+      setAttribute(attributes, 'instance_attributes', ['standby', 'on'], usedIds, `status-${id}`);
     });
   },
 });
@@ -102,7 +102,7 @@ async function standbyNodes(session: Session): Promise<string[]> {
   const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
   const isOn = (pair: Element): boolean => isYes(pair.get('value') ?? '');
   const names = nodesOf(cib).flatMap((node) => {
-    const pairs = [...standbyIn(node), ...standbyIn(stateOf(cib, node)?.child('transient_attributes'))];
+    const pairs = [...standbyPairs(node), ...standbyPairs(stateOf(cib, node)?.child('transient_attributes'))];
     return pairs.some(isOn) ? (node.get('uname') ?? []) : [];
   });
   return [...names, '--all'];
@@ -118,8 +118,8 @@ export const ONLINE = command({
   },
   waits: true,
   run: (words, session) =>
-    change(session, words, 'online', (cib, node) => {
-      const pairs = [...standbyIn(node), ...standbyIn(stateOf(cib, node)?.child('transient_attributes'))];
+    editNodes(session, words, 'online', (cib, node) => {
+      const pairs = [...standbyPairs(node), ...standbyPairs(stateOf(cib, node)?.child('transient_attributes'))];
       for (const pair of pairs) {
         if (pair.has('id-ref')) pair.remove();
         else pair.set('value', 'off');

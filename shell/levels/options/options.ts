@@ -52,11 +52,11 @@ const SHOW = command({
       complete: (sources, partial) => [{ text: 'all' }, ...(OPTION.complete?.(sources, partial) ?? [])],
     }),
   ),
-  async run(which, session) {
+  async run(filter, session) {
     const preferences = await session.preferences();
-    const names = which === undefined ? preferences.configured : PREFERENCES.map(({ name }) => name).sort();
+    const names = filter === undefined ? preferences.configured : PREFERENCES.map(({ name }) => name).sort();
     const shown = names.filter(
-      (name) => which === undefined || which === 'all' || name.startsWith(which) || name.endsWith(which),
+      (name) => filter === undefined || filter === 'all' || name.startsWith(filter) || name.endsWith(filter),
     );
     return { value: Object.fromEntries(shown.map((name) => [name, preferences.get(name)])) };
   },
@@ -91,11 +91,11 @@ const RESET = command({
 });
 
 /** A shorthand command that sets one option. */
-function short(
+function shorthandCommand(
   name: string,
   option: string,
   summary: string,
-  about: Partial<Command> = {},
+  overrides: Partial<Command> = {},
 ): Command<string | undefined> {
   const values = valuesFor(option);
   const expectation = values.length > 0 ? oneOf(`{${values.join('|')}}`, values) : free('<value>');
@@ -111,11 +111,11 @@ function short(
       await session.applyPreferences();
       return undefined;
     },
-    ...about,
+    ...overrides,
   });
 }
 
-/** Accepted and without effect, as in crmsh: colours are options of their own. */
+/** Accepted but ignored, as in crmsh. Colours are set with the `color.*` options. */
 const COLORSCHEME = command({
   name: 'colorscheme',
   summary: 'Has no effect; set the color options instead',
@@ -134,18 +134,20 @@ export const OPTIONS = level({
     SHOW,
     SAVE,
     RESET,
-    short('skill-level', 'core.skill_level', 'Set the skill level, which limits the available commands'),
-    short('editor', 'core.editor', 'Set the editor'),
-    short('pager', 'core.pager', 'Set the pager'),
-    short('user', 'core.user', 'Set the user for privileged commands', { grammar: optional(word(free('<user>'))) }),
-    short('output', 'color.style', 'Set the output style'),
+    shorthandCommand('skill-level', 'core.skill_level', 'Set the skill level, which limits the available commands'),
+    shorthandCommand('editor', 'core.editor', 'Set the editor'),
+    shorthandCommand('pager', 'core.pager', 'Set the pager'),
+    shorthandCommand('user', 'core.user', 'Set the user for privileged commands', {
+      grammar: optional(word(free('<user>'))),
+    }),
+    shorthandCommand('output', 'color.style', 'Set the output style'),
     COLORSCHEME,
-    short('check-frequency', 'core.check_frequency', 'Set when semantic checks run'),
-    short('check-mode', 'core.check_mode', 'Set whether failed semantic checks block a commit'),
-    short('sort-elements', 'core.sort_elements', 'Show the configuration sorted'),
-    short('wait', 'core.wait', 'Wait for the transition to complete after each change'),
-    short('add-quotes', 'core.add_quotes', 'Quote command-line arguments that contain spaces'),
-    short('manage-children', 'core.manage_children', "Set whether group members' attributes are cleared"),
+    shorthandCommand('check-frequency', 'core.check_frequency', 'Set when semantic checks run'),
+    shorthandCommand('check-mode', 'core.check_mode', 'Set whether failed semantic checks block a commit'),
+    shorthandCommand('sort-elements', 'core.sort_elements', 'Show the configuration sorted'),
+    shorthandCommand('wait', 'core.wait', 'Wait for the transition to complete after each change'),
+    shorthandCommand('add-quotes', 'core.add_quotes', 'Quote command-line arguments that contain spaces'),
+    shorthandCommand('manage-children', 'core.manage_children', "Set whether group members' attributes are cleared"),
   ],
   async leave(session, passing) {
     // A single command has no later chance to `save`.

@@ -53,7 +53,7 @@ const PROVIDERS = command({
 
 const WIDTH = 80;
 
-/** As many columns of one width as a line holds, filled row by row. */
+/** Lay out names row by row, in as many equal-width columns as fit on a line. */
 function columns(list: readonly string[]): string {
   const width = Math.max(0, ...list.map((name) => name.length)) + 2;
   const count = Math.max(1, Math.floor(WIDTH / width));
@@ -118,14 +118,14 @@ async function describe(
   if (!agent) throw new CibError('EINVAL', 'Expected [<class>:[<provider>:]]<type>');
   const { readAgent } = await import('../../../lib/agents/read.js');
   try {
-    return describeAgent(agentText(agent), await readAgent(agent, session.env), await commonOf(agent.standard));
+    return describeAgent(agentText(agent), await readAgent(agent, session.env), await commonParameters(agent.standard));
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'ENOENT') throw error;
     throw new CibError('ENOENT', `${agentText(agent)}: got no meta-data, does this RA exist?`);
   }
 }
 
-async function commonOf(standard: string) {
+async function commonParameters(standard: string) {
   if (standard !== 'stonith') return [];
   const { FENCING_PARAMETERS } = await import('../../../cib/options/fencing.js');
   return FENCING_PARAMETERS.options;

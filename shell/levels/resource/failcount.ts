@@ -13,7 +13,7 @@ import { ATTRIBUTE_OUTPUT, attributeFrom } from '../attributes.js';
 
 const USAGE = 'Usage: failcount <rsc> set <node> <value> [operation] [interval]';
 
-interface Given {
+interface FailcountArguments {
   readonly id: string;
   readonly action: 'set' | 'delete' | 'show';
   readonly node: string;
@@ -24,7 +24,7 @@ interface Given {
 }
 
 /** An existing fail count. */
-interface Count {
+interface FailCount {
   readonly attribute: string;
   readonly operation: string;
   /** Milliseconds. */
@@ -52,7 +52,7 @@ export const FAILCOUNT = command({
   },
   waits: true,
   output: ATTRIBUTE_OUTPUT,
-  async run(given: Given, session) {
+  async run(given: FailcountArguments, session) {
     const workspace = await session.workspace();
     const found = workspace.findResource(given.id);
     if (!found) {
@@ -69,7 +69,7 @@ export const FAILCOUNT = command({
   },
 });
 
-async function set(session: Session, element: Element, given: Given): Promise<CommandResult | undefined> {
+async function set(session: Session, element: Element, given: FailcountArguments): Promise<CommandResult | undefined> {
   const { id, value, operation, interval } = given;
   if (value === undefined || !/^(\d+|INFINITY)$/.test(value)) {
     throw new CibError('EINVAL', "value should be a non-negative integer or 'INFINITY'");
@@ -91,9 +91,9 @@ async function set(session: Session, element: Element, given: Given): Promise<Co
       (operation === undefined || count.operation === operation) &&
       (interval === undefined || count.interval === toMilliseconds(interval)),
   );
-  if (counts.length > 0 && matching.length === 0) throw new CibError('EINVAL', choices(given, counts));
+  if (counts.length > 0 && matching.length === 0) throw new CibError('EINVAL', operationChoicesText(given, counts));
   if (matching.length > 1 && value !== '0')
-    throw new CibError('EINVAL', choices({ ...given, operation: undefined }, counts));
+    throw new CibError('EINVAL', operationChoicesText({ ...given, operation: undefined }, counts));
   const named = matching.map((count) => count.attribute);
   for (const attribute of named.length > 0
     ? named
@@ -104,7 +104,7 @@ async function set(session: Session, element: Element, given: Given): Promise<Co
   return undefined;
 }
 
-function choices({ operation, interval }: Given, counts: readonly Count[]): string {
+function operationChoicesText({ operation, interval }: FailcountArguments, counts: readonly FailCount[]): string {
   if (operation !== undefined && interval === undefined) {
     return `Should specify operation between (${counts.map((count) => count.operation).join(', ')})\n${USAGE}`;
   }
@@ -115,7 +115,7 @@ function choices({ operation, interval }: Given, counts: readonly Count[]): stri
 /** The instances of a unique clone have a number after their id. */
 const FAIL_COUNT = /^fail-count-(.+?)(?::\d+)?#(.*)_(\d+)$/;
 
-async function countsOf(session: Session, ids: readonly string[], node: string): Promise<Count[]> {
+async function countsOf(session: Session, ids: readonly string[], node: string): Promise<FailCount[]> {
   const xpath = `/cib/status/node_state[@uname=${xpathLiteral(node)}]/transient_attributes`;
   const client = await session.cib();
   try {

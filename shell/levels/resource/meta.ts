@@ -78,7 +78,8 @@ async function setOne(
   const holder = workspace.findResource(id)?.element as Element;
   const opposite = oppositeOf(name);
   const policy = (await session.preferences()).get('core.manage_children');
-  const wanted = async (question: string) => policy === 'always' || (policy === 'ask' && (await session.ask(question)));
+  const confirmRemoval = async (question: string) =>
+    policy === 'always' || (policy === 'ask' && (await session.ask(question)));
   const cleared: [id: string, name: string][] = clonedIn(holder).map((child) => [child.id ?? '', name]);
   const clear = async (element: Element, attribute: string, ok: Promise<boolean>) => {
     if (await ok) cleared.push([element.id ?? '', attribute]);
@@ -86,10 +87,10 @@ async function setOne(
   if (policy !== 'never') {
     for (const member of opposite === undefined ? [] : membersWith(holder, opposite)) {
       const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for child resource ${member.id}?`;
-      await clear(member, opposite as string, wanted(question));
+      await clear(member, opposite as string, confirmRemoval(question));
     }
     for (const member of membersWith(holder, name)) {
-      await clear(member, name, wanted(`Do you want to override '${name}' for child resource ${member.id}?`));
+      await clear(member, name, confirmRemoval(`Do you want to override '${name}' for child resource ${member.id}?`));
     }
   }
   if (opposite !== undefined && ownPairs(holder, opposite).length > 0) {
@@ -114,8 +115,8 @@ async function setOne(
 }
 
 /**
- * Release temporary stops first, so that prompts cover only the members' own settings. An ACL may forbid deleting
- * the sets.
+ * Release temporary stops first, so that prompts cover only the members' own settings. Emptied attribute sets are
+ * kept, because an ACL may forbid deleting them.
  */
 function endHolds(workspace: Workspace, id: string, name: string): boolean {
   const holdsIn = (configuration: Pick<Workspace, 'findResource'>): Element[] =>

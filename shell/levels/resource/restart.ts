@@ -20,7 +20,7 @@ export const RESTART = command({
     const workspace = await session.workspace();
     const unknown = words.find((word) => resourcesOf(workspace, word).length === 0);
     if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
-    // Without a DC they would not be stopped now, but as soon as there is one.
+    // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
     if ((await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
     const ids = [...new Set(words.flatMap((word) => resourcesOf(workspace, word)).map(({ id }) => id))];
     const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/state.js');
@@ -63,7 +63,9 @@ async function start(session: Session, ids: readonly string[]): Promise<string[]
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to start`);
   const active = (await setMeta(session, ids, 'target-role', 'Started')) ? await activeWhenIdle(session) : undefined;
-  const works = (presence?: Presence): boolean =>
+  const isHealthy = (presence?: Presence): boolean =>
     presence !== undefined && presence.nodes.size > presence.failedOn.size;
-  return ids.filter((id) => !works(active?.get(id))).map((id) => `${id} did not start: see \`crm resource why ${id}\``);
+  return ids
+    .filter((id) => !isHealthy(active?.get(id)))
+    .map((id) => `${id} did not start: see \`crm resource why ${id}\``);
 }

@@ -33,8 +33,8 @@ const OPERATIONS = [
   'reload',
 ];
 const OPERATION: Expectation = oneOf('<operation>', OPERATIONS);
-const SWITCH = 'trace_ra';
-const DIRECTORY = 'trace_dir';
+const TRACE_PARAMETER = 'trace_ra';
+const DIRECTORY_PARAMETER = 'trace_dir';
 
 /** Selects operations. An undefined field matches all. */
 interface Selector {
@@ -75,13 +75,16 @@ export const TRACE = command({
   },
   async run({ id, words }, session) {
     const usage = 'usage: trace <rsc> [<op>] [<interval>] [<log-dir>]';
-    const only = (found: readonly string[]) => {
+    const atMostOne = (found: readonly string[]) => {
       if (found.length > 1) throw new CibError('EINVAL', usage);
       return found[0];
     };
-    const place = only(words.filter((text) => text.startsWith('/')));
-    const interval = only(words.filter((text) => isInterval(text)));
-    const selector = selectorOf(only(words.filter((text) => !text.startsWith('/') && !isInterval(text))), interval);
+    const place = atMostOne(words.filter((text) => text.startsWith('/')));
+    const interval = atMostOne(words.filter((text) => isInterval(text)));
+    const selector = selectorOf(
+      atMostOne(words.filter((text) => !text.startsWith('/') && !isInterval(text))),
+      interval,
+    );
     if (selector.name !== undefined && !OPERATIONS.includes(selector.name)) {
       throw new CibError('EINVAL', `invalid operation ${selector.name}; ${usage}`);
     }
@@ -93,7 +96,7 @@ export const TRACE = command({
       type = withTemplate(workspace, resource)?.get('type') ?? '';
       workspace.edit((editor) => {
         const edited = editor.findResource(id)?.element as Element;
-        traceIn(
+        enableTracing(
           editor,
           ownOperations(editor, edited, selector.name, (text) => session.say('info', text)),
           selector,
@@ -113,11 +116,11 @@ export const TRACE = command({
   },
 });
 
-function traceIn(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
+function enableTracing(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
   const resource = operations.parent as Element;
   const id = resource.id ?? '';
   const found = operationsOf(resource, selector);
-  const missing = missingFrom(resource, selector);
+  const missing = missingOperations(resource, selector);
   if (found.length === 0 && selector.interval !== undefined && !sameInterval(selector.interval, '0')) {
     const problem = `Operation ${selector.name ?? 'monitor'} with interval ${selector.interval} not found in ${id}`;
     throw new CibError('ENXIO', problem);
@@ -132,20 +135,20 @@ function traceIn(editor: ConfigurationEditor, operations: Element, selector: Sel
     op.remove();
     operations.append(op);
     const set =
-      op.elements('instance_attributes').find((each) => isPrivate(editor, each) && !each.child('rule')) ??
+      op.elements('instance_attributes').find((each) => isUnshared(editor, each) && !each.child('rule')) ??
       op.append(new Element('instance_attributes'));
-    setPair(set, SWITCH, '1');
-    setPair(set, DIRECTORY, directory);
+    setPair(set, TRACE_PARAMETER, '1');
+    setPair(set, DIRECTORY_PARAMETER, directory);
   }
   assignIds(resource, undefined, editor.ids);
 }
 
-/** It neither refers to another element nor is referred to. */
-const isPrivate = (editor: ConfigurationEditor, element: Element): boolean =>
+/** Whether the element has no `id-ref` and nothing refers to it. */
+const isUnshared = (editor: ConfigurationEditor, element: Element): boolean =>
   !element.has('id-ref') && editor.referrersOf(element.id ?? '').length === 0;
 
 /** Selected operations that are not configured yet. */
-function missingFrom(resource: Element, selector: Selector): string[] {
+function missingOperations(resource: Element, selector: Selector): string[] {
   if (selector.name !== undefined) return operationsOf(resource, selector).length > 0 ? [] : [selector.name];
   if (!sameInterval(selector.interval ?? '0', '0')) return [];
   const promotable = [resource, resource.parent, resource.parent?.parent].some((each) => each && isPromotable(each));
@@ -176,7 +179,7 @@ export const UNTRACE = command({
     const ok = await editNow(session, (workspace) => {
       if (!primitive(session, workspace, id)) return false;
       workspace.edit((editor) => {
-        untraceIn(editor, editor.findResource(id)?.element as Element, selector);
+        disableTracing(editor, editor.findResource(id)?.element as Element, selector);
         return [id];
       });
       return true;
@@ -186,7 +189,7 @@ export const UNTRACE = command({
   },
 });
 
-function untraceIn(editor: ConfigurationEditor, resource: Element, selector: Selector): void {
+function disableTracing(editor: ConfigurationEditor, resource: Element, selector: Selector): void {
   const found = operationsOf(resource, selector);
   if (found.length === 0 && selector.name !== undefined) {
     const every = selector.interval === undefined ? '' : ` with interval ${selector.interval}`;
@@ -194,21 +197,21 @@ function untraceIn(editor: ConfigurationEditor, resource: Element, selector: Sel
   }
   const place = resource.child('operations');
   const isTrace = (pair: Element): boolean =>
-    pair.name === 'nvpair' && [SWITCH, DIRECTORY].includes(pair.get('name') ?? '');
+    pair.name === 'nvpair' && [TRACE_PARAMETER, DIRECTORY_PARAMETER].includes(pair.get('name') ?? '');
   const traced = found.filter((op) => op.some(isTrace));
   const inherited = templateOperations(editor, resource);
   for (const op of traced) {
     for (const set of op.elements('instance_attributes')) {
       for (const pair of set.elements().filter(isTrace)) pair.remove();
-      if (set.children.length === 0 && isPrivate(editor, set)) set.remove();
+      if (set.children.length === 0 && isUnshared(editor, set)) set.remove();
     }
     op.remove();
     const isAlike = (other: Element): boolean => overrideKey(other) === overrideKey(op);
     const hidesInherited = inherited.some(isAlike) && !place?.elements('op').some(isAlike);
-    if (!isPlaceholder(op) || hidesInherited || !isPrivate(editor, op)) place?.append(op);
+    if (!isPlaceholder(op) || hidesInherited || !isUnshared(editor, op)) place?.append(op);
   }
   dropTemplateCopies(editor, resource, traced);
-  if (place?.children.length === 0 && isPrivate(editor, place)) place.remove();
+  if (place?.children.length === 0 && isUnshared(editor, place)) place.remove();
 }
 
 /** An operation without settings, which existed only to hold the trace. */

@@ -5,7 +5,10 @@ import { command } from '../../level.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
-const SHIFTS = list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) }));
+const RELOCATIONS = list(
+  'resource',
+  object({ resource: text(), from: list('node', text()), to: list('node', text()) }),
+);
 
 const FAILURE = either(
   object({ kind: oneOf(['node']), node: text() }),
@@ -39,8 +42,8 @@ export const AUDIT = command({
         'Clones that would have fewer instances',
       ),
       unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance' },
-      promoted: { ...SHIFTS, about: 'Resources whose promoted instances would be on other nodes' },
-      moved: SHIFTS,
+      promoted: { ...RELOCATIONS, about: 'Resources whose promoted instances would be on other nodes' },
+      moved: RELOCATIONS,
       restarted: list('resource', object({ resource: text(), nodes: list('node', text()) })),
       pinned: { ...RESOURCES, about: 'Those of `down` that location constraints allow on one node only' },
       fenced: list('node', text()),
@@ -85,9 +88,9 @@ export const AUDIT = command({
     const summary = auditSummary(consequences, faults);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
     else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster, given.has('full')));
-    const counts = (each: Consequence): boolean =>
+    const failsAudit = (each: Consequence): boolean =>
       isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
-    const failed = faults.length > 0 || consequences.length === 0 || consequences.some(counts);
+    const failed = faults.length > 0 || consequences.length === 0 || consequences.some(failsAudit);
     return { failed, ...(isText ? {} : { value: consequences }) };
   },
 });

@@ -36,12 +36,15 @@ export const REPORT_OPTIONS = {
   version: { flags: ['-V'], summary: 'show the version' },
 } as const satisfies OptionTable;
 
-type Given = GivenOptions<typeof REPORT_OPTIONS>;
+type ReportArguments = GivenOptions<typeof REPORT_OPTIONS>;
 
-export const REPORT_GRAMMAR: Grammar<Given> = withOptions(REPORT_OPTIONS, FILE);
+export const REPORT_GRAMMAR: Grammar<ReportArguments> = withOptions(REPORT_OPTIONS, FILE);
 
 /** Combine the command's options with the user's preferences. @throws CibError `EINVAL` */
-export async function reportOptions(session: Session, { options, words, line }: Given): Promise<ReportOptions> {
+export async function reportOptions(
+  session: Session,
+  { options, words, line }: ReportArguments,
+): Promise<ReportOptions> {
   const preferences = await session.preferences();
   const now = session.now();
   const from = parseMoment(options.from ?? preferences.get('report.from_time'), now);
@@ -56,7 +59,7 @@ export async function reportOptions(session: Session, { options, words, line }: 
   const extra = options.noExtra ? [] : split([preferences.get('report.collect_extra_logs')]);
   // An archive extension selects the compressor.
   const [name = `crm_report-${dayName(now)}`] = words;
-  const [, stem, ending] = /^(.+)\.tar\.(gz|bz2|xz)$/.exec(name) ?? [];
+  const [, stem, extension] = /^(.+)\.tar\.(gz|bz2|xz)$/.exec(name) ?? [];
   return {
     from,
     to,
@@ -68,7 +71,7 @@ export async function reportOptions(session: Session, { options, words, line }: 
     quick: options.quick || preferences.isOn('report.speed_up'),
     directory: options.directory || !preferences.isOn('report.compress'),
     overwrite: options.overwrite || preferences.isOn('report.remove_exist_dest'),
-    compressor: COMPRESSORS[ending ?? ''] ?? preferences.get('report.compress_prog'),
+    compressor: COMPRESSORS[extension ?? ''] ?? preferences.get('report.compress_prog'),
     hidden: secrets.length > 0 ? secrets : options.sanitize ? DEFAULT_RULES : undefined,
     patterns: options.lines.length > 0 ? options.lines : CRITICAL,
     destination: stem ?? name,

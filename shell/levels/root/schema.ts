@@ -8,13 +8,13 @@ import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
 
 /** A command with its full path. */
-interface Placed {
+interface QualifiedCommand {
   readonly name: string;
   readonly command: Command;
 }
 
 /** The commands of a level and its sublevels, each listed once under its shortest path. */
-async function commandsBelow(top: Level, path: string): Promise<Placed[]> {
+async function commandsBelow(top: Level, path: string): Promise<QualifiedCommand[]> {
   return (await allEntries(top)).flatMap(({ path: below, entry }) =>
     isLevel(entry) ? [] : { name: [path, ...below].join(' ').trim(), command: entry },
   );
@@ -36,7 +36,7 @@ async function schemaFor(words: readonly string[], session: Session): Promise<un
   return documentSchema(path, command.summary, command.output);
 }
 
-async function catalogue(commands: readonly Placed[]) {
+async function catalogue(commands: readonly QualifiedCommand[]) {
   const { schemaId } = await import('../../answer/schema.js');
   return {
     commands: commands.map(({ name, command }) => ({
@@ -47,7 +47,7 @@ async function catalogue(commands: readonly Placed[]) {
   };
 }
 
-async function commandsText(commands: readonly Placed[], session: Session): Promise<string> {
+async function commandsText(commands: readonly QualifiedCommand[], session: Session): Promise<string> {
   const { kindOf } = await import('../../answer/outline.js');
   const rows = commands.map(({ name, command: { output } }) => [name, output ? kindOf(output) : '-'] as const);
   if (!session.isOnTerminal) return rows.map(([name, kind]) => `${name.padEnd(32)} ${kind}\n`).join('');

@@ -22,7 +22,7 @@ import { runTool, showTool } from '../../tool.js';
 import { refuseUnknown } from '../arguments.js';
 
 /** The crm_mon options for each keyword. */
-const WORDS: Readonly<Record<string, readonly string[]>> = {
+const KEYWORD_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   bynode: ['-n'],
   inactive: ['-r'],
   ops: ['-o'],
@@ -40,7 +40,8 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
   full: ['-ncrft'],
 };
 
-const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text) ? WORDS[text] : undefined) ?? [text];
+const optionsForKeyword = (text: string): readonly string[] =>
+  (Object.hasOwn(KEYWORD_OPTIONS, text) ? KEYWORD_OPTIONS[text] : undefined) ?? [text];
 
 const FORMAT_KEYWORDS = ['html', 'xml', 'simple'];
 
@@ -108,15 +109,18 @@ export const STATUS = command({
   summary: 'Show the cluster status',
   help:
     'Prints crm_mon output once, by default including inactive resources. ' +
-    `Options: ${Object.keys(WORDS).join(', ')}.`,
+    `Options: ${Object.keys(KEYWORD_OPTIONS).join(', ')}.`,
   examples: ['status', 'status bynode failcounts', 'status full'],
-  grammar: { ...many(word({ ...oneOf('<option>', Object.keys(WORDS)), options: 'any' })), usage: '[<option> ...]' },
+  grammar: {
+    ...many(word({ ...oneOf('<option>', Object.keys(KEYWORD_OPTIONS)), options: 'any' })),
+    usage: '[<option> ...]',
+  },
   output: STATUS_OUTPUT,
   async run(words, session) {
-    refuseUnknown(words, Object.keys(WORDS));
+    refuseUnknown(words, Object.keys(KEYWORD_OPTIONS));
     // `-o json` and `-o xml` override the format keywords.
     const keywords = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
-    const args = ['-1', ...(keywords.length === 0 ? ['-r'] : keywords.flatMap(wordsOf))];
+    const args = ['-1', ...(keywords.length === 0 ? ['-r'] : keywords.flatMap(optionsForKeyword))];
     if (!session.env['CIB_file'] && !session.env['CIB_shadow'])
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {

@@ -25,7 +25,7 @@ export const WEB = command({
     if (Number(port) > MAX_PORT) throw new CibError('EINVAL', `Invalid port '${port}': expected 0 to ${MAX_PORT}`);
     if (session.answer) throw new CibError('ENOTSUP', 'this command has only text output');
     await (await session.cib()).call({ operation: 'query', options: { noChildren: true } });
-    // The server ends when its input closes, so it does not outlive this process.
+    // The server exits when its input closes, so it does not outlive this process.
     const [file, ...args] = commandFor('metronome-web');
     const server = spawn(file, [...args, port], { env: { ...session.env, METRONOME_ARGV0: undefined } });
     onCancel(async () => void server.stdin.end());

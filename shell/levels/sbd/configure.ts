@@ -97,30 +97,31 @@ async function renderViews(state: SbdState, views: readonly View[]): Promise<str
 }
 
 /** If only one of the watchdog timeout and msgwait is given, the other is derived from it. */
-function newTimeouts(now: Timeouts, changes: Changes, dumpSeconds: number): Timeouts {
+function newTimeouts(current: Timeouts, changes: Changes, dumpSeconds: number): Timeouts {
   const given = (name: string) => {
     const value = changes.get(`${name}-timeout`);
     return value === undefined ? undefined : Number(value);
   };
   const [watchdog, msgwait] = [given('watchdog'), given('msgwait')];
-  const fitted = msgwait === undefined ? now.watchdog : Math.floor((msgwait - dumpSeconds) / 2);
-  if (watchdog === undefined && fitted < 1)
+  const derivedWatchdog = msgwait === undefined ? current.watchdog : Math.floor((msgwait - dumpSeconds) / 2);
+  if (watchdog === undefined && derivedWatchdog < 1)
     throw new CibError(
       'EINVAL',
       `Invalid msgwait-timeout ${msgwait}: expected at least ${msgwaitFor(1) + dumpSeconds}`,
     );
   return {
-    watchdog: watchdog ?? fitted,
-    msgwait: msgwait ?? (changesResetTime(changes) ? msgwaitFor(watchdog ?? fitted) + dumpSeconds : now.msgwait),
-    allocate: given('allocate') ?? now.allocate,
-    loop: given('loop') ?? now.loop,
+    watchdog: watchdog ?? derivedWatchdog,
+    msgwait:
+      msgwait ?? (changesResetTime(changes) ? msgwaitFor(watchdog ?? derivedWatchdog) + dumpSeconds : current.msgwait),
+    allocate: given('allocate') ?? current.allocate,
+    loop: given('loop') ?? current.loop,
   };
 }
 
 const changesResetTime = (changes: Changes): boolean =>
   changes.has('watchdog-timeout') || changes.has('crashdump-watchdog-timeout');
 
-/** @returns undefined if the disks have these timeouts */
+/** @returns undefined if the disk headers already have the requested timeouts */
 function newHeaders(local: SbdReport, changes: Changes, dumpSeconds: number): SbdRecord['disks'] {
   const devices = devicesOf(local);
   const headers = devices.map((device) => {
@@ -132,25 +133,27 @@ function newHeaders(local: SbdReport, changes: Changes, dumpSeconds: number): Sb
   return headers.every((header) => sameTimeouts(header, timeouts)) ? undefined : { devices, timeouts };
 }
 
-/** @returns whether fence_sbd can request a dump, which not every distribution's can */
+/** @returns whether fence_sbd supports crash dumps on every node; support varies by distribution */
 async function checkCrashdump(
   { runner, services, warn }: Setup,
   nodes: readonly string[],
   isDiskless: boolean,
 ): Promise<boolean> {
-  const lacking = await nodesWhere(
+  const withoutKdump = await nodesWhere(
     nodes,
     async (node) => !(await isActive(services, node, 'kdump')) && !(await isActive(services, node, 'kdump-tools')),
   );
-  if (lacking.length > 0) warn(`kdump is not active on ${lacking.join(', ')}: a crash dump needs it`);
+  if (withoutKdump.length > 0) warn(`kdump is not active on ${withoutKdump.join(', ')}: a crash dump needs it`);
   if (isDiskless) return false;
-  const unable = await nodesWhere(
+  const unsupportedNodes = await nodesWhere(
     nodes,
     async (node) => !(await runner.run(node, ['fence_sbd', '-o', 'metadata'])).stdout.includes('name="crashdump"'),
   );
-  if (unable.length > 0)
-    warn(`fence_sbd has no crashdump parameter on ${unable.join(', ')}: only a node that self-fences takes a dump`);
-  return unable.length === 0;
+  if (unsupportedNodes.length > 0)
+    warn(
+      `fence_sbd has no crashdump parameter on ${unsupportedNodes.join(', ')}: only a node that self-fences takes a dump`,
+    );
+  return unsupportedNodes.length === 0;
 }
 
 async function plan(
@@ -163,19 +166,23 @@ async function plan(
   const isDiskless = devicesOf(local).length === 0;
   const refused = isDiskless && ['allocate', 'loop', 'msgwait'].find((name) => changes.has(`${name}-timeout`));
   if (refused) throw new CibError('EINVAL', `${refused}-timeout applies only to disk-based SBD`);
-  const [dumping, device] = [changes.get('crashdump-watchdog-timeout'), changes.get('watchdog-device')];
-  const dumpSeconds = Number(dumping ?? crashdumpSeconds(local));
+  const [crashdumpTimeout, device] = [changes.get('crashdump-watchdog-timeout'), changes.get('watchdog-device')];
+  const dumpSeconds = Number(crashdumpTimeout ?? crashdumpSeconds(local));
   const disks = isDiskless ? undefined : newHeaders(local, changes, dumpSeconds);
   const setsWait = isDiskless && changesResetTime(changes);
-  if (!disks && !setsWait && !dumping && (!device || device === settingOf(local, 'SBD_WATCHDOG_DEV'))) return undefined;
+  if (!disks && !setsWait && !crashdumpTimeout && (!device || device === settingOf(local, 'SBD_WATCHDOG_DEV')))
+    return undefined;
   if (disks && disks.timeouts.msgwait < msgwaitFor(disks.timeouts.watchdog) + dumpSeconds)
     setup.warn(
       `It's recommended to set msgwait timeout >= 2*watchdog timeout${dumpSeconds ? ' + crashdump watchdog timeout' : ''}`,
     );
   const root = parseLeniently(await setup.hosts.readConfiguration(setup.context.host));
   const sync = deviceSyncSeconds(root);
-  const least = Math.max(setupIn(local.text).watchdog, dumping && sync ? watchdogForQdevice(sync) / DEBUG_FRACTION : 0);
-  const watchdog = disks?.timeouts.watchdog ?? Math.ceil(Number(changes.get('watchdog-timeout') ?? least));
+  const minWatchdog = Math.max(
+    setupIn(local.text).watchdog,
+    crashdumpTimeout && sync ? watchdogForQdevice(sync) / DEBUG_FRACTION : 0,
+  );
+  const watchdog = disks?.timeouts.watchdog ?? Math.ceil(Number(changes.get('watchdog-timeout') ?? minWatchdog));
   const delay = startDelayIn(local.text, local.headers);
   const timeouts = {
     SBD_WATCHDOG_TIMEOUT: String(watchdog),
@@ -184,9 +191,9 @@ async function plan(
   const settings = {
     ...(device && { SBD_WATCHDOG_DEV: device }),
     ...((disks || setsWait) && timeouts),
-    ...(dumping && crashdumpSettings(local, dumpSeconds)),
+    ...(crashdumpTimeout && crashdumpSettings(local, dumpSeconds)),
   };
-  const dumps = dumping && (await checkCrashdump(setup, nodes, isDiskless));
+  const dumps = crashdumpTimeout && (await checkCrashdump(setup, nodes, isDiskless));
   return {
     settings,
     disks,

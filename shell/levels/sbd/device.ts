@@ -27,10 +27,11 @@ export const DEVICE = command({
           throw new CibError('EINVAL', 'Only works for disk-based SBD', {}, [
             'Please use `cluster init sbd -s <dev1> [-s <dev2> [-s <dev3>]]` to configure the disk-based SBD first',
           ]);
-        const written = async () => fencingDisks(await hosts.readCib(session.host, local.running !== undefined));
-        if (given.input.action === 'remove') return remove(local, await written(), named);
-        // A second run, after the restart, gives the fence device the disks that it still lacks.
-        const current = named.every((device) => devicesOf(local).includes(device)) ? await written() : [];
+        const fenceDeviceDisks = async () =>
+          fencingDisks(await hosts.readCib(session.host, local.running !== undefined));
+        if (given.input.action === 'remove') return remove(local, await fenceDeviceDisks(), named);
+        // Repeating the command after the cluster restart adds the new disks to the fence device.
+        const current = named.every((device) => devicesOf(local).includes(device)) ? await fenceDeviceDisks() : [];
         if (current.length > 0 && named.some((device) => !current.includes(device)))
           return withDevices(devicesOf(local));
         return add(session, await hosts.readSbd(session.host, named), named);
@@ -48,17 +49,17 @@ async function add(session: Session, local: SbdReport, named: readonly string[])
   const all = [...devicesOf(local), ...named];
   checkDiskList(all);
   const { watchdog } = setupIn(local.text);
-  const ifAllFailed = { ...DEFAULTS, watchdog, msgwait: msgwaitFor(watchdog) + crashdumpSeconds(local) };
-  const timeouts = local.headers.find(({ path }) => usesDisk(local, path)) ?? ifAllFailed;
+  const fallbackTimeouts = { ...DEFAULTS, watchdog, msgwait: msgwaitFor(watchdog) + crashdumpSeconds(local) };
+  const timeouts = local.headers.find(({ path }) => usesDisk(local, path)) ?? fallbackTimeouts;
   const kept = await keptHeaders(local.headers, named, (question) => session.ask(question));
   return { ...withDevices(all), disks: disksToInitialize(named, kept, timeouts) };
 }
 
-/** A disk that only the fence device still names can be removed again, which finishes its removal. */
-function remove(local: SbdReport, written: readonly string[], named: readonly string[]): SbdRecord {
-  const unknown = named.find((device) => ![...devicesOf(local), ...written].includes(device));
+/** Also accepts a disk that only the fence device still lists, so that repeating the command completes a removal. */
+function remove(local: SbdReport, fenceDeviceDisks: readonly string[], named: readonly string[]): SbdRecord {
+  const unknown = named.find((device) => ![...devicesOf(local), ...fenceDeviceDisks].includes(device));
   if (unknown !== undefined) throw new CibError('ENXIO', `Device ${unknown} is not in config`);
-  const left = devicesOf(local).filter((device) => !named.includes(device));
-  if (left.length === 0) throw new CibError('EINVAL', 'Not allowed to remove all devices');
-  return withDevices(left);
+  const remaining = devicesOf(local).filter((device) => !named.includes(device));
+  if (remaining.length === 0) throw new CibError('EINVAL', 'Not allowed to remove all devices');
+  return withDevices(remaining);
 }

@@ -39,7 +39,7 @@ export function requireSbd({ running, configured }: SbdReport): void {
 }
 
 /** A command's arguments and its trailing flags. */
-export interface Forced<Input> {
+export interface WithFlags<Input> {
   readonly input: Input;
   readonly force: boolean;
   readonly dryRun: boolean;
@@ -47,7 +47,7 @@ export interface Forced<Input> {
 
 const FLAG = /-F|--force|--dry-run/;
 
-export const withForce = <Input>(grammar: Grammar<Input>): Grammar<Forced<Input>> => ({
+export const withForce = <Input>(grammar: Grammar<Input>): Grammar<WithFlags<Input>> => ({
   usage: `${grammar.usage} [--force] [--dry-run]`,
   read(reader, session) {
     const given = [reader.takeLast(FLAG)?.[0], reader.takeLast(FLAG)?.[0]];
@@ -59,7 +59,7 @@ export const withForce = <Input>(grammar: Grammar<Input>): Grammar<Forced<Input>
 /** With --force, the cluster is restarted to apply the change. */
 export async function applyChange(
   { session, nodes }: SbdState,
-  { force, dryRun }: Forced<unknown>,
+  { force, dryRun }: WithFlags<unknown>,
   operation: Omit<SbdOperation, 'nodes' | 'restarts'>,
 ): Promise<CommandResult<never>> {
   const setup = await setupFor(session, { quiet: false, yes: true, inLab: true, dryRun });

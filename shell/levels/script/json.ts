@@ -14,9 +14,9 @@ import { scriptHostOf } from './run.js';
 import { verifyScript } from './verify.js';
 
 /** Handles a request and writes JSON lines. @returns whether it succeeded */
-type Request = (parts: readonly unknown[], session: Session, write: (line: string) => void) => Promise<boolean>;
+type RequestHandler = (parts: readonly unknown[], session: Session, write: (line: string) => void) => Promise<boolean>;
 
-const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answer: Request }>> = {
+const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answer: RequestHandler }>> = {
   list: {
     length: 1,
     async answer(_, session, write) {
@@ -44,7 +44,11 @@ const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answ
     length: 3,
     async answer([, name, given], session, write) {
       const script = await (await catalogOf(session)).load(String(name));
-      for (const { kind, shortdesc, longdesc, text, nodes, sudo } of await verifyScript(session, script, tree(given))) {
+      for (const { kind, shortdesc, longdesc, text, nodes, sudo } of await verifyScript(
+        session,
+        script,
+        requireObject(given),
+      )) {
         write(json({ name: kind, shortdesc, longdesc, text, nodes, sudo }));
       }
       return true;
@@ -55,14 +59,14 @@ const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answ
     async answer([, name, given], session, write) {
       const script = await (await catalogOf(session)).load(String(name));
       const progress = jsonProgress(write);
-      const ok = await runScript(script, tree(given), progress, await scriptHostOf(session));
+      const ok = await runScript(script, requireObject(given), progress, await scriptHostOf(session));
       progress.end(ok);
       return ok;
     },
   },
 };
 
-const tree = (given: unknown): UserValues => {
+const requireObject = (given: unknown): UserValues => {
   if (!isRecord(given)) throw new CibError('EINVAL', 'parameters have to be an object');
   return given;
 };
@@ -91,7 +95,7 @@ export const JSON_COMMAND = command({
   async run(request, session) {
     const lines: string[] = [];
     try {
-      const parts = parsed(request);
+      const parts = parseRequest(request);
       const [name] = parts;
       const found = Object.hasOwn(REQUESTS, String(name)) && REQUESTS[String(name)];
       if (!found) throw new CibError('EINVAL', `Unknown command: ${name}`);
@@ -99,11 +103,11 @@ export const JSON_COMMAND = command({
         throw new CibError('EINVAL', `Incorrect number of arguments: ${parts.length} (expected ${found.length})`);
       }
       const ok = await found.answer(parts, session, (line) => lines.push(line));
-      return { value: shown(lines, session), failed: !ok };
+      return { value: toOutput(lines, session), failed: !ok };
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       lines.push(json({ error: [error.message, ...error.details].join('\n') }));
-      return { value: shown(lines, session), failed: true };
+      return { value: toOutput(lines, session), failed: true };
     }
   },
   output: list('answer', anything('Format depends on the request')),
@@ -111,10 +115,10 @@ export const JSON_COMMAND = command({
 });
 
 /** Structured output embeds the parsed values instead of the lines. */
-const shown = (lines: readonly string[], { answer }: Session): readonly unknown[] =>
+const toOutput = (lines: readonly string[], { answer }: Session): readonly unknown[] =>
   answer ? lines.map((line) => JSON.parse(line)) : lines;
 
-function parsed(request: string): readonly unknown[] {
+function parseRequest(request: string): readonly unknown[] {
   try {
     const parts: unknown = JSON.parse(request);
     if (Array.isArray(parts) && parts.length > 0) return parts;

@@ -19,11 +19,11 @@ export const RUN = command({
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
     const script = await (await catalogOf(session)).load(name);
-    const sources = await scriptHostOf(session);
+    const scriptHost = await scriptHostOf(session);
     if (!session.answer)
-      return succeeded(await runScript(script, parseAssignments(parameters), textProgress(session), sources));
+      return succeeded(await runScript(script, parseAssignments(parameters), textProgress(session), scriptHost));
     const record = recordedProgress(session);
-    const ok = await runScript(script, parseAssignments(parameters), record, sources);
+    const ok = await runScript(script, parseAssignments(parameters), record, scriptHost);
     return { value: record.run, failed: !ok };
   },
   output: object({
@@ -40,14 +40,14 @@ export async function scriptHostOf(session: Session): Promise<ScriptHost> {
     runner: await session.runner(),
     self: session.host,
     nodes: async () => (await session.workspace()).nodes,
-    crm: (how, file, force) => runInNewSession(session, how, file, force),
+    crm: (mode, file, force) => runInNewSession(session, mode, file, force),
     helpers: join(preferences.get('path.sharedir'), 'utils'),
     isRoot: process.getuid?.() === 0,
   };
 }
 
 /** A script commits in a separate session, independently of any staged edits. */
-async function runInNewSession(session: Session, how: 'run' | 'load', file: string, force: boolean) {
+async function runInNewSession(session: Session, mode: 'run' | 'load', file: string, force: boolean) {
   const [{ runLine }, { runScript: runCommands }, { ROOT }] = await Promise.all([
     import('../../run.js'),
     import('../../batch.js'),
@@ -59,16 +59,16 @@ async function runInNewSession(session: Session, how: 'run' | 'load', file: stri
   };
   const { ask: _, ...console } = { ...session.console, out: capture, err: capture };
   const options = { ...session.options, no: !force, force, wait: true, format: 'text' as const };
-  const other = new Session({ ...session.env }, console, options, session.host, session.now, session.outside);
-  other.stack.push(ROOT);
+  const scriptSession = new Session({ ...session.env }, console, options, session.host, session.now, session.outside);
+  scriptSession.stack.push(ROOT);
   try {
     const ok =
-      how === 'load'
-        ? (await runLine(other, `configure load update '${file}'`)).ok
-        : (await runCommands(other, file)) === 0;
+      mode === 'load'
+        ? (await runLine(scriptSession, `configure load update '${file}'`)).ok
+        : (await runCommands(scriptSession, file)) === 0;
     if (session.openWorkspace?.isChanged !== true) session.dropWorkspace();
     return { ok, output: captured.trim() };
   } finally {
-    await other.disconnect();
+    await scriptSession.disconnect();
   }
 }

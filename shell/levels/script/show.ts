@@ -4,7 +4,7 @@ import { SCRIPT_NAME } from './arguments.js';
 import { catalogOf } from './catalog.js';
 import { DESCRIPTION, type Description, describe, descriptionText } from './describe.js';
 
-interface Shown extends Description {
+interface ShowResult extends Description {
   /** Include advanced and common parameters. */
   readonly [ALL]?: boolean;
 }
@@ -21,9 +21,9 @@ export const SHOW = command({
   grammar: sequence({ name: word(SCRIPT_NAME), all: optional(choice('all')) }),
   async run({ name, all }, session) {
     const script = await (await catalogOf(session)).load(name);
-    const value: Shown = { ...describe(script), ...(all === undefined ? {} : { [ALL]: true }) };
+    const value: ShowResult = { ...describe(script), ...(all === undefined ? {} : { [ALL]: true }) };
     return { value };
   },
   output: DESCRIPTION,
-  render: { text: (shown: Shown) => descriptionText(shown, shown[ALL] === true) },
+  render: { text: (result: ShowResult) => descriptionText(result, result[ALL] === true) },
 });

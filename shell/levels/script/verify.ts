@@ -9,7 +9,7 @@ import { checkSettings } from '../review.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
 
-interface Planned {
+interface PlannedAction {
   readonly name: string;
   readonly shortdesc: string;
   readonly longdesc: string;
@@ -30,11 +30,11 @@ export const VERIFY = command({
       parseAssignments(parameters),
     );
     return {
-      value: actions.map(({ kind, shortdesc, longdesc, text: shown, nodes }) => ({
+      value: actions.map(({ kind, shortdesc, longdesc, text: content, nodes }) => ({
         name: kind,
         shortdesc,
         longdesc,
-        text: shown,
+        text: content,
         nodes,
       })),
     };
@@ -50,14 +50,14 @@ export const VERIFY = command({
     }),
   ),
   render: {
-    text: (planned: readonly Planned[]) =>
+    text: (planned: readonly PlannedAction[]) =>
       planned.length === 0 ? 'OK (no actions)\n' : planned.map((action, at) => actionText(action, at + 1)).join(''),
   },
 });
 
-function actionText({ shortdesc, longdesc, text: shown }: Planned, number: number): string {
+function actionText({ shortdesc, longdesc, text: content }: PlannedAction, number: number): string {
   const indented = (lines: string) => (lines === '' ? '' : `${lines.replace(/^/gm, '\t')}\n\n`);
-  return `${number}. ${shortdesc}\n\n${indented(longdesc)}${indented(shown)}`;
+  return `${number}. ${shortdesc}\n\n${indented(longdesc)}${indented(content)}`;
 }
 
 /** The planned actions. @throws CibError if the parameters or the resulting configuration are invalid */

@@ -18,7 +18,7 @@ const CHANGES = {
   activate: ['-a'],
 } as const;
 
-async function queried(session: Session, ticket: string, attribute: string): Promise<string> {
+async function queryTicket(session: Session, ticket: string, attribute: string): Promise<string> {
   const { output } = await runTool(session, 'crm_ticket', ['-t', ticket, '-G', attribute]);
   const [value = ''] = output.split('\n');
   if (value === '') throw new CibError('ENXIO', `apparently nothing to show for ticket ${ticket}`);
@@ -26,14 +26,14 @@ async function queried(session: Session, ticket: string, attribute: string): Pro
 }
 
 async function show(session: Session, ticket: string): Promise<CommandResult> {
-  const value = await queried(session, ticket, 'granted');
+  const value = await queryTicket(session, ticket, 'granted');
   const granted = booleanValue(value);
   if (granted === undefined) throw new CibError('EINVAL', `unexpected value for ticket ${ticket}: ${value}`);
   return { value: session.answer ? { ticket, granted } : `ticket ${ticket} is ${granted ? 'granted' : 'revoked'}\n` };
 }
 
-async function time(session: Session, ticket: string): Promise<CommandResult> {
-  const value = await queried(session, ticket, 'last-granted');
+async function showGrantTime(session: Session, ticket: string): Promise<CommandResult> {
+  const value = await queryTicket(session, ticket, 'last-granted');
   if (!/^-?\d+$/.test(value)) throw new CibError('EINVAL', `unexpected value for ticket ${ticket}: ${value}`);
   if (value === '-1') throw new CibError('ENXIO', `${ticket}: no such ticket`);
   const seconds = Number(value);
@@ -60,7 +60,7 @@ const TICKET = command({
   }),
   async run({ action, ticket }, session) {
     if (action === 'show') return show(session, ticket);
-    if (action === 'time') return time(session, ticket);
+    if (action === 'time') return showGrantTime(session, ticket);
     const force = session.options.force ? ['--force'] : [];
     return succeeded(await showTool(session, 'crm_ticket', [...force, '-t', ticket, ...CHANGES[action]]));
   },

@@ -17,7 +17,7 @@ const loaded = new WeakMap<Session, string>();
 const directoryOf = ({ env }: Session): string =>
   join(env['XDG_CONFIG_HOME'] || join(env['HOME'] ?? '/', '.config'), 'crm', 'crmconf');
 
-const templatesIn = async (session: Session): Promise<string> =>
+const templateDirectory = async (session: Session): Promise<string> =>
   join((await session.preferences()).get('path.sharedir'), 'templates');
 
 function entries(directory: string): string[] {
@@ -29,7 +29,7 @@ function entries(directory: string): string[] {
 }
 
 const CONFIGURATION = fromSources('<config>', ({ session }) => entries(directoryOf(session)));
-const TEMPLATE = found('<template>', async ({ session }) => entries(await templatesIn(session)));
+const TEMPLATE = found('<template>', async ({ session }) => entries(await templateDirectory(session)));
 
 const pathOf = (session: Session, name: string): string => {
   if (!/^[\w-][\w.-]*$/.test(name)) throw new CibError('EINVAL', `${name}: bad filename`);
@@ -37,7 +37,7 @@ const pathOf = (session: Session, name: string): string => {
 };
 
 /** The named configuration, or else the loaded one. @throws CibError if there is none */
-function current(session: Session, name: string | undefined): string {
+function resolveConfigName(session: Session, name: string | undefined): string {
   const wanted = name ?? loaded.get(session);
   if (wanted === undefined) throw new CibError('EINVAL', 'please load a config first');
   if (!existsSync(pathOf(session, wanted))) throw new CibError('ENOENT', `${wanted}: no such config`);
@@ -60,11 +60,11 @@ const NEW = command({
   async run({ name, words }, session) {
     const at = words.indexOf('params');
     const given = at < 0 ? words : words.slice(0, at);
-    const parameters = Object.fromEntries((at < 0 ? [] : words.slice(at + 1)).map(parameterOf));
+    const parameters = Object.fromEntries((at < 0 ? [] : words.slice(at + 1)).map(parseParameter));
     const templates = given.length > 0 ? given : [name];
     const config = given.length > 0 ? name : freeName(session, name);
     if (existsSync(pathOf(session, config))) throw new CibError('EEXIST', `config ${config} exists; delete it first`);
-    const directory = await templatesIn(session);
+    const directory = await templateDirectory(session);
     const load = (template: string) => {
       try {
         return readFileSync(join(directory, template), 'utf8');
@@ -83,7 +83,7 @@ const NEW = command({
   },
 });
 
-function parameterOf(text: string): [string, string] {
+function parseParameter(text: string): [string, string] {
   const [, name, value] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined) throw new CibError('EINVAL', `Expected <name>=<value>, got '${text}'`);
   return [name, value];
@@ -102,7 +102,7 @@ const LOAD = command({
   skill: 'administrator',
   run(name, session) {
     if (name === undefined) loaded.delete(session);
-    else loaded.set(session, current(session, name));
+    else loaded.set(session, resolveConfigName(session, name));
     return undefined;
   },
 });
@@ -113,7 +113,7 @@ const EDIT = command({
   grammar: optional(word(CONFIGURATION)),
   skill: 'administrator',
   async run(given, session) {
-    const path = pathOf(session, current(session, given));
+    const path = pathOf(session, resolveConfigName(session, given));
     const { editText } = await import('../../terminal/edit.js');
     const edited = await editText(session, readFileSync(path, 'utf8'), 'configuration', () => {});
     if (edited === undefined) return { failed: true };
@@ -128,7 +128,7 @@ const DELETE = command({
   grammar: sequence({ name: word(CONFIGURATION), force: flags('force', '--force') }),
   skill: 'administrator',
   async run({ name, force }, session) {
-    const config = current(session, name);
+    const config = resolveConfigName(session, name);
     if (loaded.get(session) === config) {
       const question = `Config ${config} is currently in use. Do you really want to delete it?`;
       if (force.size === 0 && !session.options.force && !(await session.ask(question))) return unconfirmed(session);
@@ -144,7 +144,7 @@ const LIST = command({
   summary: 'List templates and configurations',
   grammar: optional(choice('templates', 'configs')),
   async run(which, session) {
-    const [templates, configs] = [entries(await templatesIn(session)), entries(directoryOf(session))];
+    const [templates, configs] = [entries(await templateDirectory(session)), entries(directoryOf(session))];
     return {
       value: which === 'templates' ? { templates } : which === 'configs' ? { configs } : { templates, configs },
     };
@@ -160,7 +160,7 @@ const LIST = command({
 });
 
 /** Generates a configuration's crm syntax, and reports any problems. */
-function generated(session: Session, name: string): string {
+function generateConfig(session: Session, name: string): string {
   const { text, problems } = generate(readFileSync(pathOf(session, name), 'utf8'));
   for (const problem of problems) session.say(problem.level, `${name}:${problem.line}: ${problem.text}`);
   return text;
@@ -171,7 +171,7 @@ const SHOW = command({
   summary: 'Show the crm syntax that a configuration generates',
   grammar: optional(word(CONFIGURATION)),
   run(given, session): CommandResult<string> {
-    const text = generated(session, current(session, given));
+    const text = generateConfig(session, resolveConfigName(session, given));
     return text === '' ? { failed: true } : { value: `${text}\n` };
   },
   output: text('Commands, in crm syntax'),
@@ -191,7 +191,7 @@ const APPLY = command({
   }),
   skill: 'administrator',
   async run({ method = 'replace', name }, session) {
-    const text = generated(session, current(session, name));
+    const text = generateConfig(session, resolveConfigName(session, name));
     if (text === '') return failure();
     const [workspace, { readText }, { update }] = await Promise.all([
       session.workspace(),
@@ -202,9 +202,15 @@ const APPLY = command({
     if (method === 'replace' && workspace.isChanged && session.canAsk && !(await session.ask(question))) {
       return { failed: true };
     }
-    const part = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
+    const replacedObjects = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
     const remark = (message: string) => session.say('info', message);
-    update(workspace, readText(text, await session.parseContextOf(workspace)), part, remark, method === 'update');
+    update(
+      workspace,
+      readText(text, await session.parseContextOf(workspace)),
+      replacedObjects,
+      remark,
+      method === 'update',
+    );
     return undefined;
   },
 });
