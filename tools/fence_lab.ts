@@ -3,7 +3,7 @@ import { fenceAgent } from '../lib/command/fence-agent.js';
 import { Lab } from '../lib/lab/lab.js';
 import { requestPower, type SwitchPower, servePower } from '../lib/lab/power.js';
 
-const NOTHING = { value: { text: '' } };
+const NO_OUTPUT = { value: { text: '' } };
 
 export const fenceLab = fenceAgent({
   name: 'fence_lab',
@@ -24,7 +24,7 @@ export const fenceLab = fenceAgent({
       case 'list':
         return { value: { text: lab.nodes.map((name) => `${name},\n`).join('') } };
       case 'monitor':
-        return NOTHING;
+        return NO_OUTPUT;
       case 'status': {
         const isOn = lab.runs(node);
         // Fence agents also report "off" with exit status 2.
@@ -35,7 +35,7 @@ export const fenceLab = fenceAgent({
       case 'reboot':
         if (lab.seesAllNodes) await act(action, node);
         else await requestPower(lab.layout, action, node);
-        return NOTHING;
+        return NO_OUTPUT;
       case 'serve':
         return servePower(lab.layout, act);
       default:

@@ -26,7 +26,7 @@ interface Value {
 class InvalidValue extends Error {}
 
 /** Parse an option's value. A failure is logged, then reported as an invalid value. */
-function parsed<T>(what: string, text: string, context: Context, parse: (text: string, now: DateTime) => T): T {
+function parseOption<T>(what: string, text: string, context: Context, parse: (text: string, now: DateTime) => T): T {
   try {
     return parse(text, localTime(context.now()));
   } catch (error) {
@@ -36,7 +36,7 @@ function parsed<T>(what: string, text: string, context: Context, parse: (text: s
   }
 }
 
-const currentOrGiven = (text: string, now: DateTime): DateTime =>
+const parseDateOrNow = (text: string, now: DateTime): DateTime =>
   text.toLowerCase() === 'now' ? now : parseDate(text, now);
 
 const textElement = (name: string, text: string): Element => new Element(name, {}, [new Text(text)]);
@@ -86,18 +86,18 @@ export const iso8601 = command({
       const given = args.last('now', 'date');
       const dateText = given?.name === 'now' ? 'now' : given?.value;
       if (dateText !== undefined) {
-        date = parsed('date/time', dateText, context, currentOrGiven);
+        date = parseOption('date/time', dateText, context, parseDateOrNow);
         result.date = formatDate(date, format);
         if (dateText.toLowerCase() === 'now') result.now = true;
       }
       const durationText = args.value('duration');
       if (durationText !== undefined) {
-        duration = parsed('duration', durationText, context, parseDuration);
+        duration = parseOption('duration', durationText, context, parseDuration);
         result.duration = formatDuration(duration);
       }
       const periodText = args.value('period');
       if (periodText !== undefined) {
-        const { start, end } = parsed('interval', periodText, context, parsePeriod);
+        const { start, end } = parseOption('interval', periodText, context, parsePeriod);
         result.period = { start: formatDate(start, format), end: formatDate(end, format) };
       }
     } catch (error) {

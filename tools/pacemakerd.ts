@@ -7,7 +7,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
-/** The supported features, by Pacemaker's names. */
+/** The supported features, named as in Pacemaker. */
 const FEATURES = ['cibsecrets', 'corosync-ge-2', 'monotonic', 'remote', 'systemd'];
 
 type Value = { readonly features: readonly string[] };

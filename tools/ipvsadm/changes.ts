@@ -9,7 +9,7 @@ import { Args } from '../../lib/os/arguments/parse.js';
 const ENDPOINTS: ReadonlySet<string> = new Set(['tcp-service', 'udp-service', 'sctp-service', 'real-server']);
 
 /** Replace host and service names with addresses and port numbers. */
-export async function resolved({ given, positional }: Args): Promise<Args> {
+export async function resolveNames({ given, positional }: Args): Promise<Args> {
   const options = given.map(async ({ name, value }) => {
     const [, host, port] = /^(\[.*\]|[^:]+)(?::([\w-]+))?$/.exec(value ?? '') ?? [];
     if (!ENDPOINTS.has(name) || host === undefined) return { name, value };
@@ -22,7 +22,7 @@ export async function resolved({ given, positional }: Args): Promise<Args> {
 
 /** @throws CibError `EINVAL` */
 export async function readChange(args: Args): Promise<TableChange> {
-  const change = changeOf(await resolved(args));
+  const change = changeOf(await resolveNames(args));
   if (change.kind === 'add-service' || change.kind === 'edit-service') validateService(change.service);
   if (change.kind === 'add-server' || change.kind === 'edit-server') {
     const { service, server } = change;

@@ -15,7 +15,7 @@ export interface Listing {
   readonly single?: boolean;
 }
 
-const NOTHING: Traffic = {
+const NO_TRAFFIC: Traffic = {
   ...{ connections: 0, active: 0, inactive: 0 },
   ...{ inPackets: 0, outPackets: 0, inBytes: 0, outBytes: 0 },
 };
@@ -23,8 +23,8 @@ const NOTHING: Traffic = {
 /** The increase of each counter between two samples. */
 export function differences(from: TrafficTable, to: TrafficTable): TrafficTable {
   const since = (key: string, now: Traffic): Traffic => {
-    const before = from[key] ?? NOTHING;
-    const names = Object.keys(NOTHING) as (keyof Traffic)[];
+    const before = from[key] ?? NO_TRAFFIC;
+    const names = Object.keys(NO_TRAFFIC) as (keyof Traffic)[];
     return Object.fromEntries(names.map((name) => [name, Math.max(0, now[name] - before[name])])) as unknown as Traffic;
   };
   return Object.fromEntries(Object.entries(to).map(([key, now]) => [key, since(key, now)]));
@@ -32,7 +32,7 @@ export function differences(from: TrafficTable, to: TrafficTable): TrafficTable 
 
 const ORDER = ['tcp', 'udp', 'sctp', 'fwm'];
 
-/** By firewall mark, family, protocol, address and port. */
+/** Sorts by firewall mark, family, protocol, address and port. */
 export function sorted(table: Table): Table {
   const rank = (service: VirtualServer) => ORDER.indexOf(service.protocol);
   const mark = ({ protocol, port }: VirtualServer) => (protocol === 'fwm' ? port : 0);
@@ -66,20 +66,20 @@ export function textOf({ table, traffic, view, exact = false, single }: Listing)
   const lines = table.flatMap((service) => {
     const family = service.protocol === 'fwm' && service.family === 6 ? ' IPv6' : '';
     const name = `${service.protocol.toUpperCase().padEnd(4)} ${serviceName(service)}${family}`;
-    const counted = view === 'stats' || view === 'rate';
+    const showsCounters = view === 'stats' || view === 'rate';
     return [
-      counted
-        ? `${name.padEnd(33)}${counts(traffic[trafficKey(service)] ?? NOTHING, exact)}`
+      showsCounters
+        ? `${name.padEnd(33)}${counts(traffic[trafficKey(service)] ?? NO_TRAFFIC, exact)}`
         : `${name} ${settingsOf(service)}`,
       ...service.servers.map((server) => {
-        const seen = traffic[trafficKey(service, server)] ?? NOTHING;
-        const begin = `  -> ${serverKey(server).padEnd(28)}`;
-        if (counted) return `${begin}${counts(seen, exact)}`;
-        const own =
+        const counters = traffic[trafficKey(service, server)] ?? NO_TRAFFIC;
+        const prefix = `  -> ${serverKey(server).padEnd(28)}`;
+        if (showsCounters) return `${prefix}${counts(counters, exact)}`;
+        const columns =
           view === 'thresholds'
             ? [String(server.upper).padEnd(10), String(server.lower).padEnd(10)]
             : [FORWARDING[server.forwarding].padEnd(7), String(server.weight).padEnd(6)];
-        return [begin, ...own, String(seen.active).padEnd(10), String(seen.inactive).padEnd(10)].join(' ');
+        return [prefix, ...columns, String(counters.active).padEnd(10), String(counters.inactive).padEnd(10)].join(' ');
       }),
     ];
   });
@@ -99,11 +99,11 @@ function settingsOf({ scheduler, persistent, netmask, onePacket, flags }: Virtua
 
 const counts = (traffic: Traffic, exact: boolean): string =>
   [traffic.connections, traffic.inPackets, traffic.outPackets, traffic.inBytes, traffic.outBytes]
-    .map((amount) => ` ${exact ? amount : shortened(amount)}`.padStart(9))
+    .map((amount) => ` ${exact ? amount : abbreviate(amount)}`.padStart(9))
     .join('');
 
 /** Abbreviate a number of more than eight digits with K, M, G or T. */
-function shortened(amount: number): string {
+function abbreviate(amount: number): string {
   const power = [1e8, 1e9, 1e11, 1e14].filter((limit) => amount >= limit).length;
   return `${Math.floor(amount / 1000 ** power)}${['', 'K', 'M', 'G', 'T'][power]}`;
 }

@@ -11,10 +11,10 @@ import { CHANGE_OPTIONS } from '../../lib/ipvs/options.js';
 import { changesBetween, type ServiceId, serviceKey, type Table } from '../../lib/ipvs/table.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import { readChange, readChanges, resolved } from './changes.js';
+import { readChange, readChanges, resolveNames } from './changes.js';
 import { differences, elementOf, type Listing, sorted, textOf } from './listing.js';
 
-const SECOND = 1000;
+const RATE_SAMPLE_MS = 1000;
 
 /** The exit statuses of upstream's ipvsadm. */
 const STATUS = { absent: 1, misused: 2, refused: 255 } as const;
@@ -73,7 +73,7 @@ export const ipvsadm = command({
     if (env[PROBE.variable]) return { exit: PROBE.status };
     const ipvs = await findIpvs(env);
     try {
-      if (ipvs === undefined) return await withNftables(openNftables(env), args, context);
+      if (ipvs === undefined) return await runWithNftables(openNftables(env), args, context);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       return {
@@ -82,7 +82,7 @@ export const ipvsadm = command({
       };
     }
     if (format !== 'text' && args.has('list')) {
-      const table = select(await ipvsEngine(ipvs, env).read(), serviceOf(await resolved(args)));
+      const table = select(await ipvsEngine(ipvs, env).read(), serviceOf(await resolveNames(args)));
       return { value: { table, traffic: {}, view: 'connections' } };
     }
     // Delegate to the distribution's ipvsadm
@@ -92,26 +92,26 @@ export const ipvsadm = command({
 });
 
 /** @throws CibError */
-async function withNftables(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
+async function runWithNftables(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
   const unsupported = args.last('pe', ...Object.keys(IPVS_ONLY));
   if (unsupported)
     throw new CibError('EINVAL', `--${unsupported.name} requires IPVS, but this host uses the nftables fallback`);
-  const [action, another] = ACTIONS.filter((name) => args.has(name));
-  if (another) throw new CibError('EINVAL', `--${action} cannot be combined with --${another}`);
-  if (action === 'clear' && serviceOf(await resolved(args)))
+  const [action, secondAction] = ACTIONS.filter((name) => args.has(name));
+  if (secondAction) throw new CibError('EINVAL', `--${action} cannot be combined with --${secondAction}`);
+  if (action === 'clear' && serviceOf(await resolveNames(args)))
     throw new CibError('EINVAL', '--clear removes all services: use -D to delete one');
   if (args.last(...CHANGES)) await engine.apply([await readChange(args)]);
   else if (args.has('restore')) await engine.apply(await readChanges(await context.stdin()));
   else if (args.has('clear')) await engine.apply(changesBetween(await engine.read(), []));
-  else return withServices(engine, args, context);
+  else return runServiceAction(engine, args, context);
   return {};
 }
 
 /** Zero, save or list the selected service, or all services. */
-async function withServices(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
-  const named = serviceOf(await resolved(args));
-  const table = select(sorted(await engine.read()), named);
-  if (named && table.length === 0) return { exit: STATUS.absent, errors: [`${context.program}: No such service`] };
+async function runServiceAction(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
+  const serviceId = serviceOf(await resolveNames(args));
+  const table = select(sorted(await engine.read()), serviceId);
+  if (serviceId && table.length === 0) return { exit: STATUS.absent, errors: [`${context.program}: No such service`] };
   if (args.has('zero')) {
     await engine.zero(table);
     return {};
@@ -125,11 +125,11 @@ async function withServices(engine: NftablesEngine, args: Args, context: Context
   const view = args.last('stats', 'rate', 'thresholds')?.name ?? 'connections';
   let traffic = await engine.traffic();
   if (view === 'rate') {
-    await (context.sleep ?? pause)(SECOND);
+    await (context.sleep ?? pause)(RATE_SAMPLE_MS);
     traffic = differences(traffic, await engine.traffic());
   }
-  return { value: { table, view, traffic, exact: args.has('exact'), single: named !== undefined } };
+  return { value: { table, view, traffic, exact: args.has('exact'), single: serviceId !== undefined } };
 }
 
-const select = (table: Table, named: ServiceId | undefined): Table =>
-  table.filter((service) => !named || serviceKey(service) === serviceKey(named));
+const select = (table: Table, serviceId: ServiceId | undefined): Table =>
+  table.filter((service) => !serviceId || serviceKey(service) === serviceKey(serviceId));

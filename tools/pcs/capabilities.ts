@@ -1,5 +1,5 @@
 /**
- * The capability ids of pcs that metronome implements, by a command line that provides them. Automation chooses its
+ * The pcs capability ids that metronome implements, keyed by a command line that provides them. Automation chooses its
  * syntax by these ids, and silently skips features whose id is missing.
  */
 export const PCS_CAPABILITIES: Readonly<Record<string, readonly string[]>> = {

@@ -11,7 +11,7 @@ import { PROPERTIES } from '../property/parameters.js';
 import { Acls, type Permission } from './edit.js';
 
 /** Edits the ACLs, and commits them unless an error was reported. */
-async function change(context: PcsContext, edit: (acls: Acls) => void): Promise<void> {
+async function editAcls(context: PcsContext, edit: (acls: Acls) => void): Promise<void> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {
     edit(new Acls(editor, context.reports));
@@ -46,8 +46,8 @@ const config: PcsCommand = {
     const acls = configuration?.child('acls');
     const all = (name: string, linesOf: (element: Element) => string[]) => acls?.elements(name).flatMap(linesOf) ?? [];
     const lines = [
-      ...all('acl_target', (user) => holderLines('User', user)),
-      ...all('acl_group', (group) => holderLines('Group', group)),
+      ...all('acl_target', (user) => targetLines('User', user)),
+      ...all('acl_group', (group) => targetLines('Group', group)),
       ...all('acl_role', roleLines),
     ];
     const state = isOn ? 'ACLs are enabled' : "ACLs are disabled, run 'pcs acl enable' to enable";
@@ -55,9 +55,9 @@ const config: PcsCommand = {
   },
 };
 
-const holderLines = (title: string, holder: Element): string[] => [
-  `${title}: ${holder.id}`,
-  `  ${['Roles:', ...holder.elements('role').flatMap(({ id }) => id ?? [])].join(' ')}`,
+const targetLines = (title: string, target: Element): string[] => [
+  `${title}: ${target.id}`,
+  `  ${['Roles:', ...target.elements('role').flatMap(({ id }) => id ?? [])].join(' ')}`,
 ];
 
 function roleLines(role: Element): string[] {
@@ -71,7 +71,7 @@ function roleLines(role: Element): string[] {
 }
 
 /** `read xpath /cib …`: three words for each permission. */
-function permissionsIn(words: readonly string[]): Permission[] {
+function parsePermissions(words: readonly string[]): Permission[] {
   if (words.length % 3 !== 0) throw new CommandLineError();
   return Array.from({ length: words.length / 3 }, (_, at) => {
     const [kind = '', scope = '', value = ''] = words.slice(3 * at, 3 * at + 3);
@@ -91,8 +91,8 @@ const createRole: PcsCommand = {
     if (id === undefined) throw new CommandLineError();
     const isDescribed = rest[0]?.startsWith(DESCRIPTION) === true && rest[0] !== DESCRIPTION;
     const description = isDescribed ? rest[0]?.slice(DESCRIPTION.length) : undefined;
-    const permissions = permissionsIn(isDescribed ? rest.slice(1) : rest);
-    await change(context, (acls) => acls.createRole(id, permissions, description));
+    const permissions = parsePermissions(isDescribed ? rest.slice(1) : rest);
+    await editAcls(context, (acls) => acls.createRole(id, permissions, description));
   },
 };
 
@@ -104,7 +104,7 @@ const commandWithId = (syntax: string, help: string, edit: (acls: Acls, id: stri
   async run(words, context) {
     const [id, ...more] = words;
     if (id === undefined || more.length > 0) throw new CommandLineError();
-    await change(context, (acls) => edit(acls, id));
+    await editAcls(context, (acls) => edit(acls, id));
   },
 });
 
@@ -122,19 +122,20 @@ const deleteRole: PcsCommand = {
     const [id, ...more] = words;
     if (id === undefined || more.length > 0) throw new CommandLineError();
     const autodelete = warnOfAutodelete(context);
-    await change(context, (acls) => acls.removeRole(id, autodelete));
+    await editAcls(context, (acls) => acls.removeRole(id, autodelete));
   },
 };
 
 /** The element names for each keyword. */
-const HOLDERS: Readonly<Record<string, readonly string[]>> = { user: ['acl_target'], group: ['acl_group'] };
+const TARGET_ELEMENTS: Readonly<Record<string, readonly string[]>> = { user: ['acl_target'], group: ['acl_group'] };
 
 /** `<role> [to] [user|group] <name>` */
-function roleAndHolder({ reports }: PcsContext, words: readonly string[], preposition: 'to' | 'from') {
+function parseAssignment({ reports }: PcsContext, words: readonly string[], preposition: 'to' | 'from') {
   const [role = '', ...rest] = words;
   const named = rest.length > 1 && rest[0] === preposition ? rest.slice(1) : rest;
   const [kind, name] = named.length === 1 ? [undefined, named[0]] : named;
-  const kinds = kind === undefined ? ['acl_target', 'acl_group'] : Object.hasOwn(HOLDERS, kind) && HOLDERS[kind];
+  const kinds =
+    kind === undefined ? ['acl_target', 'acl_group'] : Object.hasOwn(TARGET_ELEMENTS, kind) && TARGET_ELEMENTS[kind];
   if (name === undefined || named.length > 2 || !kinds) throw new CommandLineError();
   if (kind === undefined) {
     reports.deprecation(
@@ -149,8 +150,8 @@ const assign: PcsCommand = {
   help: 'Assign an ACL role to the given user or group.',
   options: ['f'],
   async run(words, context) {
-    const { role, kinds, name } = roleAndHolder(context, words, 'to');
-    await change(context, (acls) => acls.assign(role, acls.holder(name, kinds)));
+    const { role, kinds, name } = parseAssignment(context, words, 'to');
+    await editAcls(context, (acls) => acls.assign(role, acls.findTarget(name, kinds)));
   },
 };
 
@@ -160,15 +161,15 @@ const unassign: PcsCommand = {
   options: ['f', 'autodelete'],
   async run(words, context) {
     const autodelete = warnOfAutodelete(context);
-    const { role, kinds, name } = roleAndHolder(context, words, 'from');
-    await change(context, (acls) => acls.unassign(role, acls.holder(name, kinds), autodelete));
+    const { role, kinds, name } = parseAssignment(context, words, 'from');
+    await editAcls(context, (acls) => acls.unassign(role, acls.findTarget(name, kinds), autodelete));
   },
 };
 
 /** The subcommands of `pcs acl user` or `pcs acl group`. */
-function holders(kind: string, placeholder: string, help: string): Noun {
+function targetCommands(kind: string, placeholder: string, help: string): Noun {
   const remove = commandWithId(placeholder, `Remove an ACL ${kind}.`, (acls, id) =>
-    acls.removeHolder(id, HOLDERS[kind] ?? []),
+    acls.removeTarget(id, TARGET_ELEMENTS[kind] ?? []),
   );
   const create: PcsCommand = {
     syntax: `${placeholder} [<role id>]...`,
@@ -176,7 +177,7 @@ function holders(kind: string, placeholder: string, help: string): Noun {
     options: ['f'],
     async run([id, ...roles], context) {
       if (id === undefined) throw new CommandLineError();
-      await change(context, (acls) => acls.createHolder(id, HOLDERS[kind]?.[0] ?? '', roles));
+      await editAcls(context, (acls) => acls.createTarget(id, TARGET_ELEMENTS[kind]?.[0] ?? '', roles));
     },
   };
   return { commands: { create, delete: remove, remove } };
@@ -195,8 +196,8 @@ const addPermission: PcsCommand = {
   async run(words, context) {
     const [id = '', ...rest] = words;
     if (words.length < 4) throw new CommandLineError();
-    const permissions = permissionsIn(rest);
-    await change(context, (acls) => acls.addPermissions(id, permissions));
+    const permissions = parsePermissions(rest);
+    await editAcls(context, (acls) => acls.addPermissions(id, permissions));
   },
 };
 
@@ -208,8 +209,8 @@ export const ACL: Noun = {
     enable: enableCommand(true),
     disable: enableCommand(false),
     role: { commands: { create: createRole, delete: deleteRole, remove: deleteRole, assign, unassign } },
-    user: holders('user', '<username>', 'Create an ACL user with the given roles.'),
-    group: holders('group', '<group>', 'Create an ACL group with the given roles.'),
+    user: targetCommands('user', '<username>', 'Create an ACL user with the given roles.'),
+    group: targetCommands('group', '<group>', 'Create an ACL group with the given roles.'),
     permission: { commands: { add: addPermission, delete: removePermission, remove: removePermission } },
   },
 };

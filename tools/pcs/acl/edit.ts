@@ -37,12 +37,12 @@ export class Acls {
     return undefined;
   }
 
-  /** The user or group of that name. */
-  holder(id: string, names: readonly string[]): Element | undefined {
+  /** Finds an ACL user or group, or reports an error. */
+  findTarget(id: string, names: readonly string[]): Element | undefined {
     return this.find(id, names);
   }
 
-  createHolder(id: string, name: string, roles: readonly string[]): void {
+  createTarget(id: string, name: string, roles: readonly string[]): void {
     // A user name is not an XML ID, so it may equal another element's ID.
     const problems = name === 'acl_target' ? [] : idProblems(id, 'ACL group').slice(0, 1);
     const isTaken = name === 'acl_target' ? this.section.child(name, id) : findElement(this.editor.cib, id);
@@ -51,27 +51,27 @@ export class Acls {
       this.reports.error(problems[0]);
       return;
     }
-    const holder = this.section.append(new Element(name, { id }));
-    for (const role of roles) this.assign(role, holder);
+    const target = this.section.append(new Element(name, { id }));
+    for (const role of roles) this.assign(role, target);
   }
 
-  removeHolder(id: string, names: readonly string[]): void {
+  removeTarget(id: string, names: readonly string[]): void {
     this.find(id, names)?.remove();
   }
 
-  assign(id: string, holder: Element | undefined): void {
-    if (!holder || !this.find(id, ['acl_role'])) return;
-    if (holder.child('role', id)) this.reports.error(`Role '${id}' is already assigned to '${holder.id}'`);
-    else holder.append(new Element('role', { id }));
+  assign(id: string, target: Element | undefined): void {
+    if (!target || !this.find(id, ['acl_role'])) return;
+    if (target.child('role', id)) this.reports.error(`Role '${id}' is already assigned to '${target.id}'`);
+    else target.append(new Element('role', { id }));
   }
 
   /** @param autodelete also delete a user or group that has no role left */
-  unassign(id: string, holder: Element | undefined, autodelete: boolean): void {
-    if (!holder) return;
-    const role = holder.child('role', id);
+  unassign(id: string, target: Element | undefined, autodelete: boolean): void {
+    if (!target) return;
+    const role = target.child('role', id);
     if (role) role.remove();
-    else this.reports.error(`Role '${id}' is not assigned to '${holder.id}'`);
-    if (autodelete && !holder.child('role')) holder.remove();
+    else this.reports.error(`Role '${id}' is not assigned to '${target.id}'`);
+    if (autodelete && !target.child('role')) target.remove();
   }
 
   createRole(id: string, permissions: readonly Permission[], description?: string): void {
@@ -85,7 +85,7 @@ export class Acls {
     const role = this.find(id, ['acl_role']);
     if (!role) return;
     role.remove();
-    for (const holder of this.section.elements()) if (holder.child('role', id)) this.unassign(id, holder, autodelete);
+    for (const target of this.section.elements()) if (target.child('role', id)) this.unassign(id, target, autodelete);
   }
 
   addPermissions(id: string, permissions: readonly Permission[]): void {

@@ -104,7 +104,7 @@ const fencerParameter = ({ values = [], ...option }: (typeof FENCING_PARAMETERS.
   values,
 });
 
-/** Make the parameters that the fencer supplies optional, and drop the command-line ones. */
+/** Make the parameters that the fencer supplies optional, and drop `help` and `version`. */
 function fenceAgentParameters(parameters: readonly AgentParameter[]): AgentParameter[] {
   const port = new Set(['port']);
   for (const name of port) {

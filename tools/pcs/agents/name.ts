@@ -6,7 +6,7 @@ import { Refused } from '../cli/errors.js';
 import { enumerated } from '../output/messages.js';
 import { agentTypes, standardsAndProviders } from './list.js';
 
-/** Classes that a CIB can name. */
+/** The resource classes that are valid in a CIB. */
 const STANDARDS = ['heartbeat', 'lsb', 'ocf', 'service', 'stonith', 'systemd'];
 
 /** Parse `ocf:heartbeat:IPaddr2`, `systemd:nginx` or `systemd:getty@tty1:2`; undefined if invalid. */

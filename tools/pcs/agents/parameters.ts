@@ -16,13 +16,13 @@ import { runValidateAll, type Validation, validationText } from './validate.js';
 
 const typeOf = (agent: Agent): string => (isStonith(agent.name) ? 'stonith' : 'resource');
 
-/** Check the parameters of a resource that is not in the CIB yet. `byAgent` also runs validate-all. */
+/** Check the parameters of a resource that is not in the CIB yet. `validateWithAgent` also runs validate-all. */
 export async function checkNewParameters(
   context: PcsContext,
   agent: Agent,
   given: Options,
   resources: Element,
-  byAgent = true,
+  validateWithAgent = true,
 ): Promise<void> {
   const { reports } = context;
   const before = reports.count;
@@ -35,10 +35,10 @@ export async function checkNewParameters(
   checkFencingAction(context, agent, given);
   if (agent.problem) return;
   checkUnique(context, agent, given, resources, undefined);
-  if (byAgent && reports.count === before) await selfValidation(context, agent, given);
+  if (validateWithAgent && reports.count === before) await selfValidation(context, agent, given);
 }
 
-/** Check changes to the parameters of a resource: an empty value removes one. */
+/** Check changes to the parameters of a resource. An empty value removes the parameter. */
 export async function checkChangedParameters(
   context: PcsContext,
   agent: Agent,
@@ -114,7 +114,7 @@ function checkRequiredParameters(
   if (missing.length > 0) reports.forceableError(missingOptions(missing, typeOf(agent)));
 }
 
-/** Names of all parameters that one replaces, directly or not. */
+/** The names of all parameters that `name` replaces, directly or indirectly. */
 function replacedBy({ parameters }: Agent, name: string): string[] {
   const found = new Set([name]);
   for (const newer of found) {
@@ -139,11 +139,11 @@ function checkUnique(
   for (const [group, names] of groups) {
     const values = names.sort().map((name) => given.get(name) ?? '');
     if (values.every((value) => value === '')) continue;
-    const others = sameAgent.filter((other) =>
+    const conflicting = sameAgent.filter((other) =>
       names.every((name, at) => (valueIn(other, 'instance_attributes', name) ?? '') === values[at]),
     );
-    if (others.length === 0) continue;
-    const ids = listed(others.map(({ id = '' }) => id));
+    if (conflicting.length === 0) continue;
+    const ids = listed(conflicting.map(({ id = '' }) => id));
     reports.forceableError(
       names.length === 1
         ? `Value '${values[0]}' of option '${names[0]}' is not unique across '${agent.fullName}' resources. Following resources are configured with the same value of the instance attribute: ${ids}`

@@ -14,7 +14,7 @@ import { alertCommands, alertData, alertLines, legacyAlertData } from './show.js
 const FORMATS: readonly OutputFormat[] = ['cmd', 'json'];
 const OPTIONS = '[options <option>=<value>...] [meta <meta-option>=<value>...]';
 
-const alertsIn = (cib: Element): Element | undefined => cib.child('configuration')?.child('alerts');
+const alertsSection = (cib: Element): Element | undefined => cib.child('configuration')?.child('alerts');
 
 const config: PcsCommand = {
   syntax: '[--output-format text|cmd|json]',
@@ -24,7 +24,7 @@ const config: PcsCommand = {
   async run(words, context): Promise<Answer> {
     if (words.length > 0) throw new CommandLineError();
     const alerts =
-      alertsIn((await context.workspace()).cib)
+      alertsSection((await context.workspace()).cib)
         ?.elements('alert')
         .map(alertData) ?? [];
     return {
@@ -43,10 +43,10 @@ interface Details {
   readonly meta: ReadonlyMap<string, string>;
 }
 
-function detailsIn(words: readonly string[], known: readonly string[]): Details {
+function parseDetails(words: readonly string[], known: readonly string[]): Details {
   const groups = byKeyword(words, ['options', 'meta']);
-  const of = (keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
-  return { own: pairsOf(of(''), known), options: pairs(of('options')), meta: pairs(of('meta')) };
+  const argsAfter = (keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
+  return { own: pairsOf(argsAfter(''), known), options: pairs(argsAfter('options')), meta: pairs(argsAfter('meta')) };
 }
 
 function setDetails(editor: ConfigurationEditor, element: Element, { own, options, meta }: Details): void {
@@ -65,7 +65,7 @@ function checkId({ reports }: PcsContext, cib: Element, id: string | undefined, 
 
 /** An alert or recipient. @throws Refused if there is none */
 function requireElement({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
-  const alerts = alertsIn(cib);
+  const alerts = alertsSection(cib);
   const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
   if (!element) reports.error(searchProblem(cib, id, alerts, name));
   reports.check('');
@@ -78,7 +78,7 @@ const create: PcsCommand = {
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    const details = detailsIn(words, ['id', 'description', 'path']);
+    const details = parseDetails(words, ['id', 'description', 'path']);
     const [id, path] = [details.own.get('id'), details.own.get('path')];
     const workspace = await context.workspace();
     if (!path) context.reports.error(missingOptions(['path']));
@@ -99,7 +99,7 @@ const update: PcsCommand = {
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
-    const details = detailsIn(words, ['description', 'path']);
+    const details = parseDetails(words, ['description', 'path']);
     const workspace = await context.workspace();
     workspace.edit((editor) => {
       const alert = requireElement(context, editor.cib, id, 'alert');
@@ -120,7 +120,7 @@ const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string
     if (words.length === 0) throw new CommandLineError();
     const workspace = await context.workspace();
     workspace.edit((editor) => {
-      const alerts = alertsIn(editor.cib);
+      const alerts = alertsSection(editor.cib);
       for (const id of words) {
         const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
         if (element) element.remove();
@@ -135,8 +135,8 @@ const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string
 
 /** Recipient values must be unique within an alert. */
 function checkValue({ reports }: PcsContext, alert: Element, value: string, id: string): void {
-  const others = alert.elements('recipient').filter((each) => each.get('value') === value && each.id !== id);
-  if (others.length > 0) reports.forceableError(`Recipient '${value}' in alert '${alert.id}' already exists`);
+  const duplicates = alert.elements('recipient').filter((each) => each.get('value') === value && each.id !== id);
+  if (duplicates.length > 0) reports.forceableError(`Recipient '${value}' in alert '${alert.id}' already exists`);
 }
 
 const addRecipient: PcsCommand = {
@@ -145,7 +145,7 @@ const addRecipient: PcsCommand = {
   options: ['f', 'force'],
   async run([alertId, ...words], context) {
     if (alertId === undefined || words.length === 0) throw new CommandLineError();
-    const details = detailsIn(words, ['description', 'id', 'value']);
+    const details = parseDetails(words, ['description', 'id', 'value']);
     const [id, value] = [details.own.get('id'), details.own.get('value')];
     const workspace = await context.workspace();
     workspace.edit((editor) => {
@@ -171,7 +171,7 @@ const updateRecipient: PcsCommand = {
   options: ['f', 'force'],
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
-    const details = detailsIn(words, ['description', 'value']);
+    const details = parseDetails(words, ['description', 'value']);
     const value = details.own.get('value');
     const workspace = await context.workspace();
     workspace.edit((editor) => {
@@ -208,7 +208,7 @@ export const ALERT: Noun = {
       options: ['f'],
       async run(words, context): Promise<Answer> {
         if (words.length > 0) throw new CommandLineError();
-        const alerts = alertsIn((await context.workspace()).cib)?.elements('alert') ?? [];
+        const alerts = alertsSection((await context.workspace()).cib)?.elements('alert') ?? [];
         return { text: () => [jsonText(alerts.map(legacyAlertData))] };
       },
     },

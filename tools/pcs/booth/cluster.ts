@@ -43,7 +43,7 @@ function addressOf({ parent }: Element): Element | undefined {
   return members.length === 2 ? members.find((member) => member.get('type') === 'IPaddr2') : undefined;
 }
 
-/** The local site's IP address. @throws Refused if it has none or several, or the cluster is not running */
+/** The local site's IP address. @throws Refused unless the cluster is running and has exactly one such address */
 export async function siteAddress(context: PcsContext): Promise<string> {
   const unknown = new Refused('cannot determine local site ip, please specify site parameter');
   const { cib } = await context.workspace().catch((error: unknown) => {

@@ -5,16 +5,16 @@ import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';
 import { cleanup, grantOrRevoke, restart, service, setStandby, status } from './operate.js';
 import { pull, show, sync } from './transfer.js';
 
-const FILES: readonly OptionName[] = ['booth-conf', 'booth-key', 'name'];
+const FILE_OPTIONS: readonly OptionName[] = ['booth-conf', 'booth-key', 'name'];
 
 const remove: PcsCommand = {
   syntax: '<ticket>',
   help: 'Remove a ticket from the configuration.',
-  options: FILES,
+  options: FILE_OPTIONS,
   run: removeTicket,
 };
 
-const run = (verb: 'start' | 'stop' | 'enable' | 'disable', help: string): PcsCommand => ({
+const serviceCommand = (verb: 'start' | 'stop' | 'enable' | 'disable', help: string): PcsCommand => ({
   help,
   options: ['name'],
   run: service(verb),
@@ -31,7 +31,7 @@ export const BOOTH: Noun = {
     setup: {
       syntax: 'sites <address> <address> [<address>...] [arbitrators <address>...] [--force]',
       help: 'Create a booth configuration and key. The total number of sites and arbitrators must be odd.',
-      options: ['force', ...FILES],
+      options: ['force', ...FILE_OPTIONS],
       run: setup,
     },
     create: {
@@ -58,7 +58,7 @@ export const BOOTH: Noun = {
         add: {
           syntax: '<ticket> [<name>=<value>...]',
           help: 'Add a ticket to the configuration. booth(8) lists its options.',
-          options: ['force', ...FILES],
+          options: ['force', ...FILE_OPTIONS],
           run: addTicket,
         },
         cleanup: {
@@ -89,14 +89,14 @@ export const BOOTH: Noun = {
         },
       },
     },
-    start: run('start', 'Start booth on this host.'),
-    stop: run('stop', 'Stop booth on this host.'),
-    enable: run('enable', 'Enable booth at boot.'),
-    disable: run('disable', 'Disable booth at boot.'),
+    start: serviceCommand('start', 'Start booth on this host.'),
+    stop: serviceCommand('stop', 'Stop booth on this host.'),
+    enable: serviceCommand('enable', 'Enable booth at boot.'),
+    disable: serviceCommand('disable', 'Disable booth at boot.'),
     restart: { help: 'Restart the resource that runs booth.', options: ['force', 'name'], run: restart },
     sync: {
       help: 'Copy the local booth configuration and key to all nodes.',
-      options: ['skip-offline', 'request-timeout', ...FILES],
+      options: ['skip-offline', 'request-timeout', ...FILE_OPTIONS],
       run: sync,
     },
     pull: {
@@ -108,12 +108,12 @@ export const BOOTH: Noun = {
     status: { help: 'Show the status of booth, its peers and tickets.', options: ['name'], run: status },
     'enable-authfile': {
       help: 'Enable authentication with the booth key.',
-      options: FILES,
+      options: FILE_OPTIONS,
       run: switchAuthfile('yes'),
     },
     'clean-enable-authfile': {
       help: 'Remove the option enable-authfile, which some versions of booth do not support.',
-      options: FILES,
+      options: FILE_OPTIONS,
       run: switchAuthfile(''),
     },
   },

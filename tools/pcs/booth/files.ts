@@ -12,7 +12,7 @@ import { plural } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
 import { type BoothLine, parseBooth, writeBooth } from './config.js';
 
-/** The configuration and key of a booth instance, or those that --booth-conf and --booth-key name. */
+/** The configuration and key files of a booth instance. --booth-conf and --booth-key override the paths. */
 export interface BoothFiles {
   readonly name: string;
   readonly config: string;
@@ -37,13 +37,13 @@ export function boothFiles(context: PcsContext): BoothFiles {
     throw new Refused(`booth name '${name}' is not valid, it cannot contain / characters`);
   }
   return config === undefined || key === undefined
-    ? installedAs(context, name)
+    ? installedFiles(context, name)
     : { name, config, key, installed: false };
 }
 
 const directoryOf = ({ env }: PcsContext): string => placeOf(env, 'booth_config_dir', PATHS.booth);
 
-function installedAs(context: PcsContext, name: string): BoothFiles {
+function installedFiles(context: PcsContext, name: string): BoothFiles {
   const stem = `${directoryOf(context)}/${name}`;
   return { name, config: `${stem}.conf`, key: `${stem}.key`, installed: true };
 }

@@ -12,7 +12,7 @@ import { boothFiles, readBooth } from './files.js';
 
 /** Commands that control the booth service and its tickets. */
 
-/** `pcs booth start` and the like. */
+/** `pcs booth start`, `stop`, `enable` and `disable` */
 export const service =
   (verb: 'start' | 'stop' | 'enable' | 'disable') =>
   async (words: readonly string[], context: PcsContext): Promise<void> => {
@@ -31,14 +31,14 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   if (words.length > 0) throw new CommandLineError();
   const name = installedName(context);
   const runner = localRunner(context);
-  const part = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {
+  const querySection = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {
     const { status: code, stdout, stderr } = await runner.run(undefined, ['booth', ...args, '-c', name]);
     if (code !== 0 && code !== NOT_RUNNING) throw new Refused(`${problem}: ${joinOutputs(stderr, stdout)}`);
     return stdout === '' ? [] : [title, stdout];
   };
-  const daemon = await part('DAEMON STATUS:', ['status'], 'unable to get status of booth daemon');
-  const tickets = await part('TICKETS:', ['list'], 'unable to get status of booth tickets');
-  const peers = await part('PEERS:', ['peers'], 'unable to get status of booth peers');
+  const daemon = await querySection('DAEMON STATUS:', ['status'], 'unable to get status of booth daemon');
+  const tickets = await querySection('TICKETS:', ['list'], 'unable to get status of booth tickets');
+  const peers = await querySection('PEERS:', ['peers'], 'unable to get status of booth peers');
   return { text: () => [...tickets, ...peers, ...daemon] };
 }
 
@@ -65,7 +65,7 @@ export const setStandby =
   async (words: readonly string[], context: PcsContext): Promise<void> => {
     const [ticket] = words;
     if (ticket === undefined || words.length > 1) throw new CommandLineError();
-    await checkKnown(context, ticket);
+    await checkTicketExists(context, ticket);
     await changeState(context, ticket, operation);
   };
 
@@ -74,7 +74,7 @@ async function ticketStates(context: PcsContext): Promise<readonly Element[]> {
   return cib?.child('status')?.child('tickets')?.elements('ticket_state') ?? [];
 }
 
-async function checkKnown(context: PcsContext, ticket: string): Promise<void> {
+async function checkTicketExists(context: PcsContext, ticket: string): Promise<void> {
   if ((await ticketStates(context)).some(({ id }) => id === ticket)) return;
   context.reports.error(`Unable to find ticket '${ticket}' in CIB`);
   context.reports.check();
@@ -83,10 +83,10 @@ async function checkKnown(context: PcsContext, ticket: string): Promise<void> {
 async function changeState(context: PcsContext, ticket: string, operation: 'standby' | 'unstandby'): Promise<void> {
   const state = operation === 'standby' ? 'standby' : 'active';
   context.reports.info(`Changing state of ticket '${ticket}' to ${state}`);
-  await perform(context, ticket, operation, operation === 'standby' ? '--standby' : '--activate');
+  await runCrmTicket(context, ticket, operation, operation === 'standby' ? '--standby' : '--activate');
 }
 
-async function perform(context: PcsContext, ticket: string, operation: string, option: string): Promise<void> {
+async function runCrmTicket(context: PcsContext, ticket: string, operation: string, option: string): Promise<void> {
   const { status: code, output, errorOutput } = await runTool(context, 'crm_ticket', [option, '--ticket', ticket]);
   if (code === 0) return;
   throw new Refused(`unable to ${operation} booth ticket '${ticket}', reason: ${joinOutputs(errorOutput, output)}`);
@@ -95,11 +95,11 @@ async function perform(context: PcsContext, ticket: string, operation: string, o
 /** `pcs booth ticket cleanup`. The ticket is put in standby first, so that its loss does not fence nodes. */
 export async function cleanup([named, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
-  if (named !== undefined) await checkKnown(context, named);
+  if (named !== undefined) await checkTicketExists(context, named);
   for (const ticket of named === undefined ? await removedTickets(context) : [named]) {
     await changeState(context, ticket, 'standby');
     context.reports.info(`Cleaning up ticket '${ticket}' from CIB`);
-    await perform(context, ticket, 'cleanup', '--cleanup');
+    await runCrmTicket(context, ticket, 'cleanup', '--cleanup');
   }
 }
 

@@ -43,8 +43,8 @@ export async function pull([node, ...others]: readonly string[], context: PcsCon
   if (node === undefined || others.length > 0) throw new CommandLineError();
   const { name, config } = boothFiles(context);
   const { reports } = context;
-  const which = name === 'booth' ? '' : ` '${name}'`;
-  reports.info(`Fetching booth config${which} from node '${node}'...`);
+  const nameSuffix = name === 'booth' ? '' : ` '${name}'`;
+  reports.info(`Fetching booth config${nameSuffix} from node '${node}'...`);
   const { key, text } = await fetchFrom(context, node);
   const directory = dirname(config);
   if (!existsSync(directory)) {
@@ -53,7 +53,7 @@ export async function pull([node, ...others]: readonly string[], context: PcsCon
   // Write the key first, because the configuration depends on it.
   if (key) write(join(directory, key.name), 'Booth key', key.data, 0o600);
   write(config, 'Booth configuration', text, 0o644);
-  reports.info(`Booth config${which} saved`);
+  reports.info(`Booth config${nameSuffix} saved`);
 }
 
 /** @throws Refused */

@@ -5,9 +5,9 @@ export type OutputFormat = 'text' | 'json' | 'cmd' | 'xml';
 
 /** A command's result. Only the requested format is rendered. */
 export interface Answer {
-  /** Lines; none prints nothing. */
+  /** The output lines. An empty list prints nothing. */
   readonly text: () => readonly string[];
-  /** Plain data. */
+  /** The data for JSON output. */
   readonly json?: () => unknown;
   /** Pretty-print the JSON. */
   readonly pretty?: boolean;
@@ -26,7 +26,7 @@ export interface PcsCommand {
   readonly options?: readonly OptionName[];
   /** Supported output formats, besides text. */
   readonly formats?: readonly OutputFormat[];
-  /** The pcs version that changed the options, for the hint after an unsupported one. */
+  /** The pcs version that changed this command's options. The error for an unsupported option mentions it. */
   readonly changed?: string;
   /** Omitted from the help. */
   readonly hidden?: boolean;
@@ -46,7 +46,7 @@ export interface Noun {
   readonly hidden?: boolean;
 }
 
-/** Whether a bracketed name matches a word. A name with `=` matches only pairs. */
+/** Whether a bracketed name matches a word. A name with `=` matches only `name=value` arguments. */
 export const matchesPlaceholder = (name: string, word: string): boolean =>
   /^[<[]/.test(name) && (!name.includes('=') || word.includes('='));
 

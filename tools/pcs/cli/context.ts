@@ -24,11 +24,11 @@ export class PcsContext {
 
   constructor(
     readonly given: GivenOptions,
-    /** This process: environment, clock, clients of the daemons. */
+    /** The process context: environment, clock and daemon clients. */
     readonly world: Context,
     private readonly report: (report: Report) => void,
     /** The file that stands in for the CIB during --dry-run. */
-    private readonly copy?: string,
+    private readonly dryRunFile?: string,
   ) {
     this.reports = new Reports(given.has('force'), report);
   }
@@ -41,18 +41,18 @@ export class PcsContext {
     return this.given.get(name);
   }
 
-  /** The command may act on the cluster and its hosts: it has no -f and is no dry run. */
+  /** Whether the command may act on the cluster and its hosts. False with -f or --dry-run. */
   get isLive(): boolean {
-    return this.isAboutCluster && this.copy === undefined;
+    return this.isAboutCluster && this.dryRunFile === undefined;
   }
 
-  /** The CIB is the cluster's, or a dry run's copy of it: its status and this host's files apply. */
+  /** Whether the CIB is the live CIB or a dry-run copy, so that its status and this host's files are relevant. */
   get isAboutCluster(): boolean {
     return !this.has('f');
   }
 
   get isFileMissing(): boolean {
-    const file = this.copy ?? this.value('f');
+    const file = this.dryRunFile ?? this.value('f');
     return file !== undefined && file !== '-' && !existsSync(file);
   }
 
@@ -62,7 +62,7 @@ export class PcsContext {
     return new PcsContext(given, this.world, this.report, file);
   }
 
-  /** As in pcs, `-f` with a new name starts from an empty CIB. */
+  /** As in pcs, `-f` with a nonexistent file starts from an empty CIB. */
   createMissingFile(): void {
     const file = this.value('f');
     if (file === undefined || !this.isFileMissing) return;
@@ -80,7 +80,7 @@ export class PcsContext {
 
   /** The environment for CIB clients and tools, with `-f FILE` as `CIB_file`. */
   get env(): Context['env'] {
-    const file = this.copy ?? this.value('f');
+    const file = this.dryRunFile ?? this.value('f');
     return file === undefined ? this.world.env : { ...this.world.env, CIB_file: file, CIB_shadow: undefined };
   }
 

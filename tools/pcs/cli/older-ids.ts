@@ -6,11 +6,11 @@ import type { Configuration } from '../../../lib/editing/workspace/configuration
 import type { PcsContext } from './context.js';
 
 const GENERATED_ID = /^([^=]+)-(clone|master)$/;
-const REFERRING = /^(?:resource|constraint|tag|status resources)\b/;
+const REFERS_TO_IDS = /^(?:resource|constraint|tag|status resources)\b/;
 /** Commands in which any argument may be a new id. */
-const CREATING = /^resource (?:create|clone|promotable|bundle|group)\b/;
+const CREATES_IDS = /^resource (?:create|clone|promotable|bundle|group)\b/;
 /** Commands whose first argument is a new id. */
-const NAMING = /^(?:tag create|constraint location add)$/;
+const STARTS_WITH_NEW_ID = /^(?:tag create|constraint location add)$/;
 
 function actualId(configuration: Configuration, word: string): string {
   const [, member, suffix] = GENERATED_ID.exec(word) ?? [];
@@ -28,13 +28,13 @@ export async function withActualIds(
   context: PcsContext,
 ): Promise<readonly string[]> {
   const command = path.join(' ');
-  if (!REFERRING.test(command) || CREATING.test(command) || !words.some((word) => GENERATED_ID.test(word)))
+  if (!REFERS_TO_IDS.test(command) || CREATES_IDS.test(command) || !words.some((word) => GENERATED_ID.test(word)))
     return words;
   if (context.isFileMissing) return words;
   try {
     const configuration = await context.workspace();
     return words.map((word, at) => {
-      const id = at === 0 && NAMING.test(command) ? word : actualId(configuration, word);
+      const id = at === 0 && STARTS_WITH_NEW_ID.test(command) ? word : actualId(configuration, word);
       if (id !== word) context.reports.warning(`There is no '${word}'; using the promotable clone '${id}'`);
       return id;
     });

@@ -6,7 +6,7 @@ import { translateLegacySetup } from '../cluster/older-setup.js';
 /** Maps a legacy command's arguments to a whole command line; undefined if they need no translation. */
 type Translation = (rest: readonly string[]) => readonly string[] | undefined;
 
-const to =
+const renamedTo =
   (...path: readonly string[]): Translation =>
   (rest) => [...path, ...rest];
 
@@ -37,7 +37,7 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Translate single arguments; undefined if none changes. */
-const replacing =
+const replaceArguments =
   (path: readonly string[], current: (word: string, at: number) => string | undefined): Translation =>
   (rest) => {
     const words = rest.map((word, at) => current(word, at) ?? word);
@@ -62,11 +62,14 @@ const nodeProperty: Translation = (rest) => {
 
 const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
-/** `a b INFINITY`: that form had no roles. Without a score, today's pcs reads two words as a role and a resource. */
-const withoutWith: Translation = (rest) => {
-  const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
-  return places.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
-    ? ['constraint', 'colocation', 'add', ...rest.toSpliced(places[1] as number, 0, 'with')]
+/**
+ * Translates the legacy form `a b INFINITY`, which had no roles. The score is required, because current pcs reads two
+ * words alone as a role and a resource.
+ */
+const insertWithKeyword: Translation = (rest) => {
+  const nameIndexes = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
+  return nameIndexes.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
+    ? ['constraint', 'colocation', 'add', ...rest.toSpliced(nameIndexes[1] as number, 0, 'with')]
     : undefined;
 };
 
@@ -91,7 +94,7 @@ const create: Translation = (rest) => {
 /** `master a with slave b 100`. A single word on either side is a resource, not a role. */
 const colocation: Translation = (rest) => {
   const middle = rest.indexOf('with');
-  if (middle < 0) return withoutWith(rest);
+  if (middle < 0) return insertWithKeyword(rest);
   const isRole = (at: number): boolean => {
     const next = rest[at + 1];
     return next !== undefined && next !== 'with' && isName(next) && !SCORE.test(next);
@@ -100,34 +103,34 @@ const colocation: Translation = (rest) => {
   return words.some((word, at) => word !== rest[at]) ? ['constraint', 'colocation', 'add', ...words] : undefined;
 };
 
-const onPromoted = (command: string): Translation =>
-  replacing(['resource', command], (word) => (word === '--master' ? '--promoted' : undefined));
+const translateMasterFlag = (command: string): Translation =>
+  replaceArguments(['resource', command], (word) => (word === '--master' ? '--promoted' : undefined));
 
 const TRANSLATIONS: Readonly<Record<string, Translation>> = {
-  'cluster quorum': to('quorum'),
-  'cluster remote-node add': to('cluster', 'node', 'add-guest'),
-  'cluster remote-node remove': to('cluster', 'node', 'remove-guest'),
-  'cluster standby': to('node', 'standby'),
-  'cluster unstandby': to('node', 'unstandby'),
-  'cluster uidgid rm': to('cluster', 'uidgid', 'remove'),
-  'cluster verify': replacing(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
+  'cluster quorum': renamedTo('quorum'),
+  'cluster remote-node add': renamedTo('cluster', 'node', 'add-guest'),
+  'cluster remote-node remove': renamedTo('cluster', 'node', 'remove-guest'),
+  'cluster standby': renamedTo('node', 'standby'),
+  'cluster unstandby': renamedTo('node', 'unstandby'),
+  'cluster uidgid rm': renamedTo('cluster', 'uidgid', 'remove'),
+  'cluster verify': replaceArguments(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
   'constraint colocation add': colocation,
-  'constraint colocation list': to('constraint', 'colocation', 'config'),
-  'constraint location': replacing(['constraint', 'location'], roleOption),
-  'constraint location list': to('constraint', 'location', 'config'),
-  'constraint order list': to('constraint', 'order', 'config'),
-  'constraint ticket list': to('constraint', 'ticket', 'config'),
-  'pcsd clear-auth': to('pcsd', 'deauth'),
+  'constraint colocation list': renamedTo('constraint', 'colocation', 'config'),
+  'constraint location': replaceArguments(['constraint', 'location'], roleOption),
+  'constraint location list': renamedTo('constraint', 'location', 'config'),
+  'constraint order list': renamedTo('constraint', 'order', 'config'),
+  'constraint ticket list': renamedTo('constraint', 'ticket', 'config'),
+  'pcsd clear-auth': renamedTo('pcsd', 'deauth'),
   'property set': nodeProperty,
   'property show': nodeProperty,
-  'resource ban': onPromoted('ban'),
-  'resource clear': onPromoted('clear'),
+  'resource ban': translateMasterFlag('ban'),
+  'resource clear': translateMasterFlag('clear'),
   'resource create': create,
   'resource failcount reset': failcountReset,
   'resource master': promotable,
-  'resource move': onPromoted('move'),
+  'resource move': translateMasterFlag('move'),
   'resource show': (rest) => (rest.includes('--groups') ? ['resource', 'group', 'list'] : undefined),
-  'status groups': to('resource', 'group', 'list'),
+  'status groups': renamedTo('resource', 'group', 'list'),
 };
 
 /**

@@ -3,7 +3,7 @@ import { listed } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 import { OPTIONS, type OptionName, withDashes } from './options.js';
 
-/** The options of one line; a flag has the value ''. */
+/** The options of a command line. A flag has the value ''. */
 export type GivenOptions = ReadonlyMap<OptionName, string>;
 
 export interface Line {
@@ -25,7 +25,7 @@ export function parseLine(argv: readonly string[]): Line {
   const negative: string[] = [];
   const given = new Map<OptionName, string>();
   const strict = argv.includes('--');
-  const note = (name: OptionName, value: string): void => {
+  const setOption = (name: OptionName, value: string): void => {
     if (given.has(name)) throw new CommandLineError(`${withDashes(name)} can only be used once`);
     given.set(name, value);
   };
@@ -39,7 +39,9 @@ export function parseLine(argv: readonly string[]): Line {
       negative.push(word);
       words.push(word);
     } else if (word.startsWith('-') && word !== '-') {
-      const [option, attached] = word.startsWith('--') ? long(word.slice(2)) : short(word.slice(1));
+      const [option, attached] = word.startsWith('--')
+        ? parseLongOption(word.slice(2))
+        : parseShortOption(word.slice(1));
       const { kind } = OPTIONS[option] as OptionSpec;
       if (kind === 'flag' && attached !== undefined) {
         throw new CommandLineError(`option ${withDashes(option)} must not have an argument`, { usage: true });
@@ -47,13 +49,13 @@ export function parseLine(argv: readonly string[]): Line {
       if (kind === 'value' && attached === undefined && at + 1 === argv.length) {
         throw new CommandLineError(`option ${withDashes(option)} requires argument`, { usage: true });
       }
-      note(option, attached ?? (kind === 'value' ? (argv[++at] as string) : ''));
+      setOption(option, attached ?? (kind === 'value' ? (argv[++at] as string) : ''));
     } else words.push(word);
   }
   return { words, given, negative };
 }
 
-function long(text: string): [OptionName, string | undefined] {
+function parseLongOption(text: string): [OptionName, string | undefined] {
   const [typed = '', ...rest] = text.split('=');
   const names = (Object.keys(OPTIONS) as OptionName[]).filter((name) => name.length > 1);
   const matches = names.includes(typed as OptionName)
@@ -65,7 +67,7 @@ function long(text: string): [OptionName, string | undefined] {
   return [name, rest.length > 0 ? rest.join('=') : undefined];
 }
 
-function short(text: string): [OptionName, string | undefined] {
+function parseShortOption(text: string): [OptionName, string | undefined] {
   const letter = text.charAt(0);
   const found = (Object.entries(OPTIONS) as [OptionName, OptionSpec][]).find(
     ([, { short: own, aliases }]) => own === letter || aliases?.includes(letter),

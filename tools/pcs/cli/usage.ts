@@ -24,14 +24,14 @@ export async function usageOf(nouns: NounIndex, [name, ...path]: readonly string
   const found = name !== undefined && Object.hasOwn(nouns, name) ? nouns[name] : undefined;
   if (!found) return overview(nouns);
   const all = commandsOf(await found.load(), []);
-  const below = (words: readonly string[]) =>
+  const commandsUnder = (words: readonly string[]) =>
     all.filter((listed) => words.every((word, at) => word === '' || listed.name[at] === word));
   let words = path;
-  while (below(words).length === 0) words = words.length === 1 ? [''] : words.slice(0, -1);
+  while (commandsUnder(words).length === 0) words = words.length === 1 ? [''] : words.slice(0, -1);
   const following = found.placeholder ?? (path.length === 0 ? '[commands]...' : `${words.join(' ')}...`);
   const title = `\nUsage: pcs ${name} ${following}\n`;
   const summaryText = path.length === 0 ? `${found.summary}\n\nCommands:\n` : '';
-  return `${title}${summaryText}${below(words).map(helpOf).join('\n')}`;
+  return `${title}${summaryText}${commandsUnder(words).map(helpOf).join('\n')}`;
 }
 
 interface NamedCommand {
@@ -48,7 +48,7 @@ export function commandsOf(noun: Noun, before: readonly string[]): NamedCommand[
 }
 
 const helpOf = ({ name, command }: NamedCommand): string =>
-  `${wrapped([...name, command.syntax].join(' ').trim(), INDENT, INDENT)}\n${wrapped(command.help, 2 * INDENT)}\n`;
+  `${wrap([...name, command.syntax].join(' ').trim(), INDENT, INDENT)}\n${wrap(command.help, 2 * INDENT)}\n`;
 
 function overview(nouns: NounIndex): string {
   const widest = Math.max(...Object.keys(nouns).map((name) => name.length));
@@ -66,7 +66,7 @@ function overview(nouns: NounIndex): string {
 }
 
 /** Wrap paragraphs at 80 columns, with an optional hanging indent. */
-function wrapped(text: string, indent: number, hanging = 0): string {
+function wrap(text: string, indent: number, hanging = 0): string {
   const lines = text.split('\n').flatMap((paragraph) => {
     const found: string[] = [];
     let line = ' '.repeat(indent);

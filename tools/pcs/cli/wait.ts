@@ -45,9 +45,9 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
 }
 
 /** The timeout of `--wait=n`; 0 without one. @throws Refused if it is invalid */
-export const waitSeconds = (context: PcsContext): number => timeoutIn(context.value('wait'));
+export const waitSeconds = (context: PcsContext): number => parseTimeout(context.value('wait'));
 
-function timeoutIn(text = ''): number {
+function parseTimeout(text = ''): number {
   const seconds = text === '' ? 0 : secondsIn(text);
   if (seconds === undefined) throw new Refused(`'${text}' is not a valid number of seconds to wait`);
   return seconds;
@@ -86,7 +86,7 @@ export async function waitUntilIdle(context: PcsContext, seconds = 0): Promise<C
 /** `pcs status wait` */
 export async function waitNow([time, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
-  await waitUntilIdle(context, timeoutIn(time));
+  await waitUntilIdle(context, parseTimeout(time));
 }
 
 function placementText(id: string, { promoted, started, unpromoted }: Placement): string {

@@ -28,33 +28,33 @@ export function pairs(words: readonly string[]): Map<string, string> {
 }
 
 /** @throws CommandLineError for duplicate arguments */
-export function distinct(words: readonly string[]): void {
+export function rejectDuplicates(words: readonly string[]): void {
   const duplicates = new Set(repeated(words));
   if (duplicates.size > 0)
     throw new CommandLineError(`duplicate ${plural(duplicates.size, 'argument')}: ${listed(duplicates)}`);
 }
 
 /**
- * Group arguments by the preceding keyword, with one list per occurrence: `a op x op y` gives `{ '': [['a']], op:
- * [['x'], ['y']] }`.
- * @throws CommandLineError if `first` is false and arguments precede the first keyword
+ * Group arguments by the preceding keyword, with one list per occurrence: `a op x op y` gives
+ * `{ '': [['a']], op: [['x'], ['y']] }`.
+ * @throws CommandLineError if `allowLeading` is false and arguments precede the first keyword
  */
 export function byKeyword(
   words: readonly string[],
   keywords: readonly string[],
-  first = true,
+  allowLeading = true,
 ): Map<string, string[][]> {
   const found = new Map<string, string[][]>();
   let current: string[] | undefined;
-  const begin = (keyword: string): void => {
+  const startGroup = (keyword: string): void => {
     current = [];
     found.set(keyword, [...(found.get(keyword) ?? []), current]);
   };
   for (const word of words) {
-    if (keywords.includes(word)) begin(word);
+    if (keywords.includes(word)) startGroup(word);
     else {
-      if (!current && !first) throw new CommandLineError();
-      if (!current) begin('');
+      if (!current && !allowLeading) throw new CommandLineError();
+      if (!current) startGroup('');
       current?.push(word);
     }
   }
@@ -64,7 +64,7 @@ export function byKeyword(
 /** Like `pairs`. @throws CommandLineError for an unknown name */
 export function pairsOf(words: readonly string[], known: readonly string[]): Map<string, string> {
   const found = pairs(words);
-  const others = [...found.keys()].filter((name) => !known.includes(name));
-  if (others.length > 0) throw new CommandLineError(`Unknown ${plural(others, 'option')} ${listed(others)}`);
+  const unknown = [...found.keys()].filter((name) => !known.includes(name));
+  if (unknown.length > 0) throw new CommandLineError(`Unknown ${plural(unknown, 'option')} ${listed(unknown)}`);
   return found;
 }

@@ -63,7 +63,7 @@ export const wrongFamily = (address: string, link: number | undefined, family: s
 
 type AddressType = 'IPv4' | 'IPv6' | 'FQDN' | 'unresolvable';
 
-export async function typeOf(address: string): Promise<AddressType> {
+export async function addressType(address: string): Promise<AddressType> {
   if (!/^[^\s{}]+$/.test(address)) return 'unresolvable';
   const family = isIP(address);
   if (family !== 0) return family === 4 ? 'IPv4' : 'IPv6';
@@ -88,12 +88,12 @@ export async function checkNodes(
       const noun = plural(addresses.length, 'address');
       reports.error(`${allowed} be specified for a node, ${addresses.length} ${noun} specified for node '${name}'`);
     }
-    const found = await Promise.all(addresses.map(typeOf));
+    const found = await Promise.all(addresses.map(addressType));
     types.push(found);
     for (const [link, address] of addresses.entries()) {
       const wanted = { ipv4: 'IPv4', ipv6: 'IPv6' }[version];
-      const own = found[link];
-      if (wanted !== undefined && own !== wanted && (own === 'IPv4' || own === 'IPv6')) {
+      const actual = found[link];
+      if (wanted !== undefined && actual !== wanted && (actual === 'IPv4' || actual === 'IPv6')) {
         reports.error(wrongFamily(address, link, wanted));
       }
       checkText(reports, 'node address', address);
@@ -108,7 +108,7 @@ export async function checkNodes(
   );
   const duplicates = new Set(all.filter((address, at) => all.indexOf(address) !== at));
   if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
-  checkCounts(reports, type, nodes);
+  checkAddressCounts(reports, type, nodes);
   const mixed = Array.from({ length: maxLinks }, (_, link) => link).filter((link) => {
     const linkTypes = new Set(types.map((each) => each[link]));
     return linkTypes.has('IPv4') && linkTypes.has('IPv6');
@@ -120,7 +120,10 @@ export async function checkNodes(
   }
 }
 
-/** Debian maps a host's own name to 127.0.1.1. Nodes that are all on loopback share a host, and reach each other. */
+/**
+ * Warns about addresses that resolve to loopback, as a host's own name does on Debian (127.0.1.1). If all addresses are
+ * loopback, the nodes share a host and can reach each other, so there is no warning.
+ */
 async function warnOfLoopback(reports: PcsContext['reports'], addresses: readonly string[]): Promise<void> {
   const resolved = await Promise.all(
     addresses.map((name) =>
@@ -138,7 +141,7 @@ async function warnOfLoopback(reports: PcsContext['reports'], addresses: readonl
       );
 }
 
-function checkCounts(reports: PcsContext['reports'], type: string, nodes: readonly NewNode[]): void {
+function checkAddressCounts(reports: PcsContext['reports'], type: string, nodes: readonly NewNode[]): void {
   const byCount = new Map<number, string[]>();
   for (const { name, addresses } of nodes) {
     byCount.set(addresses.length, [...(byCount.get(addresses.length) ?? []), name]);
@@ -168,7 +171,7 @@ function checkKnetLinks({ reports }: PcsContext, links: readonly Options[], coun
 }
 
 /** A link's options after an update, in which an empty value removes an option. */
-const changed = (current: Options, link: Options): Options =>
+const mergeOptions = (current: Options, link: Options): Options =>
   new Map([...current, ...link].filter(([, value]) => value !== ''));
 
 /** @param current the options of an existing link, whose number cannot change */
@@ -181,7 +184,7 @@ export function checkKnetLink(reports: PcsContext['reports'], link: Options, cur
       "Value 'sctp' of option transport is deprecated and might be removed in a future release, therefore it should not be used",
     );
   }
-  const after = current ? changed(current, link) : link;
+  const after = current ? mergeOptions(current, link) : link;
   for (const [name, other] of [
     ['ping_interval', 'ping_timeout'],
     ['ping_timeout', 'ping_interval'],
@@ -195,7 +198,7 @@ export function checkKnetLink(reports: PcsContext['reports'], link: Options, cur
 /** @param current the options of an existing link */
 export function checkUdpLink(reports: PcsContext['reports'], link: Options, current?: Options): void {
   checkGroup(reports, link, UDP_LINK, { removable: current !== undefined });
-  const after = current ? changed(current, link) : link;
+  const after = current ? mergeOptions(current, link) : link;
   if (after.get('broadcast') === '1' && after.has('mcastaddr')) {
     reports.error("If link option 'mcastaddr' is enabled, link option 'broadcast' must be disabled");
   }

@@ -33,7 +33,7 @@ interface Target {
 }
 
 /** `FILE scope=SCOPE diff-against=FILE`, and --config for the configuration. */
-function targetIn(words: readonly string[], context: PcsContext, names: readonly string[]): Target {
+function parseTarget(words: readonly string[], context: PcsContext, names: readonly string[]): Target {
   if (words.length > 2) throw new CommandLineError();
   const found: { file?: string; scope?: string; 'diff-against'?: string } = {};
   for (const word of words) {
@@ -53,9 +53,9 @@ function targetIn(words: readonly string[], context: PcsContext, names: readonly
 
 /** `pcs cluster cib` */
 export async function showCib(words: readonly string[], context: PcsContext): Promise<Answer | undefined> {
-  const { file, scope } = targetIn(words, context, ['scope']);
-  const part = scope === undefined ? [] : ['--scope', scope];
-  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...part]);
+  const { file, scope } = parseTarget(words, context, ['scope']);
+  const scopeArgs = scope === undefined ? [] : ['--scope', scope];
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...scopeArgs]);
   if (status !== 0) {
     const missing = status === 105 && scope !== undefined;
     throw new Refused(
@@ -74,7 +74,7 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
 
 /** `pcs cluster cib-push` */
 export async function pushCib(words: readonly string[], context: PcsContext): Promise<void> {
-  const { file, scope, 'diff-against': base } = targetIn(words, context, ['scope', 'diff-against']);
+  const { file, scope, 'diff-against': base } = parseTarget(words, context, ['scope', 'diff-against']);
   if (base !== undefined && scope !== undefined) throw new Refused('Cannot use both scope and diff-against');
   if (file === undefined) throw new CommandLineError();
   const wait = prepareWait(context, false);
@@ -84,7 +84,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
   if (base === undefined) await replace(context, file, scope);
-  else if (!(await pushInOrder(context, (on) => patch(on, ['--original', base, '--new', file])))) {
+  else if (!(await pushInOrder(context, (target) => patch(target, ['--original', base, '--new', file])))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
   }
@@ -95,7 +95,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
 
 /** `pcs cluster edit` */
 export async function editCib(words: readonly string[], context: PcsContext): Promise<void> {
-  const { file, scope } = targetIn(words, context, ['scope']);
+  const { file, scope } = parseTarget(words, context, ['scope']);
   if (file !== undefined || words.length > 1) throw new CommandLineError();
   const editor = context.world.env['EDITOR'];
   if (!editor) throw new Refused('$EDITOR environment variable is not set');
@@ -106,7 +106,7 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   try {
     const before = `${(await showCib(scopeWords, context))?.text().join('\n')}\n`;
     writeDurably(path, before);
-    // Through a shell, since an editor may be set with options of its own.
+    // Run through a shell, because $EDITOR may include options.
     const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
     if (error || status === 126 || status === 127) throw new Refused(`unable to open file with $EDITOR: ${editor}`);
     if (readFileSync(path, 'utf8') === before) context.reports.info('CIB not updated, no changes detected');
@@ -127,7 +127,7 @@ function readCib(file: string): Element {
   }
 }
 
-/** Status of cibadmin for a configuration that is older than the cluster's. */
+/** The exit status of cibadmin for a configuration that is older than the cluster's. */
 const EXIT_OLD_CONFIGURATION = 103;
 
 /** @param scope the section to replace; undefined for the whole CIB */
@@ -137,14 +137,14 @@ export async function replace(context: PcsContext, file: string, scope: string |
   const source = hasHolds
     ? ['--xml-text', serialize(withoutStaleHolds(cib, await queryCib(context)))]
     : ['--xml-file', file];
-  const push = (on: PcsContext): Promise<void> => replaceNow(on, source, scope);
-  // A whole CIB brings its own status, and its version would be outdated after a stop.
+  const push = (target: PcsContext): Promise<void> => replaceNow(target, source, scope);
+  // Push a whole CIB directly: it includes the status, and stopping resources first would make its version stale.
   return scope === 'configuration' || scope === 'resources' ? pushInOrder(context, push) : push(context);
 }
 
 async function replaceNow(context: PcsContext, source: readonly string[], scope: string | undefined): Promise<void> {
-  const part = scope === undefined ? [] : [`--scope=${scope}`];
-  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--replace', ...source, ...part]);
+  const scopeArgs = scope === undefined ? [] : [`--scope=${scope}`];
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--replace', ...source, ...scopeArgs]);
   if (status === 0) return;
   if (status === EXIT_OLD_CONFIGURATION) {
     throw new Refused(

@@ -1,15 +1,15 @@
-/** Whether a node that was started has joined the running cluster. Until its links are up, it is its own DC. */
+/** Detects whether a started node has joined the running cluster. Until its links are up, the node is its own DC. */
 
 import type { QuorumView } from '../../../lib/corosync/tally.js';
 import { onEach } from '../../../lib/hosts/fanout.js';
 
 export interface NodeQueries {
-  /** What pcsd answers to `pacemaker_node_status`. */
+  /** pcsd's response to `pacemaker_node_status`. */
   status(node: string): Promise<{ readonly online?: boolean; readonly pending?: boolean; readonly is_dc?: boolean }>;
   view(node: string): Promise<Pick<QuorumView, 'isQuorate' | 'members'> | undefined>;
 }
 
-/** @returns `unconfirmed` if the node is the DC, and a peer that cannot be asked may be another */
+/** @returns `unconfirmed` if the node is the DC, but an unreachable peer may also be a DC */
 export async function joinState(
   queries: NodeQueries,
   node: string,

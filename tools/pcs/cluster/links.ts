@@ -14,14 +14,14 @@ import { pcsdEngine } from '../pcsd/engine.js';
 import { knownNodes } from '../resource/remote.js';
 import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
-import { checkKnetLink, checkUdpLink, emptyAddress, typeOf, wrongFamily } from './check.js';
+import { addressType, checkKnetLink, checkUdpLink, emptyAddress, wrongFamily } from './check.js';
 import { knetLinkValues, udpLinkValues } from './new.js';
-import { change } from './update.js';
+import { editCorosync } from './update.js';
 
 /** `pcs cluster link`. A Corosync link has an address for each node, and options. */
 
 /** `n1=10.0.0.1 n2=10.0.0.2 options link_priority=5` */
-function linkIn(words: readonly string[]): { readonly addresses: Options; readonly options: Options } {
+function parseLink(words: readonly string[]): { readonly addresses: Options; readonly options: Options } {
   const at = words.indexOf('options');
   const addresses = at < 0 ? words : words.slice(0, at);
   const options = at < 0 ? [] : (byKeyword(words.slice(at), ['options'], false).get('options') ?? []);
@@ -29,7 +29,7 @@ function linkIn(words: readonly string[]): { readonly addresses: Options; readon
   return { addresses: pairs(addresses), options: pairs(options.flat()) };
 }
 
-const numbersOf = (root: Section): string[] =>
+const linkNumbers = (root: Section): string[] =>
   [...new Set(membersOf(root).flatMap(({ addresses }) => [...addresses.keys()]))].sort().map(String);
 
 function setLink(root: Section, number: string, addresses: Options, options: Options): void {
@@ -54,18 +54,18 @@ async function isUnfinished(context: PcsContext, root: Section, link: string): P
 /** `pcs cluster link add` */
 export async function addLink(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError();
-  const { addresses, options } = linkIn(words);
+  const { addresses, options } = parseLink(words);
   const { reports } = context;
-  const others = new Set(await addressesInCib(context));
-  await change(context, async (root) => {
-    const same = numbersOf(root).find((link) =>
+  const usedAddresses = new Set(await addressesInCib(context));
+  await editCorosync(context, async (root) => {
+    const identicalLink = linkNumbers(root).find((link) =>
       membersOf(root).every(({ name = '', addresses: own }) => own.get(Number(link)) === addresses.get(name)),
     );
-    if (same !== undefined && (await isUnfinished(context, root, same))) {
-      deleteLink(root, same);
-      for (const address of addresses.values()) others.delete(address);
+    if (identicalLink !== undefined && (await isUnfinished(context, root, identicalLink))) {
+      deleteLink(root, identicalLink);
+      for (const address of addresses.values()) usedAddresses.delete(address);
     }
-    const existing = numbersOf(root);
+    const existing = linkNumbers(root);
     checkTransport(context, root, 'adding');
     if (existing.length >= LINKS) {
       reports.error(
@@ -77,7 +77,7 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
       if (addresses.has(name)) continue;
       reports.error(`1 address must be specified for a node, 0 addresses specified for node '${name}'`);
     }
-    await checkAddresses(context, root, addresses, undefined, others);
+    await checkAddresses(context, root, addresses, undefined, usedAddresses);
     checkKnetLink(reports, options);
     const given = options.get('linknumber');
     if (given !== undefined && existing.includes(given)) {
@@ -85,7 +85,7 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
     }
     reports.check();
     const free = Array.from({ length: LINKS }, (_, link) => String(link)).find((link) => !existing.includes(link));
-    setLink(root, given ?? same ?? (free as string), addresses, options);
+    setLink(root, given ?? identicalLink ?? (free as string), addresses, options);
     return undefined;
   });
 }
@@ -94,15 +94,15 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
 export async function removeLinks(numbers: readonly string[], context: PcsContext): Promise<void> {
   if (numbers.length === 0) throw new CommandLineError();
   const { reports } = context;
-  await change(context, async (root) => {
+  await editCorosync(context, async (root) => {
     checkTransport(context, root, 'removing');
     reports.check();
-    const existing = numbersOf(root);
+    const existing = linkNumbers(root);
     const duplicates = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
     if (duplicates.size > 0)
       reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(duplicates)}`);
-    const left = existing.filter((number) => !numbers.includes(number));
-    if (left.length === 0) {
+    const remaining = existing.filter((number) => !numbers.includes(number));
+    if (remaining.length === 0) {
       const count = existing.length;
       reports.error(
         `Cannot remove ${count} ${plural(count, 'link')}, there would be 0 links defined which is less than allowed number of 1 link`,
@@ -125,10 +125,10 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
 /** `pcs cluster link update`. The cluster must be stopped. */
 export async function updateLink([number, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (number === undefined || words.length === 0) throw new CommandLineError();
-  const { addresses, options } = linkIn(words);
+  const { addresses, options } = parseLink(words);
   const { reports } = context;
-  await change(context, async (root) => {
-    const existing = numbersOf(root);
+  await editCorosync(context, async (root) => {
+    const existing = linkNumbers(root);
     if (!existing.includes(number)) {
       reports.error(`Cannot set options for non-existent link '${number}', existing links: ${listed(existing)}`);
       reports.check();
@@ -172,7 +172,7 @@ async function checkAddresses(
   root: Section,
   addresses: Options,
   link: number | undefined,
-  others: ReadonlySet<string>,
+  usedAddresses: ReadonlySet<string>,
 ): Promise<void> {
   const { reports } = context;
   const members = membersOf(root);
@@ -181,7 +181,7 @@ async function checkAddresses(
   const empty = [...addresses].filter(([, address]) => address === '').map(([name]) => name);
   if (empty.length > 0) reports.error(emptyAddress(empty));
   const added = [...addresses.values()].filter((address) => address !== '');
-  const types = await Promise.all(added.map(typeOf));
+  const types = await Promise.all(added.map(addressType));
   const wanted = { ipv4: 'IPv4', ipv6: 'IPv6' }[optionOf(root, 'totem', 'ip_version') ?? ''];
   for (const [at, address] of added.entries()) {
     checkText(reports, 'node address', address);
@@ -190,15 +190,15 @@ async function checkAddresses(
   }
   const unresolvable = new Set(added.filter((_, at) => types[at] === 'unresolvable'));
   if (unresolvable.size > 0) reports.forceableError(`Unable to resolve addresses: ${listed(unresolvable)}`);
-  const staying = members.flatMap(({ name = '', addresses: own }) =>
+  const unchanged = members.flatMap(({ name = '', addresses: own }) =>
     [...own].filter(([number]) => number !== link || !addresses.has(name)),
   );
-  const sameLink = staying.filter(([number]) => number === link).map(([, address]) => typeOf(address));
+  const sameLink = unchanged.filter(([number]) => number === link).map(([, address]) => addressType(address));
   const families = new Set([...types, ...(await Promise.all(sameLink))]);
   if (families.has('IPv4') && families.has('IPv6')) {
     reports.error('Using both IPv4 and IPv6 on one link is not allowed; please, use either IPv4 or IPv6');
   }
-  const used = new Set([...others, ...staying.map(([, address]) => address)]);
+  const used = new Set([...usedAddresses, ...unchanged.map(([, address]) => address)]);
   const taken = new Set(added.filter((address) => used.has(address)));
   if (taken.size > 0) {
     const noun = plural(taken.size, 'address');

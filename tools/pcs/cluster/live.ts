@@ -18,7 +18,7 @@ import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
 import { sendFiles } from '../pcsd/files.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
 import { checkHosts } from './host-checks.js';
-import { untilStarted } from './operate.js';
+import { waitUntilStarted } from './operate.js';
 import { recordedSetup, recordSetup } from './setup-record.js';
 
 /** Sets up a cluster and replaces its Corosync key, through pcsd. */
@@ -30,8 +30,8 @@ export async function setUpHosts(context: PcsContext, names: readonly string[], 
   const nodes = await onlineNodes(context, names);
   await changeHosts(context, 'setup', { nodes }, async (engine) => {
     const recorded = engine.isForced ? undefined : recordedSetup(context, wanted);
-    const fresh = recorded === undefined ? nodes : await hostsLeftToSetUp(engine, nodes, recorded);
-    await checkHosts(context, fresh);
+    const unconfigured = recorded === undefined ? nodes : await hostsLeftToSetUp(engine, nodes, recorded);
+    await checkHosts(context, unconfigured);
     const heading = (verb: string): string => `${verb} cluster on hosts: ${listed(nodes)}...`;
     const enable = requestStep(engine, nodes, 'cluster_enable', {
       heading: heading('Enabling'),
@@ -39,41 +39,52 @@ export async function setUpHosts(context: PcsContext, names: readonly string[], 
     });
     const start = startStep(engine, nodes, reporting(context, { heading: heading('Starting') }));
     return [
-      ...(fresh.length > 0 ? installSteps(engine, nodes, fresh, recorded ?? wanted) : []),
+      ...(unconfigured.length > 0 ? installSteps(engine, nodes, unconfigured, recorded ?? wanted) : []),
       { name: 'report', run: async () => context.reports.info('Cluster has been successfully set up.') },
       ...(context.has('enable') ? [enable] : []),
       ...(context.has('start') ? [start] : []),
       { name: 'record', run: async () => recordSetup(context, undefined) },
     ];
   });
-  if (context.has('start')) await untilStarted(context, { nodes });
+  if (context.has('start')) await waitUntilStarted(context, { nodes });
 }
 
-/** The hosts that lack an interrupted setup's file. If any do, all get new keys, so running hosts are included too. */
+/**
+ * The hosts that lack the corosync.conf of an interrupted setup. If there are any, every host gets new keys, so hosts
+ * that already run Corosync must be set up again too.
+ */
 async function hostsLeftToSetUp({ hosts }: PcsdEngine, nodes: readonly string[], text: string): Promise<string[]> {
   const lacking = await nodesWhere(nodes, async (node) => (await hosts.readConfiguration(node)) !== text);
   if (lacking.length === 0) return [];
   return nodesWhere(nodes, async (node) => lacking.includes(node) || (await hosts.state(node, 'corosync')).running);
 }
 
-/** The configuration comes last: until all hosts have the keys, none of them is a node. Only `fresh` are wiped. */
-function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: readonly string[], text: string): Step[] {
+/**
+ * Wipes the unconfigured hosts, then sends the files to all nodes. corosync.conf is sent last, so that no host becomes
+ * a cluster node before all hosts have the keys.
+ */
+function installSteps(
+  engine: PcsdEngine,
+  nodes: readonly string[],
+  unconfigured: readonly string[],
+  text: string,
+): Step[] {
   const { pcs: context } = engine;
   const all = readKnownHosts(context);
-  const outsiders = Object.keys(all.known_hosts).filter((name) => !nodes.includes(name));
+  const nonMembers = Object.keys(all.known_hosts).filter((name) => !nodes.includes(name));
   const keys = context.has('no-keys-sync') ? [] : [PATHS.corosyncKey, PATHS.pacemakerKey];
   const files = [
-    { path: PATHS.knownHosts, content: Buffer.from(knownHostsText(changedHosts(all, {}, outsiders))) },
+    { path: PATHS.knownHosts, content: Buffer.from(knownHostsText(changedHosts(all, {}, nonMembers))) },
     ...keys.map((path) => ({ path, content: randomBytes(KEY_BYTES) })),
   ];
-  const heading = `Destroying cluster on hosts: ${listed(fresh)}...`;
+  const heading = `Destroying cluster on hosts: ${listed(unconfigured)}...`;
   const run = async (): Promise<void> => {
     await engine.hosts.installFiles(nodes, files);
     recordSetup(context, text);
     await sendFiles(context, nodes, { 'corosync.conf': { type: 'corosync_conf', data: text, rewrite_existing: true } });
   };
   return [
-    wipeStep(engine, fresh, reporting(context, { heading, success: 'Successfully destroyed cluster' })),
+    wipeStep(engine, unconfigured, reporting(context, { heading, success: 'Successfully destroyed cluster' })),
     {
       name: 'files',
       title: `Sending the known hosts${keys.length > 0 ? ', new keys' : ''} and corosync.conf to ${nodes.join(', ')}`,
@@ -98,7 +109,7 @@ export async function changeKey([path, ...others]: readonly string[], context: P
   await changeHosts(context, 'authkey', { nodes: online }, async (engine) => {
     const views = await viewsOf(engine, online);
     await checkReload(engine, views);
-    // A skipped member keeps the old key, and drops out.
+    // A skipped member keeps the old key, and drops out of the membership.
     const loss = lossByChange(views, 'Changing the key', (tally) => ({
       ...tally,
       members: tally.members.filter(({ name }) => online.includes(name) || !names.includes(name)),

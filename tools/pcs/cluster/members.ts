@@ -18,7 +18,7 @@ import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { distinct } from '../cli/words.js';
+import { rejectDuplicates } from '../cli/words.js';
 import { prune } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { layout, readCorosync, textOf } from '../corosync/file.js';
@@ -38,28 +38,28 @@ import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes, wrongFamily } from './check.js';
 import { checkHosts } from './host-checks.js';
-import { nodesIn } from './new.js';
-import { startTimeoutSeconds, untilStarted } from './operate.js';
+import { parseNodes } from './new.js';
+import { startTimeoutSeconds, waitUntilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
 
 /** Adds nodes to an existing cluster, and removes them. */
 
 /** `pcs cluster node add` */
 export async function addNode(words: readonly string[], context: PcsContext): Promise<void> {
-  const [typed, ...others] = nodesIn(words.filter((word) => !isSbdWord(word)));
-  if (!typed || others.length > 0) throw new CommandLineError();
+  const [parsed, ...others] = parseNodes(words.filter((word) => !isSbdWord(word)));
+  if (!parsed || others.length > 0) throw new CommandLineError();
   const { reports } = context;
   const root = readCorosync(context);
   const members = membersOf(root);
-  const { name } = typed;
+  const { name } = parsed;
   startTimeoutSeconds(context);
-  const node = typed.addresses.length > 0 ? typed : { name, addresses: [addressOf(context, name)] };
+  const node = parsed.addresses.length > 0 ? parsed : { name, addresses: [addressOf(context, name)] };
   const existing = members.find((member) => member.name === name);
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
     if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return joinNode(context, root, name, words);
   }
-  // The CIB adds the remote and guest nodes.
+  // Also check against remote and guest nodes, which only the CIB lists.
   const taken = await namesAndAddresses(context, (await localCib(context)) ?? new Element('cib'));
   if (taken.names.has(name))
     reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
@@ -97,7 +97,10 @@ async function isHalfAdded(context: PcsContext, root: Section, name: string): Pr
   return (context.has('start') && !running) || (context.has('enable') && !enabled);
 }
 
-/** corosync.conf is the last file that a join writes. A node that is already listed may have an older version of it. */
+/**
+ * How far an earlier join got, judged by corosync.conf, which a join writes last. A node that is already listed may
+ * have an older version of the file.
+ */
 async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: string): Promise<NodeJoin['progress']> {
   const text = await hosts.readConfiguration(name);
   const shared = namesIn(parseLeniently(text)).filter((each) => nodeNames(readCorosync(pcs)).includes(each));
@@ -136,12 +139,12 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
       ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
     ];
   });
-  if (context.has('start')) await untilStarted(context, { nodes: [name] });
+  if (context.has('start')) await waitUntilStarted(context, { nodes: [name] });
 }
 
 /** `pcs cluster node add-outside` */
 export async function addOutside([member, ...words]: readonly string[], context: PcsContext): Promise<void> {
-  const [node, ...others] = nodesIn(words.filter((word) => !isSbdWord(word)));
+  const [node, ...others] = parseNodes(words.filter((word) => !isSbdWord(word)));
   if (member === undefined || !node || others.length > 0) throw new CommandLineError();
   const { watchdog, disks: devices } = newNodeDevices(context, node.name, words.filter(isSbdWord));
   const flags = [
@@ -167,7 +170,7 @@ export async function addOutside([member, ...words]: readonly string[], context:
 /** `pcs cluster node remove` */
 export async function removeNodes(names: readonly string[], context: PcsContext): Promise<void> {
   if (names.length === 0) throw new CommandLineError();
-  distinct(names);
+  rejectDuplicates(names);
   const { reports } = context;
   const root = readCorosync(context);
   const all = nodeNames(root);

@@ -26,7 +26,7 @@ export interface NewCluster extends TransportOptions {
 }
 
 /** @throws CommandLineError */
-export function newClusterIn([name, ...words]: readonly string[]): NewCluster {
+export function parseNewCluster([name, ...words]: readonly string[]): NewCluster {
   if (name === undefined || words.length === 0) throw new CommandLineError();
   const found = byKeyword(words, ['transport', 'totem', 'quorum']);
   for (const [keyword, groups] of found) {
@@ -40,7 +40,7 @@ export function newClusterIn([name, ...words]: readonly string[]): NewCluster {
   const crypto = group('crypto');
   return {
     name,
-    nodes: nodesIn(found.get('')?.flat() ?? []),
+    nodes: parseNodes(found.get('')?.flat() ?? []),
     type,
     transport: group(''),
     compression: group('compression'),
@@ -58,7 +58,7 @@ export function newClusterIn([name, ...words]: readonly string[]): NewCluster {
 }
 
 /** `node1 addr=10.0.0.1 addr=10.1.0.1 node2 …` */
-export function nodesIn(words: readonly string[]): NewNode[] {
+export function parseNodes(words: readonly string[]): NewNode[] {
   const nodes: { name: string; addresses: string[] }[] = [];
   for (const word of words) {
     if (!word.includes('=')) {
@@ -76,7 +76,7 @@ export function nodesIn(words: readonly string[]): NewNode[] {
   return nodes;
 }
 
-/** The configuration of a new cluster, whose options were checked. */
+/** Builds corosync.conf for a new cluster from validated options. */
 export function newConfiguration(cluster: NewCluster, uuid: boolean, logDirectory: string): Section {
   const root = parseDocument('totem {\n}\nnodelist {\n}\nquorum {\n}\nlogging {\n}\n');
   const part = (name: string): Section => ensured(root, name)[0];

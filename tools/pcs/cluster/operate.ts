@@ -31,15 +31,15 @@ import { joinState, type NodeQueries } from './joined.js';
 /** `pcs cluster start`, `stop` and related commands, on the local node, the named nodes or all nodes. */
 
 /** Root controls the local services without pcsd, unless a setting names another corosync.conf. */
-const actsDirectly = (context: PcsContext): boolean =>
+const bypassesPcsd = (context: PcsContext): boolean =>
   process.geteuid?.() === 0 && !labOf(context) && pathOf(context) === PATHS.corosync;
 
 /** Defaults to the local node. */
-function targetsIn(words: readonly string[], context: PcsContext): Targets {
+function parseTargets(words: readonly string[], context: PcsContext): Targets {
   if (words.length > 0 && context.has('all')) throw new Refused('Cannot specify both --all and a list of nodes.');
   if (context.has('all')) return { nodes: nodeNames(readCorosync(context)) };
   if (words.length > 0) return { nodes: [...new Set(words)] };
-  return actsDirectly(context) ? { nodes: [hostname()], isDirect: true } : { nodes: [ownName(context)] };
+  return bypassesPcsd(context) ? { nodes: [hostname()], isDirect: true } : { nodes: [ownName(context)] };
 }
 
 /** The local node's name, which is also its name in known-hosts. */
@@ -57,11 +57,11 @@ function ownName(context: PcsContext): string {
 }
 
 export async function start(words: readonly string[], context: PcsContext): Promise<void> {
-  const targets = { ...targetsIn(words, context), takesLock: false };
+  const targets = { ...parseTargets(words, context), takesLock: false };
   startTimeoutSeconds(context);
   const fanout = reporting(context, { success: 'Starting Cluster...', failure: 'unable to start all nodes' });
   await changeHosts(context, 'start', targets, (engine) => [startStep(engine, targets.nodes, fanout)]);
-  await untilStarted(context, targets);
+  await waitUntilStarted(context, targets);
 }
 
 const POLL_INTERVAL_MS = 1000;
@@ -79,20 +79,20 @@ function nodeQueries(context: PcsContext, isDirect = false): NodeQueries {
   };
 }
 
-/** For --wait, after the lock is released. */
-export async function untilStarted(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
+/** Implements --wait. Call it after the lock is released. */
+export async function waitUntilStarted(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
   if (!context.has('wait') || context.has('dry-run')) return;
   const queries = nodeQueries(context, isDirect);
   const { reports, world } = context;
   const seconds = startTimeoutSeconds(context);
   reports.info('Waiting for node(s) to start...');
-  const end = world.now().getTime() + seconds * 1000;
+  const deadline = world.now().getTime() + seconds * 1000;
   const local = localNodeNames(context);
-  // This host may belong to another cluster.
+  // Use the local node list only if it includes a target, because this host may belong to another cluster.
   const configured = isDirect || nodes.some((node) => local.includes(node)) ? local : nodes;
-  // The node may have another name than its host.
+  // The node name may differ from the host name.
   const peers = isDirect ? configured.filter((name) => name !== findOwnName(context)) : configured;
-  const linksUpAt = Math.min(end, world.now().getTime() + longestStallMs(context.env));
+  const linksUpAt = Math.min(deadline, world.now().getTime() + longestStallMs(context.env));
   let waiting = [...nodes];
   while (waiting.length > 0) {
     for (const result of await onEach(waiting, (node) => joinState(queries, node, peers))) {
@@ -102,7 +102,8 @@ export async function untilStarted(context: PcsContext, { nodes, isDirect }: Tar
       reports.info(`${result.node}: Started`);
     }
     if (waiting.length === 0) return;
-    if (world.now().getTime() >= end) throw new Refused(`unable to verify all nodes have started: ${listed(waiting)}`);
+    if (world.now().getTime() >= deadline)
+      throw new Refused(`unable to verify all nodes have started: ${listed(waiting)}`);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
@@ -113,7 +114,7 @@ const DESTROY_FAILURE = 'unable to destroy cluster';
 /** The error of each unreachable node. `stop` and `destroy` continue on the other nodes, and fail at the end. */
 type Unreachable = Map<string, string>;
 
-function reportedStop(
+function reportingStopStep(
   engine: PcsdEngine,
   nodes: readonly string[],
   component: Component,
@@ -144,14 +145,14 @@ function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice:
 }
 
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {
-  const targets = { ...targetsIn(words, context), takesLock: false };
+  const targets = { ...parseTargets(words, context), takesLock: false };
   if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
   const unreachable: Unreachable = new Map();
   await changeHosts(context, 'stop', targets, (engine) =>
     (only.length > 0 ? only : COMPONENTS).flatMap((component) => [
       quorumGuard(engine, targets.nodes, unreachable),
-      reportedStop(engine, targets.nodes, component, unreachable),
+      reportingStopStep(engine, targets.nodes, component, unreachable),
     ]),
   );
   failIfUnreachable(STOP_FAILURE, unreachable);
@@ -159,7 +160,7 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
 
 /** @throws Refused if the remaining nodes would lose quorum */
 async function checkQuorum(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
-  // The node may have another name than its host.
+  // The node name may differ from the host name.
   const stopping = isDirect ? [ownName(context)] : nodes;
   const all = nodeNames(readCorosync(context));
   const unknown = stopping.filter((name) => !all.includes(name));
@@ -182,7 +183,7 @@ async function checkQuorum(context: PcsContext, { nodes, isDirect }: Targets): P
 }
 
 export const enable = (verb: 'enable' | 'disable') => async (words: readonly string[], context: PcsContext) => {
-  const targets = { ...targetsIn(words, context), takesLock: false };
+  const targets = { ...parseTargets(words, context), takesLock: false };
   const success = verb === 'enable' ? 'Cluster Enabled' : 'Cluster Disabled';
   await changeHosts(context, verb, targets, (engine) => [
     requestStep(engine, targets.nodes, `cluster_${verb}`, { success, failure: `unable to ${verb} all nodes` }),
@@ -198,9 +199,9 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
       'This would kill all cluster processes and then PERMANENTLY remove cluster state and configuration, use --yes to do it',
     );
   }
-  const targets = targetsIn([], context);
+  const targets = parseTargets([], context);
   const { nodes } = targets;
-  // This node goes last, because a second run finds the others in its corosync.conf.
+  // Destroy the local node last, because a retry reads the node list from its corosync.conf.
   const own = context.has('all') ? findOwnName(context) : undefined;
   const [others, last] = [nodes.filter((node) => node !== own), nodes.filter((node) => node === own)];
   const unreachable: Unreachable = new Map();
@@ -215,7 +216,7 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
     const destroyOn = (group: readonly string[]): Step[] =>
       group.length > 0 ? [requestStep(engine, group, 'cluster_destroy', wording)] : [];
     return [
-      reportedStop(engine, nodes, 'pacemaker', unreachable),
+      reportingStopStep(engine, nodes, 'pacemaker', unreachable),
       quorumGuard(engine, nodes, unreachable),
       ...destroyOn(others),
       { run: keepOwnConfiguration },
@@ -281,7 +282,7 @@ function pcsdState(reply: Reply | undefined): string {
   return reply.kind === 'answered' && reply.status === 200 ? ONLINE : 'Offline';
 }
 
-/** `pcs pcsd status`: which hosts can be reached. Automation authenticates when it exits with 2. */
+/** `pcs pcsd status`: shows which hosts are reachable. Automation treats exit status 2 as a cue to authenticate. */
 export async function reachability(words: readonly string[], context: PcsContext): Promise<Answer> {
   const states = await pcsdStates(context, words.length > 0 ? words : nodeNames(readCorosync(context)));
   return { text: () => stateLines(states), exit: states.every(({ state }) => state === ONLINE) ? 0 : 2 };
@@ -318,10 +319,10 @@ export async function reloadCorosync(words: readonly string[], context: PcsConte
     if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${errorOutput}${output}`.trim()}`);
     context.reports.info('Corosync reloaded');
   };
-  // The reload itself needs no pcsd, so a caller without access to one goes unchecked.
+  // Only the safety check needs pcsd, so skip the check if the caller has no access to pcsd.
   const hasAccess =
-    actsDirectly(context) || (hasConfiguration(context) && isKnown(context, findOwnName(context) ?? ''));
-  const targets = hasAccess ? targetsIn([], context) : { nodes: [] };
+    bypassesPcsd(context) || (hasConfiguration(context) && isKnown(context, findOwnName(context) ?? ''));
+  const targets = hasAccess ? parseTargets([], context) : { nodes: [] };
   await changeHosts(context, 'reload', targets, async (engine) => {
     await checkReload(engine, await viewsOf(engine, targets.nodes));
     return [{ name: 'reload', title: 'Reloading corosync.conf', run }];

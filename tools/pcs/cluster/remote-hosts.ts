@@ -13,7 +13,7 @@ import { checkHosts } from './host-checks.js';
 const KEY_BYTES = 256;
 const NOT_LIVE = 'the command does not run on a live cluster (e.g. -f was used)';
 
-/** A node's default address: that of its pcsd, or else its name. */
+/** A node's default address: its pcsd address if known, otherwise its name. */
 export function addressOf(context: PcsContext, name: string): string {
   const address = knownAddress(context, name) ?? name;
   context.reports.info(`No addresses specified for host '${name}', using '${address}'`);
@@ -39,16 +39,16 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
   }
   const hosts = await reachableHosts(context, [name]);
   await checkHosts(context, hosts, ['pacemaker_remote']);
-  const place = placeOf(context.env, 'pacemaker_authkey_file', PATHS.pacemakerKey);
-  const key = existsSync(place) ? readFileSync(place) : randomBytes(KEY_BYTES);
+  const keyPath = placeOf(context.env, 'pacemaker_authkey_file', PATHS.pacemakerKey);
+  const key = existsSync(keyPath) ? readFileSync(keyPath) : randomBytes(KEY_BYTES);
   const { nodeNames } = await import('../corosync/save.js');
   const { readCorosync } = await import('../corosync/file.js');
   const file = { type: 'pcmk_remote_authkey', data: key.toString('base64'), rewrite_existing: true };
   // The cluster nodes also need a newly generated key.
-  const others = existsSync(place) ? [] : nodeNames(readCorosync(context));
-  const recipients = [...others, ...hosts];
+  const clusterNodes = existsSync(keyPath) ? [] : nodeNames(readCorosync(context));
+  const recipients = [...clusterNodes, ...hosts];
   if (recipients.length > 0) await sendFiles(context, recipients, { 'pacemaker authkey': file });
-  await services(context, hosts, ['enable', 'start']);
+  await runServiceCommands(context, hosts, ['enable', 'start']);
 }
 
 /** Stops pacemaker_remote on the hosts, and deletes their key. */
@@ -65,7 +65,7 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
     return;
   }
   const hosts = await reachableHosts(context, names);
-  await services(context, hosts, ['stop', 'disable']);
+  await runServiceCommands(context, hosts, ['stop', 'disable']);
   const files = { 'pacemaker_remote authkey': { type: 'pcmk_remote_authkey' } };
   await requestOrReport(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });
   reports.check();
@@ -84,7 +84,11 @@ async function reachableHosts(context: PcsContext, names: readonly string[]): Pr
   return [...online.keys()];
 }
 
-async function services(context: PcsContext, names: readonly string[], commands: readonly string[]): Promise<void> {
+async function runServiceCommands(
+  context: PcsContext,
+  names: readonly string[],
+  commands: readonly string[],
+): Promise<void> {
   const { reports } = context;
   const actions = commands.map((command) => [
     `pacemaker_remote ${command}`,

@@ -35,9 +35,9 @@ export async function addRemote([name, ...words]: readonly string[], context: Pc
   const { reports } = context;
   const workspace = await context.workspace();
   reportSkippedConflictCheck(context);
-  const whole = await readAgent(context, await namedAgent(context, AGENT));
+  const fullAgent = await readAgent(context, await namedAgent(context, AGENT));
   // The address is a positional argument.
-  const agent = { ...whole, parameters: whole.parameters.filter((parameter) => parameter.name !== 'server') };
+  const agent = { ...fullAgent, parameters: fullAgent.parameters.filter((parameter) => parameter.name !== 'server') };
   const address = hasAddress ? (words[0] as string) : addressOf(context, name);
   if (settings.parameters.has('server')) {
     const names = agent.parameters.map((parameter) => parameter.name);

@@ -28,7 +28,7 @@ export async function renameCluster(words: readonly string[], context: PcsContex
   await saveCorosync(context, root, { stopped: true });
 }
 
-function namesIn(words: readonly string[], { reports }: PcsContext): readonly [string, string] {
+function parseNames(words: readonly string[], { reports }: PcsContext): readonly [string, string] {
   const [before, after] = words;
   if (before === undefined || after === undefined || words.length > 2) throw new CommandLineError();
   if (before === after) {
@@ -41,28 +41,31 @@ function namesIn(words: readonly string[], { reports }: PcsContext): readonly [s
 
 /** `pcs cluster node rename-corosync` */
 export async function renameInCorosync(words: readonly string[], context: PcsContext): Promise<void> {
-  const [before, after] = namesIn(words, context);
+  const [before, after] = parseNames(words, context);
   const { reports } = context;
   const root = readCorosync(context);
   const names = membersOf(root).map(({ name }) => name);
-  const needs: ChangeRequirements = { stopped: true, prepare: (engine, nodes) => sbdNameSteps(engine, nodes, after) };
+  const requirements: ChangeRequirements = {
+    stopped: true,
+    prepare: (engine, nodes) => sbdNameSteps(engine, nodes, after),
+  };
   const hasOldName = (file: Section): boolean => membersOf(file).some(({ name }) => name === before);
   if (names.includes(after) && !hasOldName(root) && (await isAnyNodeBehind(context, root, hasOldName)))
-    return saveCorosync(context, root, needs);
+    return saveCorosync(context, root, requirements);
   if (!names.includes(before)) reports.error(`Node '${before}' was not found in corosync.conf, unable to rename`);
   if (names.includes(after)) reports.error(`Node '${after}' already exists in corosync.conf, unable to rename`);
   reports.check();
   for (const node of memberSections(root)) if (valueIn(node, 'name') === before) setValue(node, 'name', after);
-  const left = addressesNamed(root, before);
-  if (left.length > 0) {
+  const staleAddresses = addressesNamed(root, before);
+  if (staleAddresses.length > 0) {
     reports.warning(
-      `Node '${before}' has been renamed to '${after}', but the following addresses still reference the old name: ${left.join('; ')}`,
+      `Node '${before}' has been renamed to '${after}', but the following addresses still reference the old name: ${staleAddresses.join('; ')}`,
     );
   }
-  await saveCorosync(context, root, needs);
+  await saveCorosync(context, root, requirements);
 }
 
-/** sbd reads the slot of its own name, so under the old one the node could not be fenced. */
+/** Updates the SBD node name. sbd watches the disk slot with that name, so a stale name would break fencing. */
 async function sbdNameSteps({ hosts, warn }: HostEngine, online: readonly string[], node: string): Promise<Step[]> {
   if (!online.includes(node)) {
     warn(`If ${node} uses SBD, set '-n ${node}' in its SBD_OPTS before the cluster starts there`);
@@ -102,7 +105,7 @@ interface NodeReference {
 
 /** `pcs cluster node rename-cib` */
 export async function renameInCib(words: readonly string[], context: PcsContext): Promise<void> {
-  const [before, after] = namesIn(words, context);
+  const [before, after] = parseNames(words, context);
   const { reports } = context;
   if (context.isAboutCluster) {
     const names = membersOf(readCorosync(context)).map(({ name }) => name);
@@ -172,7 +175,7 @@ function nodeReferences(cib: Element, before: string, after: string): NodeRefere
   ];
 }
 
-/** Fence devices list nodes (`n1,n2`), or map them to ports or delays (`n1:3,4;n2:5`). Spaces separate, too. */
+/** Fence devices list nodes (`n1,n2`), or map them to ports or delays (`n1:3,4;n2:5`). Spaces also separate entries. */
 function hostOptions(all: readonly Element[], before: string, after: string): NodeReference[] {
   const renamed = (name: string): string => (name === before ? after : name);
   const inMap = (value: string): string => value.replace(/(?<=^|[;\s])[^;\s:=]+(?=[:=])/g, renamed);

@@ -52,7 +52,7 @@ async function reportContext(context: PcsContext): Promise<ReportContext> {
   };
 }
 
-/** The configuration of the running cluster, or else the one that is stored. */
+/** The configuration of the running cluster. Falls back to the CIB file on disk. */
 async function configurationText(context: PcsContext, stored: string): Promise<string> {
   try {
     return (await cibLines(context)).slice(1).join('\n');

@@ -1,6 +1,6 @@
 /**
- * The corosync.conf of an unfinished `pcs cluster setup`, on the host that ran it. The nodes alone cannot tell such a
- * setup from an established cluster that is stopped or has lost a node.
+ * Records the corosync.conf of an unfinished `pcs cluster setup` on the host that ran the command. Without the record,
+ * an unfinished setup looks like an established cluster that is stopped or has lost a node.
  */
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ const recordFile = (context: PcsContext): string => join(dirname(knownHostsFile(
 
 const withoutUuid = (text: string): string => text.replace(/cluster_uuid: \w+/, 'cluster_uuid:');
 
-/** The recorded text, if it differs from the wanted one only by its random UUID. */
+/** The recorded corosync.conf, if it equals `wanted` except for the random UUID. */
 export function recordedSetup(context: PcsContext, wanted: string): string | undefined {
   const file = recordFile(context);
   if (!existsSync(file)) return undefined;

@@ -11,7 +11,7 @@ import { quoted } from '../output/text.js';
 import { labOf } from '../pcsd/lab.js';
 import { checkNewCluster } from './check.js';
 import { setUpHosts } from './live.js';
-import { type NewCluster, newClusterIn, newConfiguration } from './new.js';
+import { type NewCluster, newConfiguration, parseNewCluster } from './new.js';
 import { startTimeoutSeconds } from './operate.js';
 
 const LIVE_OPTIONS: readonly OptionName[] = ['wait', 'start', 'enable', 'no-keys-sync'];
@@ -32,7 +32,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
     throw new Refused("Lab nodes already form a cluster: 'crm lab up' starts it, 'crm lab add' adds a node");
   }
   startTimeoutSeconds(context);
-  const cluster = withAddresses(context, newClusterIn(words));
+  const cluster = withAddresses(context, parseNewCluster(words));
   await checkNewCluster(context, cluster);
   context.reports.check();
   // Debian's pcsd does not create the log directory, and Corosync does not start without it.
@@ -47,7 +47,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   await setUpHosts(context, names, text);
 }
 
-/** A node's address defaults to that of its pcsd, or else to its name. */
+/** A node's address defaults to its pcsd address if known, otherwise to its name. */
 function withAddresses(context: PcsContext, cluster: NewCluster): NewCluster {
   const { known_hosts } = readKnownHosts(context);
   const nodes = cluster.nodes.map((node) => {

@@ -48,7 +48,7 @@ const section = (title: string, options: Options | undefined): string[] =>
     ? [`${title}:`, ...indented(sorted(options).map(([name, value]) => `${name}: ${value}`))]
     : [];
 
-/** Files written for Corosync 2 may lack `name`: the cluster then calls a node by its first address. */
+/** Files written for Corosync 2 may lack `name`. The node's first address then serves as its name. */
 const namedMembers = (root: Section): Member[] =>
   membersOf(root).map((member) => ({ ...member, name: member.name ?? [...member.addresses.values()][0] ?? '' }));
 

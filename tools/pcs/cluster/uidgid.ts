@@ -15,7 +15,7 @@ interface Permission {
 
 const directoryOf = ({ env }: PcsContext): string => placeOf(env, 'corosync_uidgid_dir', '/etc/corosync/uidgid.d');
 
-function permissions(directory: string): ReadonlyMap<string, Permission> {
+function readPermissions(directory: string): ReadonlyMap<string, Permission> {
   if (!existsSync(directory)) return new Map();
   return new Map(
     readdirSync(directory).flatMap((file) => {
@@ -39,7 +39,7 @@ export function uidgid(words: readonly string[], context: PcsContext): Answer | 
 }
 
 function listOrChange(words: readonly string[], context: PcsContext, directory: string): Answer | undefined {
-  const found = permissions(directory);
+  const found = readPermissions(directory);
   const [verb, ...options] = words;
   if (verb === undefined) {
     const lines = [...found.values()].map(({ uid, gid }) => `UID/GID: uid=${uid} gid=${gid}`).sort();
@@ -47,7 +47,7 @@ function listOrChange(words: readonly string[], context: PcsContext, directory: 
     return { text: () => lines };
   }
   if (!['add', 'delete', 'remove'].includes(verb) || options.length === 0) throw new CommandLineError();
-  const wanted = permissionIn(options);
+  const wanted = parsePermission(options);
   const { uid, gid } = wanted;
   const files = [...found].filter(([, each]) => each.uid === uid && each.gid === gid).map(([file]) => file);
   if (verb === 'add') {
@@ -60,7 +60,7 @@ function listOrChange(words: readonly string[], context: PcsContext, directory: 
   return undefined;
 }
 
-function permissionIn(options: readonly string[]): Permission {
+function parsePermission(options: readonly string[]): Permission {
   const found = { uid: '', gid: '' };
   for (const option of options) {
     const [name = '', ...value] = option.split('=');

@@ -12,7 +12,7 @@ import { type ChangeRequirements, isAnyNodeBehind, saveCorosync } from '../coros
 import type { Reports } from '../output/reports.js';
 import type { Options } from '../validation/checks.js';
 
-/** Options of the transport, as pcs groups them; corosync.conf has them all in its section totem. */
+/** Transport options, grouped as in pcs. corosync.conf stores them all in its `totem` section. */
 export interface TransportOptions {
   readonly transport: Options;
   readonly compression: Options;
@@ -58,8 +58,8 @@ export function checkTransport(
   }
 }
 
-/** Change the file of --corosync_conf, or the configuration of all nodes. */
-export async function change(
+/** Edit the file given with --corosync_conf, or else corosync.conf on all nodes. */
+export async function editCorosync(
   context: PcsContext,
   edit: (root: Section) => ChangeRequirements | undefined | Promise<ChangeRequirements | undefined>,
 ): Promise<void> {
@@ -74,7 +74,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
   const options = (keyword: string): Options => pairs(found.get(keyword)?.flat() ?? []);
   const totem = options('totem');
   const groups = { transport: options('transport'), compression: options('compression'), crypto: options('crypto') };
-  await change(context, (root) => {
+  await editCorosync(context, (root) => {
     checkGroup(context.reports, totem, TOTEM, { removable: true });
     checkTransport(context.reports, transportOf(root), groups, cryptoOptions(root), true);
     context.reports.check();
@@ -94,7 +94,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
 export async function generateUuid(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const hasUuid = (root: Section): boolean => Boolean(optionOf(root, 'totem', 'cluster_uuid'));
-  await change(context, async (root) => {
+  await editCorosync(context, async (root) => {
     if (hasUuid(root) && !context.has('force') && (await isAnyNodeBehind(context, root, (other) => !hasUuid(other))))
       return undefined;
     if (hasUuid(root)) context.reports.forceableError('Cluster UUID has already been set');

@@ -29,23 +29,23 @@ export interface BackupPart {
 
 export function partsOf(context: PcsContext): readonly BackupPart[] {
   const { env } = context;
-  const at = (name: string, path: string, more: Partial<BackupPart> = {}): BackupPart => ({
+  const part = (name: string, path: string, more: Partial<BackupPart> = {}): BackupPart => ({
     ...{ name, path, isRequired: false, mode: 0o644, ...more },
   });
   const cib = join(placeOf(env, 'cib_dir', PATHS.state), 'cib.xml');
   return [
-    at('cib.xml', cib, { isRequired: true, mode: 0o600, owner: 'hacluster' }),
-    at('corosync_authkey', placeOf(env, 'corosync_authkey_file', PATHS.corosyncKey), { mode: 0o400 }),
-    at('pacemaker_authkey', placeOf(env, 'pacemaker_authkey_file', PATHS.pacemakerKey), {
+    part('cib.xml', cib, { isRequired: true, mode: 0o600, owner: 'hacluster' }),
+    part('corosync_authkey', placeOf(env, 'corosync_authkey_file', PATHS.corosyncKey), { mode: 0o400 }),
+    part('pacemaker_authkey', placeOf(env, 'pacemaker_authkey_file', PATHS.pacemakerKey), {
       ...{ mode: 0o440, owner: 'hacluster' },
     }),
-    at('corosync.conf', pathOf(context), { isRequired: true }),
-    at('uidgid.d', placeOf(env, 'corosync_uidgid_dir', '/etc/corosync/uidgid.d')),
-    at('pcs_settings.conf', placeOf(env, 'pcsd_settings_conf_location', PATHS.settings)),
+    part('corosync.conf', pathOf(context), { isRequired: true }),
+    part('uidgid.d', placeOf(env, 'corosync_uidgid_dir', '/etc/corosync/uidgid.d')),
+    part('pcs_settings.conf', placeOf(env, 'pcsd_settings_conf_location', PATHS.settings)),
   ];
 }
 
-/** The live configuration, since this node's disk may be failing or behind; with the cluster stopped, the stored one. */
+/** Prefers the live CIB, because the file on disk may be damaged or stale. Uses the file if the cluster is stopped. */
 async function currentCib(context: PcsContext, directory: string): Promise<string> {
   // Always read, as a permission check: a backup requires access to the CIB directory.
   const stored = await readStoredCib(directory);

@@ -76,7 +76,7 @@ export async function diffCheckpoints(words: readonly string[], context: PcsCont
   };
 }
 
-/** All lines of both texts, marked `-` and `+` where only one has them. */
+/** A line diff with full context. Removed lines are marked `-`, and added lines `+`. */
 export function differences(before: readonly string[], after: readonly string[]): string[] {
   return diffArrays([...before], [...after]).flatMap(({ added, removed, value }) =>
     value.map((line) => (added || removed ? `${added ? '+' : '-'} ${line}` : `  ${line}`.trimEnd())),

@@ -24,7 +24,7 @@ import { type BackupPart, partsOf, VERSION } from './backup.js';
 const SERVICES = ['corosync', 'pacemaker', 'pacemaker_remote'];
 const STOP_ADVICE = 'You need to stop the cluster in order to restore the configuration.';
 
-async function archiveOf(path: string | undefined): Promise<Buffer> {
+async function readArchive(path: string | undefined): Promise<Buffer> {
   try {
     return readWhole(path ?? 0);
   } catch (error) {
@@ -33,7 +33,7 @@ async function archiveOf(path: string | undefined): Promise<Buffer> {
 }
 
 /** @throws Refused if the archive is not a backup, or its version is unsupported */
-async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
+async function extractBackup(context: PcsContext, archive: Buffer): Promise<Files> {
   let files: Files;
   try {
     files = await untar(Buffer.from(decompress(archive[0] === 0x1f ? 'gzip' : 'bzip2', archive, 'the tarball')));
@@ -58,8 +58,8 @@ async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
 /** `pcs config restore`: on all nodes in the backup, or with --local only on this host. */
 export async function restore([path, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
-  const archive = await archiveOf(path);
-  const files = await filesIn(context, archive);
+  const archive = await readArchive(path);
+  const files = await extractBackup(context, archive);
   return context.has('local') ? restoreLocal(context, files) : restoreAll(context, files, archive);
 }
 
@@ -106,12 +106,12 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
     context.reports.warning("The cluster does not start at boot on this node: run 'pcs cluster enable'");
 }
 
-/** @param keepsOwner the caller owns all files of the node, as in a lab */
-function restoreFile(path: string, content: Buffer, { mode, owner }: BackupPart, keepsOwner: boolean): void {
+/** @param skipChown true in a lab, where the current user owns all of the node's files */
+function restoreFile(path: string, content: Buffer, { mode, owner }: BackupPart, skipChown: boolean): void {
   mkdirSync(dirname(path), { recursive: true, mode: 0o750 });
   // An existing file would keep its mode.
   rmSync(path, { force: true });
   writeDurably(path, content, mode);
-  const account = owner === undefined || keepsOwner ? undefined : systemAccounts().byName(owner);
+  const account = owner === undefined || skipChown ? undefined : systemAccounts().byName(owner);
   if (account) lchownSync(path, account.uid, account.gid);
 }

@@ -60,8 +60,8 @@ export async function show(words: readonly string[], context: PcsContext): Promi
   const root = hasConfiguration(context) ? readCorosync(context) : undefined;
   const lines = await cibLines(context);
   const nodes = await nodeStatus(['config'], context);
-  const votes = joinSections([['Quorum:', root ? indented(quorum([], context).text()) : []]]);
-  const named = lines.find((line) => line.startsWith(CLUSTER_NAME_PREFIX))?.slice(CLUSTER_NAME_PREFIX.length);
-  const name = (root && optionOf(root, 'totem', 'cluster_name')) || named || '';
-  return { text: () => [`Cluster Name: ${name}`, ...nodes.text(), ...lines, ...votes] };
+  const quorumLines = joinSections([['Quorum:', root ? indented(quorum([], context).text()) : []]]);
+  const nameInCib = lines.find((line) => line.startsWith(CLUSTER_NAME_PREFIX))?.slice(CLUSTER_NAME_PREFIX.length);
+  const name = (root && optionOf(root, 'totem', 'cluster_name')) || nameInCib || '';
+  return { text: () => [`Cluster Name: ${name}`, ...nodes.text(), ...lines, ...quorumLines] };
 }

@@ -17,7 +17,7 @@ interface Side {
 }
 
 /** Parse `[role] a with [role] b [options]`. @throws CommandLineError */
-function sidesIn(words: readonly string[]): { first: Side; second: Side; options: string[] } {
+function parseColocation(words: readonly string[]): { first: Side; second: Side; options: string[] } {
   const at = words.indexOf('with');
   const [before, after] = [words.slice(0, at), words.slice(at + 1)];
   if (at < 1 || at > 2) throw new CommandLineError();
@@ -38,7 +38,7 @@ function sidesIn(words: readonly string[]): { first: Side; second: Side; options
   };
 }
 
-function roleOf(typed: string | undefined): string | undefined {
+function parseRole(typed: string | undefined): string | undefined {
   if (typed === undefined) return undefined;
   const role = capitalized(typed);
   if (ROLES.includes(role)) return role;
@@ -52,7 +52,7 @@ export const addColocation: PcsCommand = {
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length < 3) throw new CommandLineError();
-    const { first, second, options } = sidesIn(words);
+    const { first, second, options } = parseColocation(words);
     let score: string | undefined;
     if (options[0] !== undefined && !options[0].includes('=')) {
       score = options.shift();
@@ -62,7 +62,7 @@ export const addColocation: PcsCommand = {
     const opened = await context.workspace();
     const hasInfluence = pairs.some(([name]) => name === 'influence');
     const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
-    let roles = [roleOf(first.role), roleOf(second.role)];
+    let roles = [parseRole(first.role), parseRole(second.role)];
     // If only one role is given, the other defaults to Started.
     if (roles.some(Boolean)) roles = roles.map((role) => role ?? 'Started');
     for (const { resource } of [first, second]) checkResource(context, workspace.cib, resource);
@@ -101,8 +101,8 @@ function checkDuplicates(section: Element, created: Element): void {
     .filter((other) => !other.child('resource_set') && duplicateKey(other) === duplicateKey(created));
   if (duplicates.length === 0) return;
   const lines = duplicates.map((constraint) => {
-    const shown = ['rsc', 'with-rsc', 'id', 'score'];
-    const more = constraint.attributes().filter(([name]) => !shown.includes(name));
+    const mainAttributes = ['rsc', 'with-rsc', 'id', 'score'];
+    const more = constraint.attributes().filter(([name]) => !mainAttributes.includes(name));
     const options = more.map(([name, value]) => `(${name}:${value})`).sort();
     const what = `${constraint.get('rsc')} with ${constraint.get('with-rsc')} (score:${constraint.get('score') ?? ''})`;
     return `  ${[what, ...options, `(id:${constraint.id})`].join(' ')}`;

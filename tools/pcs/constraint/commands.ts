@@ -3,7 +3,7 @@ import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
-import { distinct } from '../cli/words.js';
+import { rejectDuplicates } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, indented, listed } from '../output/text.js';
@@ -22,7 +22,7 @@ async function removeByIds(
   accepted: { readonly names: readonly string[]; readonly title: string },
 ): Promise<void> {
   if (ids.length === 0) throw new CommandLineError();
-  distinct(ids);
+  rejectDuplicates(ids);
   const workspace = await context.workspace();
   const section = workspace.cib.child('configuration')?.child('constraints');
   const known = (section?.elements() ?? []).flatMap((constraint) => [

@@ -12,7 +12,7 @@ import { constraintLines } from './show.js';
 const isExpired = ({ attributes }: Pick<Location, 'attributes'>): boolean =>
   attributes.rules.length > 0 && attributes.rules.every((rule) => rule.in_effect === 'EXPIRED');
 
-async function current(context: PcsContext): Promise<Constraints> {
+async function readConstraints(context: PcsContext): Promise<Constraints> {
   const found = constraintsIn((await context.workspace()).cib, ruleEvaluator(context));
   if (context.has('all')) return found;
   return {
@@ -22,7 +22,7 @@ async function current(context: PcsContext): Promise<Constraints> {
   };
 }
 
-function answer(constraints: Constraints, context: PcsContext): Answer {
+function renderConstraints(constraints: Constraints, context: PcsContext): Answer {
   const full = context.has('full');
   if (full && context.value('output-format') === 'json') {
     throw new CommandLineError("Option '--full' is not compatible with 'json' output format.");
@@ -43,9 +43,9 @@ export const configCommand = (help: string, kinds?: readonly (keyof Constraints)
   formats: ['cmd', 'json'],
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
-    const found = await current(context);
+    const found = await readConstraints(context);
     const chosen = kinds && Object.fromEntries(kinds.map((kind) => [kind, found[kind]]));
-    return answer(chosen ? { ...NONE, ...chosen } : found, context);
+    return renderConstraints(chosen ? { ...NONE, ...chosen } : found, context);
   },
 });
 
@@ -66,8 +66,8 @@ export const showLocations: PcsCommand = {
         "Output formats other than 'text' are not supported together with grouping and filtering by nodes or resources",
       );
     }
-    const { location, location_set } = await current(context);
-    if (keyword === undefined) return answer({ ...NONE, location, location_set }, context);
+    const { location, location_set } = await readConstraints(context);
+    if (keyword === undefined) return renderConstraints({ ...NONE, location, location_set }, context);
     const full = context.has('full');
     const lines =
       keyword === 'nodes'

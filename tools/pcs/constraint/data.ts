@@ -132,8 +132,8 @@ const setsIn = (constraint: Element): SetOfResources[] =>
     resources_ids: set.elements('resource_ref').map(({ id }) => id ?? ''),
   }));
 
-const rulesIn = (holder: Element | undefined, evaluate: RuleEvaluator): RuleData[] =>
-  holder?.elements('rule').map((rule) => ruleData(rule, evaluate)) ?? [];
+const rulesIn = (parent: Element | undefined, evaluate: RuleEvaluator): RuleData[] =>
+  parent?.elements('rule').map((rule) => ruleData(rule, evaluate)) ?? [];
 
 const locationAttributes = (element: Element, evaluate: RuleEvaluator): LocationAttributes => ({
   constraint_id: element.id ?? '',
@@ -215,11 +215,17 @@ function splitBySets<Plain, Attributes extends Identified>(
 
 /** All constraints of a CIB. */
 export function constraintsIn(cib: Element, evaluate: RuleEvaluator): Constraints {
-  const of = (name: string): Element[] => cib.child('configuration')?.child('constraints')?.elements(name) ?? [];
-  const [locations, locationSets] = splitBySets(of('rsc_location'), location, locationAttributes, evaluate);
-  const [colocations, colocationSets] = splitBySets(of('rsc_colocation'), colocation, colocationAttributes, evaluate);
-  const [orders, orderSets] = splitBySets(of('rsc_order'), order, orderAttributes, evaluate);
-  const [tickets, ticketSets] = splitBySets(of('rsc_ticket'), ticket, ticketAttributes, evaluate);
+  const elementsNamed = (name: string): Element[] =>
+    cib.child('configuration')?.child('constraints')?.elements(name) ?? [];
+  const [locations, locationSets] = splitBySets(elementsNamed('rsc_location'), location, locationAttributes, evaluate);
+  const [colocations, colocationSets] = splitBySets(
+    elementsNamed('rsc_colocation'),
+    colocation,
+    colocationAttributes,
+    evaluate,
+  );
+  const [orders, orderSets] = splitBySets(elementsNamed('rsc_order'), order, orderAttributes, evaluate);
+  const [tickets, ticketSets] = splitBySets(elementsNamed('rsc_ticket'), ticket, ticketAttributes, evaluate);
   return {
     location: locations,
     location_set: locationSets,

@@ -9,7 +9,7 @@ import { linesById } from './show.js';
 export function reportDuplicates({ reports }: PcsContext, cib: Element, ids: readonly string[]): void {
   if (ids.length === 0) return;
   const lines = linesById(constraintsIn(cib, skipEvaluation));
-  const shown = [...lines].filter(([id]) => ids.includes(id)).flatMap(([, text]) => indented(text));
-  reports.info(['Duplicate constraints:', ...shown].join('\n'));
+  const duplicateLines = [...lines].filter(([id]) => ids.includes(id)).flatMap(([, text]) => indented(text));
+  reports.info(['Duplicate constraints:', ...duplicateLines].join('\n'));
   reports.forceableError(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
 }

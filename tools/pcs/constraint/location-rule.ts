@@ -29,7 +29,10 @@ const CONSTRAINT_OPTIONS = ['constraint-id', 'resource-discovery'];
 type Options = ReadonlyMap<string, string>;
 
 /** Split the leading options from the rule expression. */
-function optionsIn(words: readonly string[], known: readonly string[]): { options: Options; rest: readonly string[] } {
+function splitOptions(
+  words: readonly string[],
+  known: readonly string[],
+): { options: Options; rest: readonly string[] } {
   const end = words.findIndex((word) => !word.includes('=') || !known.includes(word.split('=')[0] as string));
   const leading = end < 0 ? words : words.slice(0, end);
   const pairs = leading.map((word) => [word.split('=')[0] as string, word.slice(word.indexOf('=') + 1)] as const);
@@ -75,7 +78,7 @@ export const locationByRule: PcsCommand = {
   async run([resource = '', ...words], context) {
     if (words.length === 0) throw new CommandLineError();
     const target = parseTarget(resource);
-    const { options, rest } = optionsIn(words, [...RULE_OPTIONS, ...CONSTRAINT_OPTIONS]);
+    const { options, rest } = splitOptions(words, [...RULE_OPTIONS, ...CONSTRAINT_OPTIONS]);
     const text = ruleIn(rest, context);
     const { reports } = context;
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, reports);
@@ -84,7 +87,7 @@ export const locationByRule: PcsCommand = {
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);
     workspace.edit((editor) => {
-      // A generated id must not collide with the rule's.
+      // Reserve the rule's id, so that the generated constraint id cannot collide with it.
       editor.ids.add(options.get('id') ?? '');
       const id = options.get('constraint-id') || freeId(editor, sanitizeId(`location-${target.value}`));
       const created = new Element('rsc_location', { id, [target.attribute]: target.value });
@@ -92,7 +95,7 @@ export const locationByRule: PcsCommand = {
       if (discovery) created.set('resource-discovery', discovery);
       editor.section('constraints').append(created);
       putRule(editor, created, rule, options);
-      reportDuplicates(context, workspace.cib, sameRule(editor.cib, created, target));
+      reportDuplicates(context, workspace.cib, findDuplicates(editor.cib, created, target));
       reports.check();
       return [id];
     });
@@ -108,7 +111,7 @@ export const addRule: PcsCommand = {
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined || words.length === 0) throw new CommandLineError();
-    const { options, rest } = optionsIn(words, RULE_OPTIONS);
+    const { options, rest } = splitOptions(words, RULE_OPTIONS);
     const text = ruleIn(rest, context);
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
     const find = (cib: Element): Element | undefined =>
@@ -126,7 +129,7 @@ export const addRule: PcsCommand = {
 };
 
 /** Other constraints on the same resource with an equivalent rule. */
-function sameRule(cib: Element, created: Element, { attribute, value }: Target): string[] {
+function findDuplicates(cib: Element, created: Element, { attribute, value }: Target): string[] {
   const wanted = ruleText(created.child('rule') as Element, true);
   const others = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
   return others

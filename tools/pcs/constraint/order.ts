@@ -18,7 +18,7 @@ const HINT = {
 };
 
 /** Parse the options in their given sequence, with `symmetrical` last. */
-function optionsIn(words: readonly string[], cib: Element): [string, string][] {
+function parseOptions(words: readonly string[], cib: Element): [string, string][] {
   const found: [string, string][] = [];
   let symmetrical: string | undefined;
   for (const word of words) {
@@ -58,7 +58,7 @@ export const addOrder: PcsCommand = {
       throw new Refused('Cannot create an order constraint for resources in the same group');
     }
     const given = [...rest, `first-action=${firstAction}`, `then-action=${thenAction}`];
-    const options = optionsIn(given, workspace.cib);
+    const options = parseOptions(given, workspace.cib);
     const strength = options.find(([name]) => name === 'score' || name === 'kind') ?? ['kind', 'Mandatory'];
     if (strength[0] === 'score') context.reports.deprecation(deprecatedOption('score', []));
     workspace.edit((editor) => {

@@ -10,7 +10,7 @@ const CONSTRAINABLE = [...RESOURCES, 'tag'];
 /** Multi-instance resources. Constraints should refer to them rather than to their members. */
 const MULTI_INSTANCE = ['clone', 'master', 'bundle'];
 
-function outerOf(element: Element): Element | undefined {
+function multiInstanceAncestor(element: Element): Element | undefined {
   let at = element.parent;
   while (at && !MULTI_INSTANCE.includes(at.name)) at = at.parent;
   return at ?? undefined;
@@ -22,7 +22,7 @@ export function findConstrainable(reports: Reports, find: Finder, id: string): E
   if (element?.id !== id) reports.error(notFound(id));
   else if (!CONSTRAINABLE.includes(element.name)) reports.error(notOfType(id, ...CONSTRAINABLE));
   else if (!MULTI_INSTANCE.includes(element.name)) {
-    const outer = outerOf(element);
+    const outer = multiInstanceAncestor(element);
     if (outer) {
       const kind = typeName(outer.name);
       const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;
@@ -32,11 +32,11 @@ export function findConstrainable(reports: Reports, find: Finder, id: string): E
   return element;
 }
 
-/** The same check with the messages of pcs's older commands. @throws Refused */
+/** Like `findConstrainable`, but with the messages of pcs's older commands. @throws Refused */
 export function checkResource(context: PcsContext, cib: Element, id: string): void {
   const element = findElement(cib, id);
   if (element?.id !== id || !CONSTRAINABLE.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);
-  const outer = MULTI_INSTANCE.includes(element.name) ? undefined : outerOf(element);
+  const outer = MULTI_INSTANCE.includes(element.name) ? undefined : multiInstanceAncestor(element);
   if (!outer || context.has('force')) return;
   const kind = typeName(outer.name);
   const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;

@@ -36,7 +36,7 @@ export function constraintCommands(constraints: Constraints, reports: Reports): 
   return commands.filter((lines) => lines !== undefined);
 }
 
-const word = (text: string | null): string => (text ? `${text} ` : '');
+const optionalWord = (text: string | null): string => (text ? `${text} ` : '');
 
 class Script {
   constructor(private readonly reports: Reports) {}
@@ -52,8 +52,8 @@ class Script {
       if (rules.length > 0) return this.locationRules(location, resource);
       const score = shellWord(`score=${attributes.score || 'INFINITY'}`);
       const options = locationOptions(attributes);
-      const begin = `pcs -- constraint location add ${shellWord(id)} ${resource} ${shellWord(`${node}`)} ${score}`;
-      return [[begin, ...indented(options.length === 0 ? [] : [shellPairs(options)])]];
+      const firstLine = `pcs -- constraint location add ${shellWord(id)} ${resource} ${shellWord(`${node}`)} ${score}`;
+      return [[firstLine, ...indented(options.length === 0 ? [] : [shellPairs(options)])]];
     }
     return [];
   }
@@ -89,8 +89,8 @@ class Script {
     // The default score is 0 in the CIB, but INFINITY in pcs.
     const pairs = this.colocationPairs({ ...attributes, score: attributes.score ?? '0' });
     if (!pairs) return undefined;
-    const first = `${word(colocation.resource_role)}${shellWord(resource_id)}`;
-    const second = `${word(colocation.with_resource_role)}${shellWord(with_resource_id)}`;
+    const first = `${optionalWord(colocation.resource_role)}${shellWord(resource_id)}`;
+    const second = `${optionalWord(colocation.with_resource_role)}${shellWord(with_resource_id)}`;
     return [`pcs -- constraint colocation add ${first} with ${second}`, ...indented([shellPairs(pairs)])];
   }
 
@@ -106,26 +106,26 @@ class Script {
     if (order.first_resource_instance !== null || order.then_resource_instance !== null) {
       return this.omitted('Resource instance(s)', attributes.constraint_id);
     }
-    const first = `${word(order.first_action)}${shellWord(order.first_resource_id)}`;
-    // The default is the first action in the CIB, but start in pcs.
-    const then = `${word(order.then_action ?? order.first_action)}${shellWord(order.then_resource_id)}`;
+    const first = `${optionalWord(order.first_action)}${shellWord(order.first_resource_id)}`;
+    // The default `then` action is the `first` action in the CIB, but `start` in pcs.
+    const then = `${optionalWord(order.then_action ?? order.first_action)}${shellWord(order.then_resource_id)}`;
     const pairs: Pair[] = [['id', attributes.constraint_id], ...orderOptions(attributes)];
     return [`pcs -- constraint order ${first} then ${then}`, ...indented([shellPairs(pairs)])];
   }
 
   orderSetPairs(attributes: Order['attributes']): Pair[] | undefined {
     const pairs: Pair[] = [['id', attributes.constraint_id], ...orderOptions(attributes)];
-    const other = pairs.find(([name]) => !ORDER_SET_OPTIONS.includes(name));
-    return other ? this.omitted(`Option '${other[0]}'`, attributes.constraint_id) : pairs;
+    const unsupported = pairs.find(([name]) => !ORDER_SET_OPTIONS.includes(name));
+    return unsupported ? this.omitted(`Option '${unsupported[0]}'`, attributes.constraint_id) : pairs;
   }
 
   ticket({ attributes, role, resource_id }: Ticket): string[] {
-    const what = `${shellWord(attributes.ticket)} ${word(role)}${shellWord(resource_id)}`;
+    const what = `${shellWord(attributes.ticket)} ${optionalWord(role)}${shellWord(resource_id)}`;
     const pairs: Pair[] = [['id', attributes.constraint_id], ...ticketOptions(attributes)];
     return [`pcs -- constraint ticket add ${what}`, ...indented([shellPairs(pairs)])];
   }
 
-  /** @param options of the constraint as a whole; undefined if the command cannot set them */
+  /** @param options returns the constraint-level options, or undefined if the command cannot set them */
   withSets(kind: string, constraint: WithSets, options: () => Pair[] | undefined): string[] | undefined {
     const lines: string[] = [];
     for (const set of constraint.resource_sets) {
@@ -139,8 +139,8 @@ class Script {
 
   private set(set: SetOfResources): string | undefined {
     const pairs = setOptions(set);
-    const other = pairs.find(([name]) => !SET_OPTIONS.includes(name));
-    if (other) return this.omit(`Option '${other[0]}' detected in resource set '${set.set_id}'`);
+    const unsupported = pairs.find(([name]) => !SET_OPTIONS.includes(name));
+    if (unsupported) return this.omit(`Option '${unsupported[0]}' detected in resource set '${set.set_id}'`);
     return ['set', ...set.resources_ids.map(shellWord), ...(pairs.length === 0 ? [] : [shellPairs(pairs)])].join(' ');
   }
 

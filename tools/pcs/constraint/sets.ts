@@ -96,7 +96,7 @@ const splitAt = (words: readonly string[], separator: string): string[][] =>
   );
 
 /** @throws CommandLineError */
-function setsIn(words: readonly string[]): { readonly sets: ResourceSet[]; readonly options: Options } {
+function parseSets(words: readonly string[]): { readonly sets: ResourceSet[]; readonly options: Options } {
   const [inSets = [], options = [], ...more] = splitAt(words, 'setoptions');
   if (more.length > 0) throw new CommandLineError("Keyword 'setoptions' may be mentioned at most once");
   const sets = splitAt(inSets, 'set').map((set) => ({
@@ -169,7 +169,7 @@ const createCommand = (kind: Kind): PcsCommand => ({
   help: `${kind.help} Options of a set: action, role, sequential, require-all.`,
   options: ['f', 'force'],
   async run(words, context) {
-    const given = setsIn(words);
+    const given = parseSets(words);
     const opened = await context.workspace();
     const hasInfluence = kind === COLOCATION && given.options.has('influence');
     const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports) : opened;
@@ -191,11 +191,13 @@ const createCommand = (kind: Kind): PcsCommand => ({
         }
         for (const resource of set.ids) element.append(new Element('resource_ref', { id: resource }));
       }
-      const same = section.elements(kind.element).filter((other) => duplicateKey(other) === duplicateKey(created));
+      const duplicates = section
+        .elements(kind.element)
+        .filter((other) => duplicateKey(other) === duplicateKey(created));
       reportDuplicates(
         context,
         workspace.cib,
-        same.map((other) => other.id ?? ''),
+        duplicates.map((other) => other.id ?? ''),
       );
       context.reports.check();
       section.append(created);

@@ -18,14 +18,14 @@ import type {
 
 export type Pair = readonly [name: string, value: string];
 
-const given = (pairs: readonly (readonly [string, string | boolean | null])[]): Pair[] =>
+const nonEmptyPairs = (pairs: readonly (readonly [string, string | boolean | null])[]): Pair[] =>
   pairs.flatMap(([name, value]): Pair[] => {
     if (value === null || value === '') return [];
     return [[name, typeof value === 'string' ? value : value ? '1' : '0']];
   });
 
 export const setOptions = (set: SetOfResources): Pair[] =>
-  given([
+  nonEmptyPairs([
     ['sequential', set.sequential],
     ['require-all', set.require_all],
     ['ordering', set.ordering],
@@ -36,41 +36,42 @@ export const setOptions = (set: SetOfResources): Pair[] =>
   ]);
 
 export const locationOptions = ({ resource_discovery }: LocationAttributes): Pair[] =>
-  given([['resource-discovery', resource_discovery]]);
+  nonEmptyPairs([['resource-discovery', resource_discovery]]);
 
 export const colocationOptions = ({ score, influence }: ColocationAttributes): Pair[] =>
-  given([
+  nonEmptyPairs([
     ['score', score],
     ['influence', influence],
   ]);
 
 export const orderOptions = ({ symmetrical, require_all, score, kind }: OrderAttributes): Pair[] =>
-  given([
+  nonEmptyPairs([
     ['symmetrical', symmetrical],
     ['require-all', require_all],
     ['score', score],
     ['kind', kind],
   ]);
 
-export const ticketOptions = ({ loss_policy }: TicketAttributes): Pair[] => given([['loss-policy', loss_policy]]);
+export const ticketOptions = ({ loss_policy }: TicketAttributes): Pair[] =>
+  nonEmptyPairs([['loss-policy', loss_policy]]);
 
 const inOneLine = (pairs: readonly Pair[]): string[] => (pairs.length === 0 ? [] : [pairs.map(pairText).join(' ')]);
 
-const rulesBelow = (title: string, rules: readonly RuleData[], ids: boolean): string[] =>
+const ruleSection = (title: string, rules: readonly RuleData[], ids: boolean): string[] =>
   rules.length === 0 ? [] : [title, ...indented(rules.flatMap((rule) => ruleLines(rule, ids)))];
 
 export const isNegative = (score: string | null): boolean => score?.startsWith('-') === true;
 export const withoutSign = (score: string): string => score.replace(/^-/, '');
 
-const word = (text: string | null): string => (text ? `${text} ` : '');
+const optionalWord = (text: string | null): string => (text ? `${text} ` : '');
 
 const idOf = ({ constraint_id }: { readonly constraint_id: string }, ids: boolean): string =>
   ids ? ` (id: ${constraint_id})` : '';
 
 const locationDetails = (attributes: LocationAttributes, ids: boolean): string[] => [
   ...inOneLine(locationOptions(attributes)),
-  ...rulesBelow('Rules:', attributes.rules, ids),
-  ...rulesBelow('Lifetime:', attributes.lifetime, ids),
+  ...ruleSection('Rules:', attributes.rules, ids),
+  ...ruleSection('Lifetime:', attributes.lifetime, ids),
 ];
 
 export function locationLines({ resource_id, resource_pattern, role, attributes }: Location, ids: boolean): string[] {
@@ -78,28 +79,28 @@ export function locationLines({ resource_id, resource_pattern, role, attributes 
   const verb = isNegative(score) ? 'avoids' : 'prefers';
   const where =
     attributes.rules.length > 0 ? '' : ` ${verb} node '${attributes.node}' with score ${withoutSign(score)}`;
-  const what = `${word(role)}resource${resource_id ? '' : ' pattern'} '${resource_id || resource_pattern}'`;
+  const what = `${optionalWord(role)}resource${resource_id ? '' : ' pattern'} '${resource_id || resource_pattern}'`;
   return [`${what}${where}${idOf(attributes, ids)}`, ...indented(locationDetails(attributes, ids))];
 }
 
 const colocationDetails = (attributes: ColocationAttributes, ids: boolean, more: readonly Pair[] = []): string[] => [
   [...colocationOptions(attributes), ...more].map(pairText).join(' '),
-  ...rulesBelow('Lifetime:', attributes.lifetime, ids),
+  ...ruleSection('Lifetime:', attributes.lifetime, ids),
 ];
 
 export function colocationLines(colocation: Colocation, ids: boolean): string[] {
   const { attributes, resource_id, with_resource_id, node_attribute } = colocation;
-  const first = `${word(colocation.resource_role)}resource '${resource_id}'`;
-  const second = `${word(colocation.with_resource_role)}resource '${with_resource_id}'`;
+  const first = `${optionalWord(colocation.resource_role)}resource '${resource_id}'`;
+  const second = `${optionalWord(colocation.with_resource_role)}resource '${with_resource_id}'`;
   return [
     `${first} with ${second}${idOf(attributes, ids)}`,
-    ...indented(colocationDetails(attributes, ids, given([['node-attribute', node_attribute]]))),
+    ...indented(colocationDetails(attributes, ids, nonEmptyPairs([['node-attribute', node_attribute]]))),
   ];
 }
 
 export function orderLines(order: Order, ids: boolean): string[] {
-  const first = `${word(order.first_action)}resource '${order.first_resource_id}'`;
-  const then = `${word(order.then_action)}resource '${order.then_resource_id}'`;
+  const first = `${optionalWord(order.first_action)}resource '${order.first_resource_id}'`;
+  const then = `${optionalWord(order.then_action)}resource '${order.then_resource_id}'`;
   return [
     `${first} then ${then}${idOf(order.attributes, ids)}`,
     ...indented(inOneLine(orderOptions(order.attributes))),
@@ -107,7 +108,7 @@ export function orderLines(order: Order, ids: boolean): string[] {
 }
 
 export const ticketLines = ({ resource_id, role, attributes }: Ticket, ids: boolean): string[] => [
-  `${word(role)}resource '${resource_id}' depends on ticket '${attributes.ticket}'${idOf(attributes, ids)}`,
+  `${optionalWord(role)}resource '${resource_id}' depends on ticket '${attributes.ticket}'${idOf(attributes, ids)}`,
   ...indented(inOneLine(ticketOptions(attributes))),
 ];
 

@@ -63,11 +63,13 @@ export const addTicket: PcsCommand = {
         rsc: resource,
       });
       const section = editor.section('constraints');
-      const same = section.elements('rsc_ticket').filter((other) => duplicateKey(other) === duplicateKey(created));
+      const duplicates = section
+        .elements('rsc_ticket')
+        .filter((other) => duplicateKey(other) === duplicateKey(created));
       reportDuplicates(
         context,
         workspace.cib,
-        same.map(({ id = '' }) => id),
+        duplicates.map(({ id = '' }) => id),
       );
       reports.check();
       section.append(created);

@@ -13,7 +13,7 @@ import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 import { deviceModel } from './facts.js';
 
-/** pcs writes options in the order of their names. */
+/** Sorts options by name, the order in which pcs writes them. */
 export const sorted = (options: Options): [string, string][] => [...options].sort(([a], [b]) => byCharacters(a, b));
 
 /** Set options; an empty value removes one. */
@@ -50,7 +50,7 @@ export const INCOMPATIBLE_WITH_DEVICE = ['auto_tie_breaker', 'last_man_standing'
 /** Adds a quorum device. @returns whether this requires a stopped cluster */
 export function addDevice(root: Section, model: string, options: DeviceOptions): boolean {
   const quorums = ensured(root, 'quorum');
-  const stop = quorums.some((quorum) =>
+  const needsStop = quorums.some((quorum) =>
     INCOMPATIBLE_WITH_DEVICE.some((name) => Number(valuesIn(quorum).get(name) ?? 0) !== 0),
   );
   setOptions(quorums, new Map([...INCOMPATIBLE_WITH_DEVICE, 'allow_downscale', 'two_node'].map((name) => [name, ''])));
@@ -60,7 +60,7 @@ export function addDevice(root: Section, model: string, options: DeviceOptions):
     heuristics: sorted(options.heuristics),
   });
   updateDeviceVotes(root);
-  return stop;
+  return needsStop;
 }
 
 export function updateDevice(root: Section, { generic, model, heuristics }: DeviceOptions): void {
@@ -69,10 +69,10 @@ export function updateDevice(root: Section, { generic, model, heuristics }: Devi
     const found = devices.flatMap((device) => sectionsIn(device, name));
     return found.length > 0 ? found : [addSection(devices.at(-1) as Section, name)];
   };
-  const [own, health] = [parts(deviceModel(root) ?? ''), parts('heuristics')];
+  const [modelSections, heuristicsSections] = [parts(deviceModel(root) ?? ''), parts('heuristics')];
   setOptions(devices, generic);
-  setOptions(own, model);
-  setOptions(health, heuristics);
+  setOptions(modelSections, model);
+  setOptions(heuristicsSections, heuristics);
   updateDeviceVotes(root);
 }
 

@@ -65,7 +65,7 @@ export function linkOptions(root: Section): ReadonlyMap<string, Options> {
   const isKnet = transportOf(root) === 'knet';
   const found = new Map<string, Map<string, string>>();
   for (const section of sectionsAt(root, ['totem', 'interface'])) {
-    // A link without a number is the first.
+    // The link number defaults to 0.
     const number = valueIn(section, 'linknumber') ?? '0';
     const options = found.get(number) ?? new Map<string, string>();
     for (const [key, value] of valuesIn(section)) {

@@ -10,14 +10,14 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { setting } from '../system/settings.js';
 import { membersOf } from './facts.js';
 
-/** corosync.conf of this host, or of --corosync_conf. */
+/** The path of corosync.conf: the value of --corosync_conf, or else the local file. */
 export const pathOf = ({ env, ...context }: PcsContext): string =>
   context.given.get('corosync_conf') ?? setting(env, 'corosync_conf_file') ?? configurationFile(env);
 
 export const hasConfiguration = (context: PcsContext): boolean => existsSync(pathOf(context));
 
 /** @throws Refused if it cannot be read or parsed */
-export const readCorosync = (context: PcsContext): Section => parsed(textOf(context));
+export const readCorosync = (context: PcsContext): Section => parseCorosync(textOf(context));
 
 /** The named nodes of this host's cluster; none if it has no corosync.conf. */
 export const localNodeNames = (context: PcsContext): string[] =>
@@ -44,7 +44,7 @@ export function textOf(context: PcsContext): string {
 }
 
 /**
- * Edit the file of --corosync_conf.
+ * Edit the file given with --corosync_conf.
  * @throws CommandLineError if it cannot be read or written
  */
 export async function editFile(context: PcsContext, edit: (root: Section) => unknown): Promise<void> {
@@ -56,7 +56,7 @@ export async function editFile(context: PcsContext, edit: (root: Section) => unk
       throw new CommandLineError(`Unable to ${what} Corosync configuration '${path}': ${reasonOf(error, path)}`);
     }
   };
-  const root = parsed(
+  const root = parseCorosync(
     accessFile('read', () => readFileSync(path, 'utf8')),
     (problem) => {
       context.reports.error(problem);
@@ -83,7 +83,7 @@ export function reasonOf(error: unknown, path: string): string {
   return `${REASONS[code] ?? message}: '${path}'`;
 }
 
-/** A key, certificate or token. @throws Refused */
+/** Reads a key, certificate or token file. @throws Refused */
 export function readBytes(path: string): Buffer {
   try {
     return readWhole(path);
@@ -92,20 +92,20 @@ export function readBytes(path: string): Buffer {
   }
 }
 
-function parsed(text: string, onError?: (problem: string) => void): Section {
+function parseCorosync(text: string, onError?: (problem: string) => void): Section {
   try {
     return parseDocument(text);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const line = text.split('\n')[(error.place.line ?? 1) - 1] ?? '';
-    const problem = `Unable to parse corosync config: ${problemOf(line.trim())}`;
+    const problem = `Unable to parse corosync config: ${describeSyntaxError(line.trim())}`;
     onError?.(problem);
     throw new Refused(problem);
   }
 }
 
 /** Describes the syntax error in a line. */
-function problemOf(line: string): string {
+function describeSyntaxError(line: string): string {
   if (/^[\w.-]+\s*\{$/.test(line)) return 'missing closing brace';
   if (line.includes('{')) {
     return /\{\s*$/.test(line) ? 'missing a section name before {' : 'extra characters after {';
@@ -115,7 +115,7 @@ function problemOf(line: string): string {
   return 'a line is not opening or closing a section or key: value';
 }
 
-/** The text that pcs writes: values first, then sections, an empty line between them; comments are left out. */
+/** Serializes a section as pcs does: values first, then subsections, separated by blank lines. Drops comments. */
 export function layout(section: Section, depth = 0): string {
   const indent = '    '.repeat(depth);
   // A key may be repeated, such as `uid` in `uidgid`.

@@ -20,7 +20,7 @@ import { isInteger } from '../validation/values.js';
 export interface Group {
   readonly type: string;
   readonly forms: Readonly<Record<string, Form>>;
-  /** Other names that are allowed, for messages. */
+  /** Additional allowed name patterns. Used only in error messages. */
   readonly patterns?: readonly string[];
 }
 
@@ -90,7 +90,7 @@ export const KNET_LINK: Group = {
     ping_timeout: between(KNET_TIMER_RESOLUTION_MS),
     pong_count: COUNT,
     transport: oneOf(['sctp', 'udp']),
-    // It becomes part of a key, such as `ring1_addr`, so `01` is invalid.
+    // The number becomes part of a key, such as `ring1_addr`, so `01` is invalid.
     linknumber: { fits: (value) => /^[0-7]$/.test(value), hint: '0..7' },
   },
 };
@@ -156,10 +156,10 @@ export function checkGroup(reports: Reports, options: Options, group: Group, pol
   const { forceable = false, removable = false, required = [], lenient = false } = policy;
   const { type, forms, patterns } = group;
   if (!removable) checkRequired(reports, options, required, { type });
-  const others = [...options.keys()].filter((name) => !Object.hasOwn(forms, name));
-  if (others.length > 0) {
+  const unknown = [...options.keys()].filter((name) => !Object.hasOwn(forms, name));
+  if (unknown.length > 0) {
     const matching = patterns ? ` and options matching patterns: ${listed(patterns)}` : '';
-    const text = `${unknownOptions(others, Object.keys(forms), type)}${matching}`;
+    const text = `${unknownOptions(unknown, Object.keys(forms), type)}${matching}`;
     if (forceable) reports.forceableError(text);
     else reports.error(text);
   }

@@ -21,16 +21,20 @@ export interface ChangeRequirements {
   readonly stopped?: boolean;
   /** corosync-qdevice must reread the configuration. */
   readonly device?: boolean;
-  /** It changes which nodes have quorum. */
+  /** The change affects which nodes have quorum. */
   readonly quorum?: boolean;
   /** Steps to run before the file is distributed. @param nodes its recipients */
   prepare?(engine: HostEngine, nodes: readonly string[]): Promise<Step[]>;
 }
 
-/** Write the file of --corosync_conf, or the configuration of all nodes. @throws Refused if that is not possible */
-export async function saveCorosync(context: PcsContext, root: Section, needs: ChangeRequirements = {}): Promise<void> {
+/** Write the file given with --corosync_conf, or else corosync.conf on all nodes. @throws Refused on failure */
+export async function saveCorosync(
+  context: PcsContext,
+  root: Section,
+  requirements: ChangeRequirements = {},
+): Promise<void> {
   context.reports.check();
-  if (!context.has('corosync_conf')) return update(context, root, needs);
+  if (!context.has('corosync_conf')) return update(context, root, requirements);
   const path = pathOf(context);
   try {
     writeDurably(path, layout(root), 0o644);
@@ -50,7 +54,7 @@ export function nodeNames(root: Section): string[] {
   return members.map(({ name }) => name as string);
 }
 
-/** The nodes that receive a change. @throws Refused if one is unreachable, or runs although `stopped` is set */
+/** The nodes to send a change to. @throws Refused if a node is unreachable, or runs Corosync when `stopped` is set */
 export async function readyNodes(context: PcsContext, root: Section, stopped = false): Promise<string[]> {
   const { reports } = context;
   const names = nodeNames(root);
@@ -81,7 +85,7 @@ async function update(
 ): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
-  // A node is renamed in corosync.conf before it is in the fence devices.
+  // Tolerate fencing gaps, because a rename updates corosync.conf before it updates the fence devices.
   const tolerated = quorum ? UNFENCED : [...UNFENCED, 'fencing-race' as const];
   await changeHosts(context, 'reconfiguration', { nodes, tolerated }, async (engine) => {
     if (device || quorum) await checkSkipped(engine, nodes, root);
@@ -103,7 +107,7 @@ export const knownNodes = (context: PcsContext, root: Section): string[] =>
     ? []
     : membersOf(root).flatMap(({ name }) => (name && isKnown(context, name) ? name : []));
 
-/** Whether a node's file lacks a change that the local one has, as after an interrupted command. */
+/** Whether any node's corosync.conf lacks a change in the local file, as after an interrupted command. */
 export const isAnyNodeBehind = (
   context: PcsContext,
   root: Section,

@@ -63,9 +63,9 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
 function byUniqueKeyword(
   words: readonly string[],
   keywords: readonly string[],
-  first: boolean,
+  allowLeading: boolean,
 ): (keyword: string) => string[] {
-  const groups = byKeyword(words, keywords, first);
+  const groups = byKeyword(words, keywords, allowLeading);
   for (const [keyword, lists] of groups) {
     if (lists.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
   }

@@ -85,7 +85,7 @@ export async function createSet(
   checkValues(context, defaults, values, rule !== undefined && conditionSelectsAgents(rule));
   reports.check();
   workspace.edit((editor) => {
-    const set = newSet(editor.section(defaults.section), options.get('id') || idIn(editor, defaults));
+    const set = newSet(editor.section(defaults.section), options.get('id') || newSetId(editor, defaults));
     for (const [name, value] of options) if (value !== '') set.set(name, value);
     if (rule) appendRule(editor, set, rule);
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
@@ -96,7 +96,7 @@ export async function createSet(
   await context.commit(workspace);
 }
 
-const idIn = (editor: Parameters<typeof freeId>[0], { section }: Defaults): string =>
+const newSetId = (editor: Parameters<typeof freeId>[0], { section }: Defaults): string =>
   freeId(editor, sanitizeId(`${section}-meta_attributes`));
 
 const newSet = (section: Element, id: string): Element => section.append(new Element('meta_attributes', { id }));
@@ -104,9 +104,9 @@ const newSet = (section: Element, id: string): Element => section.append(new Ele
 const SETS = ['instance_attributes', 'meta_attributes'];
 
 /** Find a set by id, or report an error. */
-function setNamed({ reports }: PcsContext, cib: Element, { section }: Defaults, id: string): Element | undefined {
-  const holder = cib.child('configuration')?.child(section);
-  const set = SETS.map((name) => holder?.child(name, id)).find(Boolean);
+function findSet({ reports }: PcsContext, cib: Element, { section }: Defaults, id: string): Element | undefined {
+  const parent = cib.child('configuration')?.child(section);
+  const set = SETS.map((name) => parent?.child(name, id)).find(Boolean);
   if (set) return set;
   const found = findElement(cib, id);
   reports.error(
@@ -123,7 +123,7 @@ export async function removeSets(context: PcsContext, defaults: Defaults, ids: r
   if (ids.length === 0) return;
   const workspace = await context.workspace();
   workspace.edit((editor) => {
-    const sets = ids.map((id) => setNamed(context, editor.cib, defaults, id));
+    const sets = ids.map((id) => findSet(context, editor.cib, defaults, id));
     context.reports.check();
     for (const set of sets) set?.remove();
     return [];
@@ -134,7 +134,7 @@ export async function removeSets(context: PcsContext, defaults: Defaults, ids: r
 export async function updateSet(context: PcsContext, defaults: Defaults, id: string, values: Values): Promise<void> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {
-    const set = setNamed(context, editor.cib, defaults, id);
+    const set = findSet(context, editor.cib, defaults, id);
     context.reports.check();
     if (!set) return [];
     checkValues(context, defaults, values, ruleSelectsAgents(set.child('rule')));
@@ -166,7 +166,7 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   checkValues(context, defaults, values, ruleSelectsAgents(sets[0]?.child('rule')));
   workspace.edit((editor) => {
     const section = editor.section(defaults.section);
-    const set = ownSets(section)[0] ?? newSet(section, idIn(editor, defaults));
+    const set = ownSets(section)[0] ?? newSet(section, newSetId(editor, defaults));
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
     return [set.id ?? ''];
   });

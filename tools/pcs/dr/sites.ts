@@ -22,7 +22,7 @@ interface Sites {
 
 const fileOf = ({ env }: PcsContext): string => placeOf(env, 'pcsd_dr_config_location', PATHS.recovery);
 
-/** @throws Refused if there is none, or it cannot be read */
+/** @throws Refused if the disaster recovery configuration is missing or unreadable */
 function readSites(context: PcsContext): Sites {
   const path = fileOf(context);
   if (!existsSync(path)) throw new Refused('Disaster-recovery is not configured');

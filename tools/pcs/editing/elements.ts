@@ -24,7 +24,7 @@ function* searchOrder(cib: Element): IterableIterator<Element> {
 
 export type Finder = (id: string) => Element | undefined;
 
-/** `findElement` for many ids, in a CIB that does not change meanwhile. */
+/** An indexed `findElement` for repeated lookups. The CIB must not change while the index is in use. */
 export function finderIn(cib: Element): Finder {
   const elements = new Map<string, Element>();
   for (const element of searchOrder(cib)) {

@@ -12,15 +12,15 @@ export function warnOmitted(reports: Reports, subject: string): void {
 /** The pairs of a set, without references to other sets and pairs. */
 export function ownPairs({ id, options, nvpairs }: SetData, reports: Reports): [string, string][] {
   if (options['id-ref']) warnOmitted(reports, `the reference to set '${options['id-ref']}'`);
-  // The `promotable` of an old schema's master has no id either.
+  // References have no id. Neither does the implicit `promotable` pair of a legacy master, but it has a value.
   const own = nvpairs.filter((pair) => pair.id !== '' || pair.value !== '');
   if (own.length < nvpairs.length) warnOmitted(reports, `a reference to another attribute in set '${id}'`);
   return own.map(({ name, value }) => [name, value]);
 }
 
 /**
- * The values in effect, as one set: the highest score wins, then the last set. Sets with a rule are omitted.
- * @param firstId of a set that wins over all others
+ * The effective values, merged into one set: the highest score wins, then the last set. Sets with a rule are omitted.
+ * @param firstId the id of the set that takes precedence over all others
  */
 export function exportedValues(sets: readonly SetData[], reports: Reports, firstId?: string): [string, string][] {
   const rank = ({ id, options }: SetData): number =>
@@ -29,8 +29,8 @@ export function exportedValues(sets: readonly SetData[], reports: Reports, first
   for (const set of sets.toSorted((a, b) => rank(b) - rank(a))) {
     if (set.rule) warnOmitted(reports, `set '${set.id}', which has a rule`);
     for (const [name, value] of set.rule ? [] : ownPairs(set, reports)) {
-      const rival = winners.get(name)?.set;
-      if (!rival || (rival !== set && rank(rival) === rank(set))) winners.set(name, { set, value });
+      const previous = winners.get(name)?.set;
+      if (!previous || (previous !== set && rank(previous) === rank(set))) winners.set(name, { set, value });
     }
   }
   return [...winners].map(([name, { value }]) => [name, value]);

@@ -20,7 +20,7 @@ export const sanitizeId = (id: string): string => id.replace(/[^A-Za-z0-9_.-]/g,
 
 export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'cluster_property_set';
 
-/** Values of the first set of that kind. */
+/** The values in the owner's first set of the given type. */
 export const valuesIn = (owner: Element, name: SetName): Map<string, string> =>
   new Map(
     owner
@@ -29,7 +29,7 @@ export const valuesIn = (owner: Element, name: SetName): Map<string, string> =>
       .map((pair) => [pair.get('name') ?? '', pair.get('value') ?? '']),
   );
 
-/** The first value of that name, in any set of that kind; empty ones do not count. */
+/** The first non-empty value of an attribute in any set of the given type. */
 export const valueIn = (owner: Element, set: SetName, name: string): string | undefined =>
   owner
     .elements(set)
@@ -66,14 +66,14 @@ export function setValues(
   const wanted = [...values].sort(([a], [b]) => byCharacters(a, b));
   const present = new Set(owner.elements(name).flatMap((set) => set.elements('nvpair').map(nameOfPair)));
   for (const [key, value] of wanted) {
-    const make: Maker = {
+    const factory: Maker = {
       position: at === 'first' ? 0 : owner.children.length,
       set: () => new Element(name, { id: freeId(editor, setId) }),
       pair: (set) => newPair(editor, set, key, value, key),
     };
-    // Searching for each of many new names would take quadratic time.
-    if (present.has(key) || key === TARGET_ROLE) assign(owner, name, key, value || undefined, make);
-    else if (value !== '') addPair(owner, name, make);
+    // Append new names without a search, which would take quadratic time for many names.
+    if (present.has(key) || key === TARGET_ROLE) assign(owner, name, key, value || undefined, factory);
+    else if (value !== '') addPair(owner, name, factory);
     present.add(key);
   }
 }

@@ -4,8 +4,8 @@ import type { PcsContext } from '../cli/context.js';
 import type { SetName } from './nvset.js';
 
 /**
- * Warn of values that were set, or removed if they are empty, but are overridden.
- * @param owners in the changed configuration
+ * Warn about changed attributes that another definition overrides. An empty value stands for a removal.
+ * @param owners the elements that hold the attributes, taken from the changed configuration
  */
 export async function warnOfOverrides(
   context: PcsContext,

@@ -42,14 +42,14 @@ export function removeReferences(
   id: string,
   report: (line: string) => void = () => {},
 ): void {
-  const users = referrersIn(editor.cib).get(id) ?? [];
+  const referrers = referrersIn(editor.cib).get(id) ?? [];
   // Removing a tag's last member also removes the tag and the references to it.
-  for (const { name, parent } of users) {
+  for (const { name, parent } of referrers) {
     if (name === 'obj_ref' && parent?.elements(name).length === 1) removeReferences(editor, parent.id ?? '', report);
   }
-  const constraints = users.filter(isConstraint).map((constraint) => constraint.id ?? '');
+  const constraints = referrers.filter(isConstraint).map((constraint) => constraint.id ?? '');
   for (const constraint of constraints.sort(byCharacters)) report(`Removing Constraint - ${constraint}`);
-  for (const { name, parent: set } of users) {
+  for (const { name, parent: set } of referrers) {
     if (name !== 'resource_ref' || !set) continue;
     report(`Removing ${id} from set ${set.id}`);
     if (set.elements(name).length > 1) continue;
@@ -80,5 +80,7 @@ export function reportRemoval(reports: Reports, { removed, requested, holders }:
 function byType(elements: Iterable<readonly [id: string, name: string]>): string[] {
   const ids = new Map<string, string[]>();
   for (const [id, name] of elements) addTo(ids, name, id);
-  return [...ids].map(([name, those]) => `${capitalized(plural(those, typeName(name)))}: ${listed(those)}`).sort();
+  return [...ids]
+    .map(([name, idsOfType]) => `${capitalized(plural(idsOfType, typeName(name)))}: ${listed(idsOfType)}`)
+    .sort();
 }

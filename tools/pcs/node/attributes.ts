@@ -48,9 +48,9 @@ async function show(
   words: readonly string[],
   { command, set, title }: AttributeKind,
 ): Promise<Answer> {
-  const only = context.value('name');
+  const nameFilter = context.value('name');
   const isText = (context.value('output-format') ?? 'text') === 'text';
-  if (!isText && (words.length > 0 || only !== undefined)) {
+  if (!isText && (words.length > 0 || nameFilter !== undefined)) {
     throw new CommandLineError('filtering is not supported with --output-format=cmd|json');
   }
   const { cib } = await context.workspace();
@@ -60,7 +60,7 @@ async function show(
   if (isText && set === 'utilization') warnIfUnused(context, cib);
   const valuesOf = (node: NodeData): SetData | undefined => {
     const [first] = node[set];
-    const nvpairs = first?.nvpairs.filter(({ name }) => only === undefined || name === only) ?? [];
+    const nvpairs = first?.nvpairs.filter(({ name }) => nameFilter === undefined || name === nameFilter) ?? [];
     return first && nvpairs.length > 0 ? { ...first, nvpairs } : undefined;
   };
   const lines = (node: NodeData): string[] => {
@@ -76,7 +76,7 @@ async function show(
   return { text: () => nodes.flatMap(lines), cmd: () => nodes.flatMap(commandFor), json: () => ({ nodes }) };
 }
 
-function checkSetting({ given }: PcsContext): void {
+function rejectDisplayOptions({ given }: PcsContext): void {
   if (given.has('name') || given.has('output-format')) throw new CommandLineError();
 }
 
@@ -94,7 +94,7 @@ export const attribute: PcsCommand = {
       if (context.has('force')) throw new CommandLineError();
       return show(context, words, ATTRIBUTES);
     }
-    checkSetting(context);
+    rejectDisplayOptions(context);
     const values = pairs(options);
     const workspace = await context.workspace();
     workspace.edit((editor) => {
@@ -122,7 +122,7 @@ export const utilization: PcsCommand = {
   async run(words, context) {
     const [node = '', ...options] = words;
     if (options.length === 0) return show(context, words, UTILIZATION);
-    checkSetting(context);
+    rejectDisplayOptions(context);
     const workspace = await context.workspace();
     warnIfUnused(context, workspace.cib);
     const values = pairs(options);

@@ -17,11 +17,11 @@ type Values = ReadonlyMap<string, string>;
 
 /** Set attributes of a node, in the order of their names; an empty value removes one. */
 export const setAttributes = (editor: ConfigurationEditor, name: string, values: Values): void =>
-  setIn(editor, nodeIn(editor, name), 'instance_attributes', '', values);
+  setNodeValues(editor, nodeIn(editor, name), 'instance_attributes', '', values);
 
 export const setUtilization = (editor: ConfigurationEditor, node: Element, values: Values): void =>
-  setIn(editor, node, 'utilization', '-utilization', values);
+  setNodeValues(editor, node, 'utilization', '-utilization', values);
 
-function setIn(editor: ConfigurationEditor, node: Element, kind: SetName, label: string, values: Values): void {
+function setNodeValues(editor: ConfigurationEditor, node: Element, kind: SetName, label: string, values: Values): void {
   setValues(editor, node, kind, values, 'last', `nodes-${node.id}${label}`);
 }

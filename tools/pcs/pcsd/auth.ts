@@ -97,7 +97,7 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
   return added;
 }
 
-/** The nodes whose known-hosts files follow the caller's. */
+/** The nodes whose known-hosts files are kept in sync with the local file. */
 function syncTargets(context: PcsContext): string[] {
   const { known_hosts: known } = readKnownHosts(context);
   return usesPcsdFile(context) ? localNodeNames(context).filter((name) => Object.hasOwn(known, name)) : [];
@@ -109,7 +109,7 @@ export async function shareKnownHosts(context: PcsContext, added: Readonly<Recor
   await requestOrReport(context, syncTargets(context), 'known_hosts_change', { data_json: JSON.stringify(change) });
 }
 
-/** From -u and -p, or else from stdin or a prompt. */
+/** The user name and password, from -u and -p, or else from stdin or a prompt. */
 async function credentials(context: PcsContext): Promise<readonly [string, string]> {
   let [user, password] = [context.value('u'), context.value('p')];
   if (user !== undefined && password !== undefined) return [user, password];
@@ -135,7 +135,7 @@ const stderrStream = (): Writable =>
     },
   });
 
-/** Not readline-sync: on Bun it prompts through a script that needs Perl and ignores Backspace and Ctrl-C. */
+/** Prompts for a line. Avoids readline-sync, which on Bun needs Perl and ignores Backspace and Ctrl-C. */
 async function question(text: string, output: NodeJS.WritableStream): Promise<string> {
   const lines = createInterface({ input: process.stdin, output, terminal: true });
   try {
@@ -152,7 +152,7 @@ export async function authMembers(words: readonly string[], context: PcsContext)
     return auth(words, context);
   }
   const all = membersOf(readCorosync(context));
-  const authorized = await authorizedOf(
+  const authorized = await authorizedHosts(
     context,
     all.flatMap(({ name }) => name ?? []),
   );
@@ -166,13 +166,13 @@ export async function authMembers(words: readonly string[], context: PcsContext)
       }),
       context,
     );
-  // The nodes that were not authorized may also lack the others' tokens.
+  // Newly authenticated nodes may lack the tokens of the nodes that were already authenticated.
   if (members.length < all.length) await shareKnownHosts(context, authorized);
   context.reports.check('');
 }
 
 /** The hosts whose stored token works. They keep their pcsd address and port, which may differ from Corosync's. */
-async function authorizedOf(context: PcsContext, names: readonly string[]): Promise<Record<string, KnownHost>> {
+async function authorizedHosts(context: PcsContext, names: readonly string[]): Promise<Record<string, KnownHost>> {
   const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => names.includes(name));
   const replies = await requestHosts(
     context,
@@ -194,7 +194,7 @@ export async function authLocally([port = String(PORT), ...others]: readonly str
   writeKnownHosts(context, changedHosts(readKnownHosts(context), added, []));
 }
 
-/** `pcs host deauth`. It must succeed although a node is down, or has a new certificate. */
+/** `pcs host deauth`. Must succeed even if a node is down or has a new certificate. */
 export async function deauth(words: readonly string[], context: PcsContext): Promise<void> {
   const known = Object.keys(readKnownHosts(context).known_hosts);
   const unknown = words.filter((name) => !known.includes(name));

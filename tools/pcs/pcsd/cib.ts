@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { PcsContext } from '../cli/context.js';
 import { placeOf } from '../system/settings.js';
 
-/** Undefined if the cluster does not run on this host. */
+/** The live CIB, or undefined if the cluster is not running on this host. */
 export async function liveCib(context: PcsContext): Promise<Element | undefined> {
   try {
     return (await (await context.cib()).call({ operation: 'query' })).output;
@@ -15,7 +15,7 @@ export async function liveCib(context: PcsContext): Promise<Element | undefined>
   }
 }
 
-/** pcsd does not serve the CIB, so this host's is used: the stored one if the cluster does not run here. */
+/** The local host's live CIB, or its CIB on disk if the cluster is stopped. pcsd does not serve other hosts' CIBs. */
 export async function localCib(context: PcsContext): Promise<Element | undefined> {
   const live = await liveCib(context);
   if (live) return live;

@@ -76,17 +76,17 @@ export async function requestOrReport(
   action: string,
   form: Form = {},
 ): Promise<ReadonlyMap<string, string>> {
-  const done = new Map<string, string>();
+  const bodies = new Map<string, string>();
   for (const [name, reply] of await requestHosts(context, names, action, form)) {
     const problem = errorMessageOf(name, reply);
-    if (problem === undefined && reply.kind === 'answered') done.set(name, reply.body);
+    if (problem === undefined && reply.kind === 'answered') bodies.set(name, reply.body);
     else if (context.has('skip-offline') && reply.kind !== 'answered') context.reports.warning(problem ?? '');
     else context.reports.error(problem ?? '');
   }
-  return done;
+  return bodies;
 }
 
-/** The nodes that answer. @throws Refused if one does not, unless --skip-offline is given */
+/** The reachable nodes. @throws Refused if a node is unreachable, unless --skip-offline is given */
 export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
   const online = await requestOrReport(context, names, 'check_auth', { check_auth_only: '1' });
   context.reports.check();

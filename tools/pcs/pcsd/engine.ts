@@ -31,7 +31,7 @@ export interface PcsdEngine extends HostEngine {
 
 export interface Targets {
   readonly nodes: readonly string[];
-  /** The only node is this host, whose requests run in this process instead of its pcsd. */
+  /** The only target is the local host, and requests run in this process instead of going to pcsd. */
   readonly isDirect?: boolean;
 }
 
@@ -40,7 +40,7 @@ const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_d
 /** Newer releases of upstream's pcsd use the second form. */
 const NO_CONFIGURATION = /^Unable to read corosync|Unable to read Corosync configuration.*No such file/;
 
-/** @returns undefined if pcsd does not know the request */
+/** @returns undefined if pcsd does not support the request */
 export type OptionalRequest = (node: string, action: string, form?: Fields) => Promise<string | undefined>;
 type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
@@ -98,7 +98,7 @@ export async function changeHosts(
 }
 
 class RequestError extends HostError {
-  /** @param text as pcs prints it, which does not always begin with the node */
+  /** @param text the message as pcs prints it, which does not always begin with the node name */
   constructor(
     node: string,
     reply: Reply,
@@ -124,12 +124,12 @@ interface ReportedService {
 
 function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request']): Hosts {
   const { reports } = context;
-  const optional: OptionalRequest = async (node, action, form) => {
+  const requestIfSupported: OptionalRequest = async (node, action, form) => {
     const reply = await send(node, action, form);
     return reply.kind === 'answered' && reply.status === 404 ? undefined : bodyOf(node, reply);
   };
   return {
-    ...pcsdSbd(context, request, optional),
+    ...pcsdSbd(context, request, requestIfSupported),
     openCib: () => context.cib(),
     async readConfiguration(node) {
       const reply = await send(node, 'get_corosync_conf');
@@ -137,7 +137,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
       return isAbsent ? undefined : bodyOf(node, reply);
     },
     async writeConfiguration(nodes, data) {
-      // `distribute` refuses to run after a reported error, as in a rollback.
+      // `distribute` throws once an error has been reported, so a rollback must send the file directly.
       if (reports.failed)
         return everywhere(nodes, (node) => request(node, 'set_corosync_conf', { corosync_conf: data }));
       reports.info('Sending updated corosync.conf to nodes...');
@@ -163,12 +163,12 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     start: async (node) => void (await request(node, 'cluster_start')),
     stop: async (node, component) => void (await request(node, 'cluster_stop', { component, force: '1' })),
     controlDevice: async (node, verb) => reports.info(`${node}: ${await request(node, `qdevice_client_${verb}`)}`),
-    ...pcsdNodeFiles(context, request, optional),
+    ...pcsdNodeFiles(context, request, requestIfSupported),
     // Upstream's pcsd, and ours up to release 0.4.0, have no lock.
     swapLock: async (node, from, to) =>
-      JSON.parse((await optional(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
+      JSON.parse((await requestIfSupported(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
     async isRunning({ host, pid, startTime: start }) {
-      const body = await ifReachable(optional(host, 'cluster_lock', { pid, start }));
+      const body = await ifReachable(requestIfSupported(host, 'cluster_lock', { pid, start }));
       return body === undefined ? undefined : body === 'true';
     },
   };

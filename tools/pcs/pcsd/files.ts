@@ -16,35 +16,35 @@ export interface SentFile {
   readonly rewrite_existing?: boolean;
 }
 
-/** Keyed by their titles in messages. */
+/** Files, keyed by their label in messages. */
 export type SentFiles = Readonly<Record<string, SentFile>>;
 
 const SUCCESS_CODES = ['written', 'rewritten', 'same_content'];
 const NOT_FOUND = 404;
 
 type Results = Readonly<Record<string, { readonly code: string; readonly message: string } | undefined>>;
-const resultsIn = (body: string): Results => (JSON.parse(body) as { files?: Results }).files ?? {};
+const parseResults = (body: string): Results => (JSON.parse(body) as { files?: Results }).files ?? {};
 
 /** @returns the hosts that installed the files @throws Refused on failure; if staging failed, no host has changed */
 export async function distribute(context: PcsContext, names: readonly string[], files: SentFiles): Promise<string[]> {
   const { reports } = context;
   const form = { data_json: JSON.stringify(files) };
-  const ready: string[] = [];
-  const older: string[] = [];
+  const staged: string[] = [];
+  const withoutStaging: string[] = [];
   for (const [name, reply] of await requestHosts(context, names, 'stage_files', form)) {
     const problem = errorMessageOf(name, reply);
-    if (reply.kind === 'answered' && reply.status === NOT_FOUND) older.push(name);
+    if (reply.kind === 'answered' && reply.status === NOT_FOUND) withoutStaging.push(name);
     else if (problem === undefined && reply.kind === 'answered') {
-      if (reportFailures(context, name, files, reply.body)) ready.push(name);
+      if (reportFailures(context, name, files, reply.body)) staged.push(name);
     } else if (context.has('skip-offline') && reply.kind !== 'answered') reports.warning(problem ?? '');
     else reports.error(problem ?? '');
   }
-  if (reports.failed) await requestOrReport(context, ready, 'discard_files', form);
+  if (reports.failed) await requestOrReport(context, staged, 'discard_files', form);
   reports.check();
-  if (names.length > 0) requireAnyHost(ready.length + older.length);
+  if (names.length > 0) requireAnyHost(staged.length + withoutStaging.length);
   const installed = [
-    ...(await requestOrReport(context, ready, 'take_files', form)),
-    ...(await requestOrReport(context, older, 'put_file', form)),
+    ...(await requestOrReport(context, staged, 'take_files', form)),
+    ...(await requestOrReport(context, withoutStaging, 'put_file', form)),
   ];
   for (const [name, body] of installed) reportFailures(context, name, files, body);
   reports.check();
@@ -53,7 +53,7 @@ export async function distribute(context: PcsContext, names: readonly string[], 
 
 /** @returns true if all files succeeded */
 function reportFailures({ reports }: PcsContext, name: string, files: SentFiles, body: string): boolean {
-  const results = resultsIn(body);
+  const results = parseResults(body);
   const failed = Object.keys(files).filter((title) => !SUCCESS_CODES.includes(results[title]?.code ?? ''));
   for (const title of failed) {
     const { code = 'unexpected', message = '' } = results[title] ?? {};

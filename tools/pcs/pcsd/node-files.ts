@@ -13,15 +13,15 @@ import { placeOf } from '../system/settings.js';
 import type { OptionalRequest, PcsdEngine } from './engine.js';
 import { type SentFile, sendFiles } from './files.js';
 
-/** The files that every pcsd knows. */
-const STANDARD: Readonly<Record<string, readonly [setting: string, title: string, type: string]>> = {
+/** The file types that every pcsd version supports. */
+const STANDARD_FILES: Readonly<Record<string, readonly [setting: string, title: string, type: string]>> = {
   [PATHS.corosyncKey]: ['corosync_authkey_file', 'corosync authkey', 'corosync_authkey'],
   [PATHS.pacemakerKey]: ['pacemaker_authkey_file', 'pacemaker authkey', 'pcmk_remote_authkey'],
   [PATHS.settings]: ['pcsd_settings_conf_location', 'pcs_settings.conf', 'pcs_settings_conf'],
   [PATHS.recovery]: ['pcsd_dr_config_location', 'disaster-recovery config', 'pcs_disaster_recovery_conf'],
 };
 
-/** The request, and the field for its input. */
+/** For each certificate action: the request name, and the form field that carries its input. */
 const CERTIFICATE_REQUESTS = {
   authority: ['get_ca_certificate'],
   sign: ['sign_node_certificate', 'certificate_request'],
@@ -32,23 +32,23 @@ const CERTIFICATE_REQUESTS = {
 
 export function localPath(context: PcsContext, path: string): string {
   if (path === PATHS.knownHosts) return knownHostsFile(context);
-  return placeOf(context.env, path === PATHS.booth ? 'booth_config_dir' : (STANDARD[path]?.[0] ?? ''), path);
+  return placeOf(context.env, path === PATHS.booth ? 'booth_config_dir' : (STANDARD_FILES[path]?.[0] ?? ''), path);
 }
 
 function asStandard({ path, content, mode = 0 }: SharedFile): [title: string, file: SentFile][] {
   const [name, isText] = [basename(path), path.endsWith('.conf')];
   const file = { data: content.toString(isText ? 'utf8' : 'base64'), rewrite_existing: true };
-  // Sent as a key, a handler script would no longer be executable.
+  // Exclude handler scripts: sent as `booth_authfile`, they would lose their execute permission.
   if (dirname(path) === PATHS.booth && isFileName(name) && (isText || (mode & 0o111) === 0))
     return [[`booth ${name}`, { ...file, name, type: isText ? 'booth_config' : 'booth_authfile' }]];
-  const [, title, type] = STANDARD[path] ?? [];
+  const [, title, type] = STANDARD_FILES[path] ?? [];
   return title && type ? [[title, { ...file, type }]] : [];
 }
 
 export function pcsdNodeFiles(
   context: PcsContext,
   request: PcsdEngine['request'],
-  optional: OptionalRequest,
+  requestIfSupported: OptionalRequest,
 ): Pick<Hosts, 'wipe' | 'installFiles' | 'certificate'> {
   const { reports } = context;
   const install = async (node: string, { path, content, mode = 0o600 }: SharedFile): Promise<void> => {
@@ -56,7 +56,11 @@ export function pcsdNodeFiles(
       const change = { known_hosts_add: parseKnownHosts(String(content)).known_hosts, known_hosts_remove: {} };
       return void (await request(node, 'known_hosts_change', { data_json: JSON.stringify(change) }));
     }
-    const reply = await optional(node, 'put_shared_file', { path, mode: `${mode}`, data: content.toString('base64') });
+    const reply = await requestIfSupported(node, 'put_shared_file', {
+      path,
+      mode: `${mode}`,
+      data: content.toString('base64'),
+    });
     if (reply === undefined && path.startsWith(PATHS.secrets) && !path.endsWith('.sign'))
       reports.warning(`${node}: Its pcsd cannot store the secret ${path}: run 'cibsecret sync'`);
   };

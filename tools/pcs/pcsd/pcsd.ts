@@ -87,7 +87,10 @@ export async function syncCertificates(words: readonly string[], context: PcsCon
   reports.check('');
 }
 
-/** A pcsd shows its old certificate until it restarts, so both are accepted. @returns the changed entries */
+/**
+ * Pins a new certificate. The old pin is kept, because pcsd presents its old certificate until it restarts.
+ * @returns the changed known-hosts entries
+ */
 function addPin(
   context: PcsContext,
   names: readonly string[],
@@ -126,7 +129,7 @@ export function revokeTokens(words: readonly string[], context: PcsContext): voi
 
 const MAX_TOKEN_BYTES = 256;
 
-/** `pcs pcsd accept_token`: hosts that are given the same file need no password: `pcs host auth --token`. */
+/** `pcs pcsd accept_token`. A host with the same file can then use `pcs host auth --token` instead of a password. */
 export function acceptToken([path, ...others]: readonly string[], context: PcsContext): void {
   if (path === undefined || others.length > 0) throw new CommandLineError('1 argument required');
   const content = readBytes(path);

@@ -14,13 +14,17 @@ export interface SbdCheck {
   readonly device_list?: readonly { readonly path: string; readonly exist: boolean; readonly block_device: boolean }[];
 }
 
-export function pcsdSbd(context: PcsContext, request: PcsdEngine['request'], optional: OptionalRequest): SbdHosts {
+export function pcsdSbd(
+  context: PcsContext,
+  request: PcsdEngine['request'],
+  requestIfSupported: OptionalRequest,
+): SbdHosts {
   const { reports } = context;
   const check = async (node: string, watchdog = '', disks: readonly string[] = []): Promise<SbdCheck> =>
     JSON.parse(await request(node, 'check_sbd', { watchdog, device_list: JSON.stringify(disks) }));
   return {
     async readSbd(node, disks = []) {
-      const body = await optional(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
+      const body = await requestIfSupported(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
       if (body !== undefined) return JSON.parse(body);
       // Fallback for upstream's pcsd and our older releases.
       const { enabled, running } = (await check(node)).sbd;

@@ -12,13 +12,13 @@ export interface StepMessages {
   readonly heading?: string;
   /** Printed for each node that succeeded. */
   readonly success?: string;
-  /** Heads one error that lists all failed nodes. Without it, each has its own error. */
+  /** The heading of a combined error for all failed nodes. If unset, each node's error is reported separately. */
   readonly failure?: string;
-  /** Collects the errors of unreachable nodes, instead of failing. Nodes that are in it already are skipped. */
+  /** If set, collects the errors of unreachable nodes instead of failing. Nodes already in the map are skipped. */
   readonly unreachable?: Map<string, string>;
 }
 
-/** The fanout throws Refused if a node failed. */
+/** Creates a fanout that reports each node's result, and throws Refused if any node fails. */
 export const reporting =
   (context: PcsContext, { heading, success, failure, unreachable }: StepMessages = {}): Fanout =>
   async (nodes, task) => {
@@ -45,7 +45,7 @@ const TITLES = {
   set_corosync_conf: 'Copying corosync.conf to',
 } as const;
 
-/** One request to each node. These are safe to repeat, and are not undone. */
+/** A step that sends one request to each node. The requests are idempotent, and are not rolled back. */
 export const requestStep = (
   { pcs, request }: PcsdEngine,
   nodes: readonly string[],

@@ -41,9 +41,9 @@ export async function checkProperties(
   }
   const absent = [...changes.keys()].filter((name) => !wanted.has(name) && !configured.includes(name));
   if (absent.length > 0) {
-    const [those, they, are] = ['property', 'it', 'is'].map((word) => plural(absent, word));
+    const [noun, they, are] = ['property', 'it', 'is'].map((word) => plural(absent, word));
     reports.forceableError(
-      `Cannot remove ${those} ${listed(absent)}, ${they} ${are} not present in property set '${set}'`,
+      `Cannot remove ${noun} ${listed(absent)}, ${they} ${are} not present in property set '${set}'`,
     );
   }
   checkKnown(context, changes, wanted);

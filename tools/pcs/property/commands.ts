@@ -8,7 +8,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
-import { distinct, pairs } from '../cli/words.js';
+import { pairs, rejectDuplicates } from '../cli/words.js';
 import { exportedValues, warnOmitted } from '../editing/export.js';
 import { setData, setLines } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
@@ -21,7 +21,7 @@ import { definition } from './definition.js';
 import { OPTIONS, propertySet, propertySets, setProperties } from './edit.js';
 import { PROPERTIES, READ_ONLY } from './parameters.js';
 
-async function change(context: PcsContext, changes: ReadonlyMap<string, string>): Promise<void> {
+async function changeProperties(context: PcsContext, changes: ReadonlyMap<string, string>): Promise<void> {
   const workspace = await context.workspace();
   const set = propertySet(workspace.cib);
   const names = set?.elements('nvpair').map((pair) => pair.get('name') ?? '') ?? [];
@@ -48,7 +48,7 @@ const set: PcsCommand = {
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    await change(context, pairs(words));
+    await changeProperties(context, pairs(words));
   },
 };
 
@@ -58,8 +58,8 @@ const unset: PcsCommand = {
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    if (!context.has('force')) distinct(words);
-    await change(context, new Map(words.map((name) => [name, ''])));
+    if (!context.has('force')) rejectDuplicates(words);
+    await changeProperties(context, new Map(words.map((name) => [name, ''])));
   },
 };
 
@@ -67,10 +67,13 @@ const defaultsOf = (parameters: readonly ParameterData[]): [string, string][] =>
   parameters.flatMap((parameter) => (parameter.default === null ? [] : [[parameter.name, parameter.default]]));
 
 /** The named properties. Without names: the basic ones, or all if `advanced` is set. */
-const chosen = (names: readonly string[], advanced: boolean): readonly ParameterData[] =>
+const selectProperties = (names: readonly string[], advanced: boolean): readonly ParameterData[] =>
   PROPERTIES.filter((property) => (names.length > 0 ? names.includes(property.name) : advanced || !property.advanced));
 
-/** Other sets contribute their cluster options. The rest is agents' state, which belongs in its own set. */
+/**
+ * Commands that recreate the properties. Only known cluster options are exported from sets other than the main set:
+ * their remaining attributes are agent state, which must not move to the main set.
+ */
 function propertyCommands(cib: Element, reports: Reports): string[] {
   const main = propertySet(cib);
   const sets = propertySets(cib).map((element) => {
@@ -136,7 +139,7 @@ const config: PcsCommand = {
   },
 };
 
-/** @throws CommandLineError if one is not among the properties that were found */
+/** @throws CommandLineError if a name is missing from `found` */
 function checkFound(names: readonly string[], found: readonly string[], what: string): void {
   const missing = new Set(names.filter((name) => !found.includes(name)));
   if (missing.size === 0) return;
@@ -151,7 +154,7 @@ const defaults: PcsCommand = {
     if (words.length > 0 && context.has('full')) {
       throw new CommandLineError("cannot specify properties when using '--full'");
     }
-    const found = sortedPairs(defaultsOf(chosen(words, context.has('full'))));
+    const found = sortedPairs(defaultsOf(selectProperties(words, context.has('full'))));
     checkFound(
       words,
       found.map(([name]) => name),
@@ -172,7 +175,7 @@ const describe: PcsCommand = {
     if (context.value('output-format') === 'json' && (words.length > 0 || full)) {
       throw new CommandLineError('property filtering is not supported with --output-format=json');
     }
-    const found = [...chosen(words, full)].sort((a, b) => byCharacters(a.name, b.name));
+    const found = [...selectProperties(words, full)].sort((a, b) => byCharacters(a.name, b.name));
     checkFound(
       words,
       found.map(({ name }) => name),

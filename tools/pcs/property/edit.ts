@@ -11,7 +11,7 @@ export const OPTIONS = 'cib-bootstrap-options';
 export const propertySets = (cib: Element): Element[] =>
   cib.child('configuration')?.child('crm_config')?.elements('cluster_property_set') ?? [];
 
-/** The set that commands work on: the one that the cluster reads first. */
+/** The property set that commands edit, which is the set with the highest precedence. */
 export const propertySet = (cib: Element): Element | undefined =>
   propertySets(cib).find(({ id }) => id === OPTIONS) ?? propertySets(cib).find(isPlainSet);
 
@@ -24,9 +24,9 @@ export function setProperties(editor: ConfigurationEditor, values: Iterable<read
   const given = new Map(values);
   for (const [name, value] of given) {
     setValue(editor, set, name, value, shortLabel(name));
-    const other = otherNameOf(name);
-    const isSet = other !== undefined && set.elements('nvpair').some((pair) => pair.get('name') === other);
-    if (isSet && !given.has(other)) setValue(editor, set, other, value, shortLabel(other));
+    const alias = otherNameOf(name);
+    const isSet = alias !== undefined && set.elements('nvpair').some((pair) => pair.get('name') === alias);
+    if (isSet && !given.has(alias)) setValue(editor, set, alias, value, shortLabel(alias));
   }
   return [set.id ?? OPTIONS];
 }

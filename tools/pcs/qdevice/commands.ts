@@ -3,8 +3,11 @@ import { CommandLineError } from '../cli/errors.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
-/** Upstream's pcsd passes a certificate on standard input, in base64. @param field the route's form field for it */
-const certificate = (route: string, help: string, field?: string): PcsCommand => ({
+/**
+ * A command that upstream's pcsd calls, passing any certificate in base64 on standard input.
+ * @param field the form field that receives the certificate
+ */
+const certificateCommand = (route: string, help: string, field?: string): PcsCommand => ({
   help,
   hidden: true,
   options: field === 'certificate_request' ? ['name'] : [],
@@ -18,7 +21,7 @@ const certificate = (route: string, help: string, field?: string): PcsCommand =>
 
 export const QDEVICE: Noun = {
   commands: {
-    'sign-net-cert-request': certificate(
+    'sign-net-cert-request': certificateCommand(
       'qdevice_net_sign_node_certificate',
       'Sign the certificate request of a client cluster.',
       'certificate_request',
@@ -26,17 +29,20 @@ export const QDEVICE: Noun = {
     'net-client': {
       hidden: true,
       commands: {
-        setup: certificate(
+        setup: certificateCommand(
           'qdevice_net_client_init_certificate_storage',
           'Install the CA certificate of a quorum device.',
           'ca_certificate',
         ),
-        'import-certificate': certificate(
+        'import-certificate': certificateCommand(
           'qdevice_net_client_import_certificate',
           'Import a certificate signed by a quorum device.',
           'certificate',
         ),
-        destroy: certificate('qdevice_net_client_destroy', 'Delete the client certificates for a quorum device.'),
+        destroy: certificateCommand(
+          'qdevice_net_client_destroy',
+          'Delete the client certificates for a quorum device.',
+        ),
       },
     },
     setup: {

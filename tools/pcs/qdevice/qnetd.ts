@@ -18,12 +18,12 @@ const GROUP = 'coroqnetd';
 /** Exit status of corosync-qnetd-tool. */
 const EXIT_NOT_RUNNING = 3;
 
-const certificates = ({ env }: PcsContext): string =>
+const certificateDirectory = ({ env }: PcsContext): string =>
   placeOf(env, 'corosync_qdevice_net_server_certs_dir', NODE_PATHS.qnetd);
 
 /** Whether the NSS certificate database exists, in either format. */
 const isSetUp = (context: PcsContext): boolean =>
-  ['cert9.db', 'cert8.db'].some((name) => existsSync(join(certificates(context), name)));
+  ['cert9.db', 'cert8.db'].some((name) => existsSync(join(certificateDirectory(context), name)));
 
 /** @throws Refused if there is no such model */
 function checkModel(model: string | undefined, others: readonly string[]): void {
@@ -48,13 +48,13 @@ async function checkUnused(context: PcsContext): Promise<void> {
   context.reports.check();
 }
 
-const DONE = { start: 'started', stop: 'stopped', enable: 'enabled', disable: 'disabled' } as const;
+const PAST_TENSE = { start: 'started', stop: 'stopped', enable: 'enabled', disable: 'disabled' } as const;
 const PROGRESS: Readonly<Record<string, string>> = { start: 'Starting', stop: 'Stopping' };
 
-async function manage(context: PcsContext, verb: keyof typeof DONE): Promise<void> {
+async function controlService(context: PcsContext, verb: keyof typeof PAST_TENSE): Promise<void> {
   if (PROGRESS[verb]) context.reports.info(`${PROGRESS[verb]} quorum device...`);
   await localServices(context)[verb](undefined, SERVICE);
-  context.reports.info(`quorum device ${DONE[verb]}`);
+  context.reports.info(`quorum device ${PAST_TENSE[verb]}`);
 }
 
 /** `pcs qdevice setup model net` */
@@ -66,19 +66,19 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-certutil', '-i']);
   if (status !== 0) throw new Refused(`Unable to initialize quorum device 'net': ${joinOutputs(stderr, stdout)}`);
   // On Debian, only root can read the new database. Where this group does not exist, the server runs as root.
-  await localRunner(context).run(undefined, ['chgrp', '-R', GROUP, certificates(context)]);
+  await localRunner(context).run(undefined, ['chgrp', '-R', GROUP, certificateDirectory(context)]);
   context.reports.info("Quorum device 'net' initialized");
-  if (context.has('enable')) await manage(context, 'enable');
-  if (context.has('start')) await manage(context, 'start');
+  if (context.has('enable')) await controlService(context, 'enable');
+  if (context.has('start')) await controlService(context, 'start');
 }
 
 /** `pcs qdevice destroy`: also invalidates the certificates of all client clusters. */
 export async function destroy([model, ...others]: readonly string[], context: PcsContext): Promise<void> {
   checkModel(model, others);
   await checkUnused(context);
-  await manage(context, 'stop');
-  await manage(context, 'disable');
-  const path = certificates(context);
+  await controlService(context, 'stop');
+  await controlService(context, 'disable');
+  const path = certificateDirectory(context);
   try {
     rmSync(path, { recursive: true, force: true });
   } catch (error) {
@@ -92,21 +92,21 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   const [model, cluster, ...others] = words;
   checkModel(model, others);
   const verbose = context.has('full') ? ['-v'] : [];
-  const one = cluster === undefined ? [] : ['-c', cluster];
+  const clusterArgs = cluster === undefined ? [] : ['-c', cluster];
   const server = await queryServer(context, ['-s', ...verbose]);
-  const clusters = await queryServer(context, ['-l', ...verbose, ...one]);
+  const clusters = await queryServer(context, ['-l', ...verbose, ...clusterArgs]);
   if (server === undefined || clusters === undefined) throw new Refused("Quorum device 'net' is not running");
   return { text: () => [`${server}${clusters}`] };
 }
 
 /** `pcs qdevice start`, `stop`, `enable` and `disable` */
 export const service =
-  (verb: keyof typeof DONE) =>
+  (verb: keyof typeof PAST_TENSE) =>
   async ([model, ...others]: readonly string[], context: PcsContext): Promise<void> => {
     checkModel(model, others);
     if (verb === 'start' && !isSetUp(context)) throw new Refused("Quorum device 'net' has not been initialized yet");
     if (verb === 'stop') await checkUnused(context);
-    await manage(context, verb);
+    await controlService(context, verb);
   };
 
 /** `pcs qdevice kill`: for a server that does not stop. */

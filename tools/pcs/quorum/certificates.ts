@@ -14,19 +14,19 @@ import { reporting } from '../pcsd/steps.js';
 
 /** A cluster and its quorum device authenticate with certificates that the device signs. */
 
-/** @param nodes include this host */
+/** @param nodes the target nodes, including the local host */
 export const exchangeStep = async (engine: PcsdEngine, nodes: readonly string[], device: string, cluster: string) =>
   certificateStep(engine.hosts, accessTo(await localHost(engine.pcs)), nodes, device, cluster);
 
-/** This host goes last, because a second run detects from its certificates that the removal is unfinished. */
+/** Deletes the local certificates last, because a retry uses their presence to detect an unfinished removal. */
 export const deletionStep = ({ pcs, hosts, context }: PcsdEngine, nodes: readonly string[]): Step => ({
   name: 'qdevice',
   title: `Removing the quorum device's certificates from ${nodes.join(', ')}`,
   isIrreversible: true,
   async run() {
     pcs.reports.info('Removing qdevice certificates from nodes...');
-    for (const isOwn of [false, true]) {
-      const group = nodes.filter((node) => (node === context.host) === isOwn);
+    for (const isLocal of [false, true]) {
+      const group = nodes.filter((node) => (node === context.host) === isLocal);
       await reporting(pcs, { success: 'Succeeded' })(group, (node) => hosts.certificate(node, 'delete'));
     }
   },
@@ -37,7 +37,7 @@ export const hasOwnCertificates = async (context: PcsContext): Promise<boolean> 
 
 const EXPECTED = 'Expected arguments: <qnetd_host> <cluster_name>';
 
-function argumentsIn(words: readonly string[]): readonly [string, string] {
+function parseArguments(words: readonly string[]): readonly [string, string] {
   const [device, cluster] = words;
   if (!device || !cluster || words.length > 2) throw new CommandLineError(EXPECTED);
   return [device, cluster];
@@ -48,7 +48,7 @@ export const setUpLocalCertificates: PcsCommand = {
   help: 'Set up quorum device certificates on the local node only.',
   hidden: true,
   async run(words, context) {
-    const [device, cluster] = argumentsIn(words);
+    const [device, cluster] = parseArguments(words);
     checkKnown(context, [device]);
     const targets = { nodes: [hostname()], isDirect: true, takesLock: false };
     await changeHosts(context, 'qdevice', targets, async (engine) => [
@@ -62,7 +62,7 @@ export const checkLocalCertificates: PcsCommand = {
   help: 'Check whether this node has the certificates for a quorum device.',
   hidden: true,
   async run(words, context): Promise<Answer> {
-    const [device, cluster] = argumentsIn(words);
+    const [device, cluster] = parseArguments(words);
     const answers = await requestOrReport(context, [device], 'qdevice_net_get_ca_certificate');
     context.reports.check();
     const authority = Buffer.from(answers.get(device) ?? '', 'base64');
@@ -71,7 +71,7 @@ export const checkLocalCertificates: PcsCommand = {
   },
 };
 
-/** @param authority the device's own certificate */
+/** @param authority the quorum device's CA certificate */
 async function hasCertificate(context: PcsContext, authority: Buffer, cluster: string): Promise<boolean> {
   const host = await localHost(context);
   if (!host.read(`${PATHS.qdevice}/qnetd-cacert.crt`)?.equals(authority)) return false;

@@ -21,7 +21,7 @@ import { breakTies } from './tie-breaker.js';
 const KEYWORDS = ['model', 'heuristics'];
 
 /** Groups words by keyword, with leading words under `''`. @throws CommandLineError for a repeated or empty group */
-function grouped(words: readonly string[]): (keyword: string) => readonly string[] {
+function groupArguments(words: readonly string[]): (keyword: string) => readonly string[] {
   const found = byKeyword(words, KEYWORDS);
   for (const keyword of KEYWORDS) {
     const groups = found.get(keyword);
@@ -31,14 +31,18 @@ function grouped(words: readonly string[]): (keyword: string) => readonly string
   return (keyword) => found.get(keyword)?.flat() ?? [];
 }
 
-function optionsIn(generic: readonly string[], model: readonly string[], heuristics: readonly string[]): DeviceOptions {
+function parseDeviceOptions(
+  generic: readonly string[],
+  model: readonly string[],
+  heuristics: readonly string[],
+): DeviceOptions {
   const options = { generic: pairs(generic), model: pairs(model), heuristics: pairs(heuristics) };
   if (options.generic.has('model')) throw new CommandLineError('Model cannot be specified in generic options');
   return options;
 }
 
 /** @throws Refused if the cluster has no quorum device */
-function modelOf(root: Section): string {
+function requireModel(root: Section): string {
   const model = deviceModel(root);
   if (model === undefined) throw new Refused('no quorum device is defined in this cluster');
   return model;
@@ -46,10 +50,10 @@ function modelOf(root: Section): string {
 
 /** `pcs quorum device add` */
 export async function addDeviceCommand(words: readonly string[], context: PcsContext): Promise<void> {
-  const group = grouped(words);
+  const group = groupArguments(words);
   const [model, ...rest] = group('model');
   if (model === undefined || model.includes('=')) throw new CommandLineError();
-  const options = optionsIn(group(''), rest, group('heuristics'));
+  const options = parseDeviceOptions(group(''), rest, group('heuristics'));
   const root = readCorosync(context);
   if (deviceModel(root) !== undefined) {
     if (!(await isUnfinished(context, model, options))) throw new Refused('quorum device is already defined');
@@ -62,7 +66,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   checkDevice(context, root, model, options, false);
   context.reports.check();
   const stopped = addDevice(root, model, options);
-  warnOfIdleHeuristics(context, root);
+  warnIfNoHeuristicCommands(context, root);
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root, stopped);
   const servers = model === 'net' ? [options.model.get('host') ?? ''] : [];
@@ -87,13 +91,13 @@ async function isUnfinished(context: PcsContext, model: string, options: DeviceO
 /** `pcs quorum device update` */
 export async function updateDeviceCommand(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError();
-  const group = grouped(words);
-  const options = optionsIn(group(''), group('model'), group('heuristics'));
+  const group = groupArguments(words);
+  const options = parseDeviceOptions(group(''), group('model'), group('heuristics'));
   const root = readCorosync(context);
-  checkDevice(context, root, modelOf(root), options, true);
+  checkDevice(context, root, requireModel(root), options, true);
   context.reports.check();
   updateDevice(root, options);
-  warnOfIdleHeuristics(context, root);
+  warnIfNoHeuristicCommands(context, root);
   await saveCorosync(context, root, { device: true });
 }
 
@@ -105,7 +109,7 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
     deviceModel(root) === undefined &&
     ((await ifReachable(hasDeviceAnywhere(pcsdEngine(context), knownNodes(context, root)))) ||
       (await hasOwnCertificates(context)));
-  const model = isResumed ? 'net' : modelOf(root);
+  const model = isResumed ? 'net' : requireModel(root);
   removeDevice(root);
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root);
@@ -123,7 +127,7 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
 export async function removeHeuristicsCommand(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const root = readCorosync(context);
-  modelOf(root);
+  requireModel(root);
   removeHeuristics(root);
   await saveCorosync(context, root, { device: true });
 }
@@ -141,15 +145,15 @@ function checkDevice(
   { reports }: PcsContext,
   root: Section,
   model: string,
-  { generic, model: own, heuristics }: DeviceOptions,
+  { generic, model: modelOptions, heuristics }: DeviceOptions,
   removable: boolean,
 ): void {
   const policy = { forceable: true, removable };
   if (model === 'net') {
     const nodes = membersOf(root).flatMap(({ id }) => id ?? []);
-    checkGroup(reports, own, deviceNet(nodes), { ...policy, required: ['algorithm', 'host'], lenient: true });
+    checkGroup(reports, modelOptions, deviceNet(nodes), { ...policy, required: ['algorithm', 'host'], lenient: true });
   }
-  checkCharacters(reports, own, 'quorum device model');
+  checkCharacters(reports, modelOptions, 'quorum device model');
   checkGroup(reports, generic, DEVICE, policy);
   checkCharacters(reports, heuristics, 'heuristics');
   const isProgram = ([name]: readonly [string, string]): boolean => name.startsWith('exec_');
@@ -163,7 +167,7 @@ function checkDevice(
   }
 }
 
-function warnOfIdleHeuristics({ reports }: PcsContext, root: Section): void {
+function warnIfNoHeuristicCommands({ reports }: PcsContext, root: Section): void {
   const heuristics = deviceOf(root)?.heuristics ?? new Map<string, string>();
   const hasProgram = [...heuristics].some(([name, value]) => value !== '' && /^exec_[-_/a-zA-Z0-9]+$/.test(name));
   if (!hasProgram && ['on', 'sync'].includes(heuristics.get('mode') ?? '')) {

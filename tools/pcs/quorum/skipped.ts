@@ -25,7 +25,8 @@ export async function checkSkipped(engine: PcsdEngine, reachable: readonly strin
   const mayHaveQuorum = 2 * totalVotes(absent) >= totalVotes(votes.nodes) || hasQuorum(votes, skipped);
   // With two_node, both sides of a split have quorum.
   const hasSoleQuorum = views.some(({ isQuorate, isTwoNode }) => isQuorate && !isTwoNode);
-  // The skipped nodes can get the quorum device's vote, which excludes the others only while these need it too.
+  // The skipped nodes could win the quorum device's vote. That is safe only if the reachable nodes also need this vote
+  // for quorum.
   const allowsTwoQuorums =
     planned &&
     votes.device > 0 &&

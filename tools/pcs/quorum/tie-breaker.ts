@@ -11,8 +11,9 @@ export const allowsTie = (root: Section): boolean => totalVotes(root) % 2 === 0 
 export const lacksTieBreaker = (root: Section): boolean => quorumOption(root, 'auto_tie_breaker') !== '1';
 
 /**
- * With diskless SBD, a tie resets both sides. Corosync reads `auto_tie_breaker` only when it starts, so a running
- * cluster is left to the guard. @param root the planned corosync.conf, which this edits
+ * Enables `auto_tie_breaker` for diskless SBD, where a tie would reset both partitions. Corosync reads the option only
+ * at startup, so for a running cluster this only warns, and the operation's safety check decides.
+ * @param root the planned corosync.conf, edited in place
  */
 export async function breakTies(engine: HostEngine, root: Section, members: readonly string[]): Promise<void> {
   if (!allowsTie(root) || !lacksTieBreaker(root)) return;

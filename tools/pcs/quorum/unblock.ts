@@ -16,16 +16,17 @@ import { runTool } from '../system/tool.js';
 export async function unblock(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const { reports } = context;
-  const waits = await runTool(context, 'corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
-  const isUnknown = waits.status === 1 && `${waits.output}${waits.errorOutput}`.includes('CS_ERR_NOT_EXIST');
-  if (isUnknown || (waits.status === 0 && waits.output.split('=').at(-1)?.trim() !== '1')) {
+  const waitStatus = await runTool(context, 'corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
+  const isUnknown =
+    waitStatus.status === 1 && `${waitStatus.output}${waitStatus.errorOutput}`.includes('CS_ERR_NOT_EXIST');
+  if (isUnknown || (waitStatus.status === 0 && waitStatus.output.split('=').at(-1)?.trim() !== '1')) {
     const { output } = await runTool(context, 'corosync-quorumtool', ['-s']);
     const advice = /^Quorate: +No/m.test(output)
       ? "\nIf the missing nodes are powered off, lower the expected votes with 'pcs quorum expected-votes'"
       : '';
     throw new Refused(`cluster is not waiting for nodes to establish quorum${advice}`);
   }
-  if (waits.status !== 0) throw new Refused('unable to check quorum status');
+  if (waitStatus.status !== 0) throw new Refused('unable to check quorum status');
   const missing = await missingNodes(context);
   if (missing.length === 0) throw new Refused('no unjoined nodes found');
   requireYes(
@@ -66,8 +67,8 @@ async function triggerTransition(context: PcsContext): Promise<void> {
       ?.elements('nvpair')
       .find((pair) => pair.get('name') === name)
       ?.get('value') ?? '';
-  const other = ['false', 'off', 'no', 'n', '0'].includes(before.toLowerCase()) ? 'true' : 'false';
-  for (const value of [other, before]) {
+  const toggled = ['false', 'off', 'no', 'n', '0'].includes(before.toLowerCase()) ? 'true' : 'false';
+  for (const value of [toggled, before]) {
     const workspace = await context.workspace();
     workspace.edit((editor) => setProperties(editor, new Map([[name, value]])));
     // The CIB manager may not have been notified of quorum yet.

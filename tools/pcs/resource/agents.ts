@@ -73,8 +73,8 @@ export const listCommand: PcsCommand = {
 /** The output of `describe`. */
 export function agentLines(agent: Agent, full: boolean): string[] {
   const name = isStonith(agent.name) ? agent.name.type : agent.fullName;
-  const shown = agent.parameters.filter(({ advanced, deprecated }) => full || !(advanced || deprecated));
-  const parameters = shown.flatMap((parameter) => parameterLines(parameterData(agent, parameter)));
+  const visible = agent.parameters.filter(({ advanced, deprecated }) => full || !(advanced || deprecated));
+  const parameters = visible.flatMap((parameter) => parameterLines(parameterData(agent, parameter)));
   const title = isStonith(agent.name) ? 'Stonith options:' : 'Resource options:';
   return [
     agent.short === '' ? name : `${name} - ${agent.short.replaceAll('\n', ' ')}`,

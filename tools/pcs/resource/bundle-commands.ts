@@ -27,7 +27,7 @@ type Pairs = ReadonlyMap<string, string>;
 
 const KEYWORDS = ['meta', 'container', 'network', 'port-map', 'storage-map'];
 
-function groupsIn(words: readonly string[]): Groups {
+function groupArguments(words: readonly string[]): Groups {
   const groups = byKeyword(words, KEYWORDS, false);
   for (const keyword of KEYWORDS) {
     const given = groups.get(keyword);
@@ -38,21 +38,21 @@ function groupsIn(words: readonly string[]): Groups {
   return groups;
 }
 
-const flat = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
+const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 const each = (groups: Groups, keyword: string): Pairs[] => (groups.get(keyword) ?? []).map(pairs);
 
 /** Parse the arguments of `bundle create` and `bundle reset`. */
 function parseBundle(words: readonly string[]) {
-  const groups = groupsIn(words);
-  const container = flat(groups, 'container');
+  const groups = groupArguments(words);
+  const container = argsAfter(groups, 'container');
   const type = container[0] !== undefined && !container[0].includes('=') ? container.shift() : undefined;
   return {
     type,
     container: pairs(container),
-    network: pairs(flat(groups, 'network')),
+    network: pairs(argsAfter(groups, 'network')),
     ports: each(groups, 'port-map'),
     storage: each(groups, 'storage-map'),
-    meta: pairs(flat(groups, 'meta')),
+    meta: pairs(argsAfter(groups, 'meta')),
     removed: [],
   };
 }
@@ -86,7 +86,7 @@ async function create([id, ...words]: readonly string[], context: PcsContext): P
   await wait.done([id], !isStopped(context, definition.meta));
 }
 
-function bundleIn(cib: Element, id: string): Element {
+function requireBundle(cib: Element, id: string): Element {
   const found = findElement(cib, id);
   const resources = cib.child('configuration')?.child('resources') as Element;
   if (found?.name !== 'bundle') throw new Refused(searchProblem(cib, id, resources, 'bundle'));
@@ -102,7 +102,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
   const workspace = await context.workspace();
   const { reports } = context;
   workspace.edit((editor) => {
-    const bundle = bundleIn(editor.cib, id);
+    const bundle = requireBundle(editor.cib, id);
     const container = containerOf(bundle);
     if (!container) reports.error(unsupportedContainer(bundle));
     reports.check();
@@ -157,16 +157,16 @@ function mappingChange(groups: Groups, keyword: string): { readonly added: Pairs
 
 async function update([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
-  const groups = groupsIn(words);
+  const groups = groupArguments(words);
   const [ports, storage] = [mappingChange(groups, 'port-map'), mappingChange(groups, 'storage-map')];
-  const container = pairs(flat(groups, 'container'));
-  const network = pairs(flat(groups, 'network'));
-  const meta = pairs(flat(groups, 'meta'));
+  const container = pairs(argsAfter(groups, 'container'));
+  const network = pairs(argsAfter(groups, 'network'));
+  const meta = pairs(argsAfter(groups, 'meta'));
   const wait = prepareWait(context);
   wait.check();
   const workspace = await context.workspace();
   const { cib } = workspace;
-  const bundle = bundleIn(cib, id);
+  const bundle = requireBundle(cib, id);
   checkContainerChange(context, bundle, container);
   checkNetwork(context, network, bundle);
   const mappings = new MappingCheck(context, cib);
@@ -177,7 +177,7 @@ async function update([id, ...words]: readonly string[], context: PcsContext): P
   warnUnchecked(context.reports, meta, 'bundle');
   context.reports.check();
   workspace.edit((editor) => {
-    const element = bundleIn(editor.cib, id);
+    const element = requireBundle(editor.cib, id);
     const removed = [...ports.removed, ...storage.removed];
     changeBundle(editor, element, { container, network, ports: ports.added, storage: storage.added, removed });
     setValues(editor, element, 'meta_attributes', meta, 'first');

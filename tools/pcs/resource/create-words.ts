@@ -14,7 +14,7 @@ export interface Creation {
 }
 
 type Groups = ReadonlyMap<string, string[][]>;
-const flat = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
+const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 
 const CLONES = ['clone', 'promotable'] as const;
 const FUTURE = 'Specify --future to switch to the future behavior.';
@@ -27,8 +27,8 @@ export function parsePrimitive(words: readonly string[], more: readonly Groups[]
   const own = byKeyword(words, ['op', 'meta']);
   const all = [own, ...more];
   return {
-    parameters: pairs(flat(own, '')),
-    meta: pairs(all.flatMap((groups) => flat(groups, 'meta'))),
+    parameters: pairs(argsAfter(own, '')),
+    meta: pairs(all.flatMap((groups) => argsAfter(groups, 'meta'))),
     operations: parseOperations(all.flatMap((groups) => groups.get('op') ?? [])),
   };
 }
@@ -57,8 +57,8 @@ export function parseCreation(words: readonly string[], context: PcsContext): Cr
   const future = context.has('future');
   const top = byKeyword(words, [...CLONES, 'bundle', ...(future ? ['group'] : [])]);
   if (future) {
-    const twice = [...top].find(([, groups]) => groups.length > 1)?.[0];
-    if (twice !== undefined) throw new CommandLineError(`'${twice}' cannot be used more than once`);
+    const repeatedKeyword = [...top].find(([, groups]) => groups.length > 1)?.[0];
+    if (repeatedKeyword !== undefined) throw new CommandLineError(`'${repeatedKeyword}' cannot be used more than once`);
   }
   const creation = future ? parseFutureSyntax(top) : parseDefaultSyntax(top, context);
   const { group, clone, bundle } = creation;
@@ -78,8 +78,8 @@ export function parseCreation(words: readonly string[], context: PcsContext): Cr
 
 /** The syntax of --future: each keyword has its own options. */
 function parseFutureSyntax(top: Groups): Creation {
-  const primitive = parsePrimitive(flat(top, ''));
-  const refuse = (keyword: string, groups: Groups, kinds: readonly string[]): void => {
+  const primitive = parsePrimitive(argsAfter(top, ''));
+  const rejectKeywords = (keyword: string, groups: Groups, kinds: readonly string[]): void => {
     for (const kind of kinds) {
       if (!groups.has(kind)) continue;
       const what = kind === 'op' ? 'op settings' : 'meta options';
@@ -88,35 +88,35 @@ function parseFutureSyntax(top: Groups): Creation {
   };
   let creation = primitive;
   if (top.has('group')) {
-    const groups = byKeyword(flat(top, 'group'), ['before', 'after', 'op', 'meta']);
-    refuse('group', groups, ['meta', 'op']);
-    const [id, ...others] = flat(groups, '');
+    const groups = byKeyword(argsAfter(top, 'group'), ['before', 'after', 'op', 'meta']);
+    rejectKeywords('group', groups, ['meta', 'op']);
+    const [id, ...others] = argsAfter(groups, '');
     if (id === undefined || others.length > 0) {
       throw new CommandLineError("You have to specify exactly one group after 'group'");
     }
     const [after, before] = ['after', 'before'].map((where) => {
-      if (groups.has(where) && flat(groups, where).length !== 1) {
+      if (groups.has(where) && argsAfter(groups, where).length !== 1) {
         throw new CommandLineError(`You have to specify exactly one resource after '${where}'`);
       }
-      return flat(groups, where)[0];
+      return argsAfter(groups, where)[0];
     });
     creation = { ...creation, group: { id, after, before } };
   }
   for (const keyword of CLONES) {
     if (!top.has(keyword)) continue;
-    const groups = byKeyword(flat(top, keyword), ['op', 'meta']);
+    const groups = byKeyword(argsAfter(top, keyword), ['op', 'meta']);
     const { id, options } = cloneId(groups);
     if (options.length > 0) {
       throw new CommandLineError(
         `Specifying instance attributes for a ${keyword} is not supported. Use 'meta' after '${keyword}' if you want to specify meta attributes.`,
       );
     }
-    refuse(keyword, groups, ['op']);
-    creation = { ...creation, clone: { id, meta: pairs(flat(groups, 'meta')) } };
+    rejectKeywords(keyword, groups, ['op']);
+    creation = { ...creation, clone: { id, meta: pairs(argsAfter(groups, 'meta')) } };
   }
   if (!top.has('bundle')) return creation;
-  const groups = byKeyword(flat(top, 'bundle'), ['op', 'meta']);
-  refuse('bundle', groups, ['meta', 'op']);
+  const groups = byKeyword(argsAfter(top, 'bundle'), ['op', 'meta']);
+  rejectKeywords('bundle', groups, ['meta', 'op']);
   return { ...creation, bundle: bundleId(groups) };
 }
 
@@ -127,7 +127,7 @@ function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
   let clone: Creation['clone'];
   for (const keyword of CLONES) {
     if (!top.has(keyword)) continue;
-    const groups = byKeyword(flat(top, keyword), ['op', 'meta']);
+    const groups = byKeyword(argsAfter(top, keyword), ['op', 'meta']);
     const { id, options } = cloneId(groups);
     if (options.length > 0) {
       context.reports.deprecation(
@@ -149,7 +149,7 @@ function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
   }
   let bundle: string | undefined;
   if (top.has('bundle')) {
-    const groups = byKeyword(flat(top, 'bundle'), ['op', 'meta']);
+    const groups = byKeyword(argsAfter(top, 'bundle'), ['op', 'meta']);
     for (const [keyword, what, these] of [
       ['meta', 'meta options', 'meta options'],
       ['op', 'operations', 'operations'],
@@ -162,7 +162,7 @@ function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
     more.push(groups);
     bundle = bundleId(groups);
   }
-  const primitive = parsePrimitive(flat(top, ''), more);
+  const primitive = parsePrimitive(argsAfter(top, ''), more);
   return { ...primitive, ...(group ? { group } : {}), ...(clone ? { clone } : {}), ...(bundle ? { bundle } : {}) };
 }
 
@@ -186,14 +186,14 @@ function groupOption(context: PcsContext): Creation['group'] {
 
 /** The first word after `clone` is its id, unless it is an option. */
 function cloneId(groups: Groups): { readonly id: string | undefined; readonly options: string[] } {
-  const [first, ...rest] = flat(groups, '');
+  const [first, ...rest] = argsAfter(groups, '');
   return first === undefined || first.includes('=')
-    ? { id: undefined, options: flat(groups, '') }
+    ? { id: undefined, options: argsAfter(groups, '') }
     : { id: first, options: rest };
 }
 
 function bundleId(groups: Groups): string {
-  const [id, ...others] = flat(groups, '');
+  const [id, ...others] = argsAfter(groups, '');
   if (id === undefined || others.length > 0) throw new CommandLineError('you have to specify exactly one bundle');
   return id;
 }

@@ -36,7 +36,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   reports.check();
   if (creation.clone) checkCloneable(context, agent, creation.clone.meta);
   wait.check();
-  const workspace = await schemaFor(context, creation);
+  const workspace = await openWithRequiredSchema(context, creation);
   const { cib } = workspace;
   await checkRemote(context, cib, id, agent, creation);
   if (creation.clone) checkCloneId(context, cib, creation.clone);
@@ -67,7 +67,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   await wait.done([id], !isStopped);
 }
 
-async function schemaFor(context: PcsContext, { operations }: Creation) {
+async function openWithRequiredSchema(context: PcsContext, { operations }: Creation) {
   const workspace = await context.workspace();
   const demotes = operations.some((operation) => operation.get('on-fail') === 'demote');
   return demotes ? withSchema(workspace, '3.4', context.reports) : workspace;
@@ -122,10 +122,10 @@ function putIntoBundle({ reports }: PcsContext, resources: Element, id: string, 
   if (!network?.get('control-port') && !network?.get('ip-range-start'))
     reports.forceableError(inaccessibleInBundle(id, element));
   reports.check();
-  const inside = bundle.child('primitive')?.id;
-  if (inside !== undefined) {
+  const memberId = bundle.child('primitive')?.id;
+  if (memberId !== undefined) {
     throw new Refused(
-      `bundle '${id}' already contains resource '${inside}', a bundle may contain at most one resource`,
+      `bundle '${id}' already contains resource '${memberId}', a bundle may contain at most one resource`,
     );
   }
   bundle.append(element);

@@ -183,7 +183,7 @@ function monitorsOf(primitive: Element): Element[] {
   return [...own, ...inherited.filter((op) => !overridden.has(overrideKey(op)))];
 }
 
-/** Make a primitive's monitors its own, so that changing them affects no other resource. */
+/** Give a primitive its own copy of shared monitors, so that changing them affects no other resource. */
 function unshareMonitors({ reports }: PcsContext, editor: ConfigurationEditor, primitive: Element): void {
   const operations = ownOperations(editor, primitive, 'monitor', (text) => reports.info(text));
   if (monitorsIn(operations).every(({ id }) => id !== undefined)) return;

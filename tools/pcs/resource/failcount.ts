@@ -16,7 +16,7 @@ interface Failure {
 }
 
 /** Read fail counts from node attributes such as `fail-count-a#monitor_10000`. */
-function failuresIn(status: Element | undefined): Failure[] {
+function readFailCounts(status: Element | undefined): Failure[] {
   return (status?.elements('node_state') ?? []).flatMap((state) => {
     const sets = state.child('transient_attributes')?.elements('instance_attributes') ?? [];
     return sets
@@ -36,7 +36,7 @@ function failuresIn(status: Element | undefined): Failure[] {
 }
 
 /** Group by key, sorted by key. */
-function grouped<T>(items: readonly T[], key: (item: T) => string): [string, T[]][] {
+function groupBy<T>(items: readonly T[], key: (item: T) => string): [string, T[]][] {
   const groups = new Map<string, T[]>();
   for (const item of items) groups.set(key(item), [...(groups.get(key(item)) ?? []), item]);
   return [...groups].sort(([a], [b]) => byCharacters(a, b));
@@ -64,7 +64,7 @@ export const failcount: PcsCommand = {
       throw new Refused(`'${interval}' is not a valid interval value, use ${TIMES}`);
     }
     const { output } = await (await context.cib()).call({ operation: 'query', section: 'status' });
-    const found = failuresIn(output).filter(
+    const found = readFailCounts(output).filter(
       (failure) =>
         (id === undefined || failure.resource === id) &&
         (node === undefined || failure.node === node) &&
@@ -80,16 +80,16 @@ export const failcount: PcsCommand = {
         ...(node ? [`on node '${node}'`] : []),
       ].join(' ');
     if (found.length === 0) return { text: () => [headline('No failcounts', id)] };
-    const ofNode = ([name, failures]: [string, Failure[]]): string[] => {
+    const nodeLines = ([name, failures]: [string, Failure[]]): string[] => {
       if (!context.has('full')) return [`  ${name}: ${total(failures)}`];
-      const each = grouped(failures, (failure) => `${failure.operation} ${failure.interval}ms`);
+      const each = groupBy(failures, (failure) => `${failure.operation} ${failure.interval}ms`);
       return [`  ${name}:`, ...each.map(([label, entries]) => `    ${label}: ${total(entries)}`)];
     };
     return {
       text: () =>
-        grouped(found, ({ resource }) => resource).flatMap(([resource, failures]) => [
+        groupBy(found, ({ resource }) => resource).flatMap(([resource, failures]) => [
           headline('Failcounts', resource),
-          ...grouped(failures, (failure) => failure.node).flatMap(ofNode),
+          ...groupBy(failures, (failure) => failure.node).flatMap(nodeLines),
         ]),
     };
   },

@@ -23,7 +23,7 @@ export function resourcesBy(find: Finder, ids: readonly string[]): Element[] {
   return [...seen].filter(({ name }) => RESOURCES.has(name));
 }
 
-/** Like `findResources`, but reports the other ids. */
+/** Like `findResources`, but reports an error for each id that is not a resource or tag. */
 export function namedResources({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
   const find = finderIn(cib);
   for (const id of ids) {
@@ -45,7 +45,7 @@ export const containerOf = ({ parent }: Element): Element | undefined =>
 export const isClone = ({ name }: Element): boolean => name === 'clone' || name === 'master';
 
 /**
- * Fence devices have commands of their own. As in pcs, one that uses a template is accepted.
+ * Rejects fence devices, which have their own commands. As in pcs, a device defined through a template is accepted.
  * @param instead the command to suggest
  * @throws Refused if an id names a fence device
  */

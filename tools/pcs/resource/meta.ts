@@ -30,11 +30,13 @@ const KNOWN: Readonly<Record<Kind, readonly string[]>> = {
 
 /** Warn of meta-attributes that the cluster ignores. Empty values are removals, and are not checked. */
 export function checkMeta(reports: Reports, meta: ReadonlyMap<string, string>, kind: Kind): void {
-  const others = [...meta].filter(([name, value]) => value !== '' && !KNOWN[kind].includes(name)).map(([name]) => name);
-  if (others.length === 0) return;
-  const [attribute, has] = [plural(others, 'attribute'), plural(others, 'has')];
+  const unknown = [...meta]
+    .filter(([name, value]) => value !== '' && !KNOWN[kind].includes(name))
+    .map(([name]) => name);
+  if (unknown.length === 0) return;
+  const [attribute, has] = [plural(unknown, 'attribute'), plural(unknown, 'has')];
   reports.warning(
-    `${kind.charAt(0).toUpperCase()}${kind.slice(1)} meta ${attribute} ${listed(others)} ${has} no effect on cluster resource handling, meta attributes with effect: ${listed(KNOWN[kind])}`,
+    `${kind.charAt(0).toUpperCase()}${kind.slice(1)} meta ${attribute} ${listed(unknown)} ${has} no effect on cluster resource handling, meta attributes with effect: ${listed(KNOWN[kind])}`,
   );
 }
 

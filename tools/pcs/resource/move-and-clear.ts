@@ -24,7 +24,7 @@ import { reportGoals, waitSeconds, waitUntilIdle } from '../cli/wait.js';
 import { listed, plural } from '../output/text.js';
 import { constraintLeft, refuseRelocation } from './move-messages.js';
 
-/** @throws Refused; before the first write, with nothing changed */
+/** @throws Refused on failure. If a check or the simulation fails, the CIB is unchanged. */
 export async function moveAndClear(context: PcsContext, id: string, node: string | undefined): Promise<void> {
   const { reports, world } = context;
   const [client, seconds] = [await context.cib(), waitSeconds(context)];
@@ -46,7 +46,7 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   });
   const moved = await currentState(client, world.now());
   if (missedGoal(moved.cluster, goal) !== undefined) {
-    // Unlike a clear, this also restores the constraints that the move replaced.
+    // Roll back instead of clearing, to also restore the constraints that the move replaced.
     await commit(client, { base: constrained, cib: state.cib });
     reports.error(notMoved(id));
   } else if (await staysWhenCleared(context, goal, moved)) {
@@ -87,7 +87,7 @@ async function staysWhenCleared(context: PcsContext, goal: MoveGoal, moved: Stat
   if (context.has('strict')) {
     if ((await othersAffected(context, moved, cib, goal.id)).length > 0) return false;
   } else if (goal.before.promoted.length > 0) {
-    // Agents change their promotion scores after a switchover, so only the outcome tells whether a primary stays.
+    // Agents change promotion scores after a switchover, so a simulation cannot predict whether the primary stays.
     return true;
   }
   const { cluster } = await foresee(await context.cib(), cib, now.getTime());

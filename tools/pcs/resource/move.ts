@@ -20,7 +20,7 @@ interface Target {
 }
 
 /** `<resource id> [<node>] [lifetime=<lifetime>]` */
-function targetIn(words: readonly string[], action: Action): Target {
+function parseTarget(words: readonly string[], action: Action): Target {
   const [id, ...rest] = words;
   if (id === undefined) throw new CommandLineError(`must specify a resource to ${action}`);
   const lifetimes = rest.filter((word) => word.startsWith('lifetime='));
@@ -114,12 +114,12 @@ async function applyRelocation(
   return before;
 }
 
-const byConstraint = (action: Action, syntax: string, help: string): PcsCommand => ({
+const constraintCommand = (action: Action, syntax: string, help: string): PcsCommand => ({
   syntax,
   help,
   options: ['f', 'promoted', 'wait', ...(action === 'clear' ? (['expired'] as const) : [])],
   async run(words, context) {
-    const target = targetIn(words, action);
+    const target = parseTarget(words, action);
     if (action === 'clear' && target.lifetime !== undefined) throw new CommandLineError();
     const wait = prepareWait(context);
     wait.check();
@@ -136,18 +136,18 @@ const byConstraint = (action: Action, syntax: string, help: string): PcsCommand 
 
 const MOVE_SYNTAX = '<resource id> [destination node] [--promoted] [lifetime=<lifetime>]';
 
-export const moveWithConstraint = byConstraint(
+export const moveWithConstraint = constraintCommand(
   'move',
   MOVE_SYNTAX,
   'Move a resource to a node, or off its current node, with a location constraint that lasts until it is cleared ' +
     'or expires.',
 );
-export const ban = byConstraint(
+export const ban = constraintCommand(
   'ban',
   '<resource id> [node] [--promoted] [lifetime=<lifetime>]',
   'Ban a resource from a node (default: its current node).',
 );
-export const clear = byConstraint(
+export const clear = constraintCommand(
   'clear',
   '<resource id> [node] [--promoted] [--expired]',
   'Clear the move and ban constraints of a resource.',

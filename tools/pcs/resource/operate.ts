@@ -50,10 +50,10 @@ export const restart: PcsCommand = {
     }
     reports.check();
     const name = resource?.id ?? id;
-    const place = [...(node === undefined ? [] : ['--node', node]), ...(timeout ? ['--timeout', timeout] : [])];
+    const extraArgs = [...(node === undefined ? [] : ['--node', node]), ...(timeout ? ['--timeout', timeout] : [])];
     const text = await runCrmResource(
       context,
-      ['--restart', '--resource', name, ...place],
+      ['--restart', '--resource', name, ...extraArgs],
       `Unable to restart resource '${name}':`,
     );
     for (const [, warning = ''] of text.matchAll(/^warning: (.*)/gm)) reports.warning(warning);
@@ -62,7 +62,7 @@ export const restart: PcsCommand = {
 };
 
 /** `[<resource id>] [node=<node>] …` */
-function filterIn(words: readonly string[], names: readonly string[]) {
+function parseFilter(words: readonly string[], names: readonly string[]) {
   const [first] = words;
   const id = first !== undefined && !first.includes('=') ? first : undefined;
   const options = pairsOf(id === undefined ? words : words.slice(1), names);
@@ -79,7 +79,7 @@ export const cleanup: PcsCommand = {
     '--strict is given.',
   options: ['strict'],
   async run(words, context) {
-    const { id, args } = filterIn(words, ['node', 'operation', 'interval']);
+    const { id, args } = parseFilter(words, ['node', 'operation', 'interval']);
     const what = id === undefined ? 'resources' : `resource: ${id}`;
     const strict = context.has('strict') ? ['--force'] : [];
     context.reports.info(
@@ -88,7 +88,7 @@ export const cleanup: PcsCommand = {
   },
 };
 
-/** More operations than this slow a cluster down. */
+/** A full refresh with more operations than this requires --force, because it slows the cluster down. */
 const MAX_REFRESH_OPERATIONS = 100;
 
 export const refresh: PcsCommand = {
@@ -96,7 +96,7 @@ export const refresh: PcsCommand = {
   help: 'Clear the operation history of a resource (default: all) and probe it again.',
   options: ['force', 'strict'],
   async run(words, context) {
-    const { id, args } = filterIn(words, ['node']);
+    const { id, args } = parseFilter(words, ['node']);
     if (args.length === 0 && !context.has('force')) {
       const { cib } = await context.workspace();
       const nodes = cib.child('configuration')?.child('nodes')?.elements('node').length ?? 0;

@@ -109,16 +109,18 @@ export function putOperation(
   assignSetIds(created);
   const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
-  const same = sameAction.filter((op) => seconds(op) === seconds(created));
-  if (same.length > 0) {
+  const sameInterval = sameAction.filter((op) => seconds(op) === seconds(created));
+  if (sameInterval.length > 0) {
     throw new Refused(
-      `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${same.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${sameInterval.map(operationLine).join('\n')}`,
     );
   }
-  const others = sameAction.filter((op) => created.get('name') !== 'monitor' || monitorKey(op) === monitorKey(created));
-  if (strict && others.length > 0) {
+  const conflicting = sameAction.filter(
+    (op) => created.get('name') !== 'monitor' || monitorKey(op) === monitorKey(created),
+  );
+  if (strict && conflicting.length > 0) {
     throw new Refused(
-      `operation ${created.get('name')} already specified for ${resource.id}, use --force to override:\n${others.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} already specified for ${resource.id}, use --force to override:\n${conflicting.map(operationLine).join('\n')}`,
     );
   }
   list.insert(created, before ? list.children.indexOf(before) : list.children.length);

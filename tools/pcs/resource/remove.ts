@@ -1,6 +1,6 @@
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { distinct } from '../cli/words.js';
+import { rejectDuplicates } from '../cli/words.js';
 import { finderIn } from '../editing/elements.js';
 import { listed, plural } from '../output/text.js';
 import { resourcesBy } from './find.js';
@@ -12,7 +12,7 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
     throw new CommandLineError("Only one of '--no-stop', '-f' can be used");
   }
   if (ids.length === 0) throw new CommandLineError();
-  distinct(ids);
+  rejectDuplicates(ids);
   const find = finderIn((await context.workspace()).cib);
   const unknown = ids.filter((id) => resourcesBy(find, [id]).length === 0);
   if (unknown.length > 0) {

@@ -5,7 +5,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
-import { distinct, pairs } from '../cli/words.js';
+import { pairs, rejectDuplicates } from '../cli/words.js';
 import { defaultsNoun } from '../defaults/commands.js';
 import { OPERATION_DEFAULTS, RESOURCE_DEFAULTS } from '../defaults/edit.js';
 import { indented, listed, plural } from '../output/text.js';
@@ -65,7 +65,7 @@ const status: PcsCommand = {
 
 async function removeDevices(ids: readonly string[], context: PcsContext): Promise<void> {
   if (ids.length === 0) throw new CommandLineError();
-  distinct(ids);
+  rejectDuplicates(ids);
   const { cib } = await context.workspace();
   const missing = ids.filter((id) => findResources(cib, [id]).length === 0);
   if (missing.length > 0) {

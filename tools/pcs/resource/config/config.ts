@@ -37,7 +37,7 @@ export async function configuredResources(
     );
   }
   const selection = select(context.reports, all, kind, ids);
-  const secrets = secretsIn(selection.data, isSecretShown ? await reader(context) : () => undefined);
+  const secrets = secretsIn(selection.data, isSecretShown ? await secretReader(context) : () => undefined);
   return {
     text: () => resourcesText(selection, (id) => secrets.get(id) ?? new Map()),
     json: () => selection.data,
@@ -54,9 +54,9 @@ export async function configuredResources(
 
 /** The CIB's placeholder for a secret. */
 const SECRET = 'lrm://';
-type Read = (resource: string, name: string) => string | undefined;
+type SecretReader = (resource: string, name: string) => string | undefined;
 
-function secretsIn(data: ResourcesData, read: Read): Map<string, Secrets> {
+function secretsIn(data: ResourcesData, read: SecretReader): Map<string, Secrets> {
   const all = [...data.primitives, ...data.groups, ...data.clones, ...data.bundles];
   return new Map(
     all.map(({ id, instance_attributes: [first] }) => {
@@ -66,8 +66,8 @@ function secretsIn(data: ResourcesData, read: Read): Map<string, Secrets> {
   );
 }
 
-/** Reads secrets of this host. One that cannot be read is reported, and shown by its name only. */
-async function reader({ env, reports }: PcsContext): Promise<Read> {
+/** Creates a reader for local secrets. An unreadable secret causes a warning, and only its name is shown. */
+async function secretReader({ env, reports }: PcsContext): Promise<SecretReader> {
   const { SecretStore } = await import('../../../../lib/agents/secrets.js');
   const store = SecretStore.of(env);
   return (resource, name) => {

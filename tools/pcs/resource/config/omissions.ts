@@ -2,7 +2,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { warnOmitted } from '../../editing/export.js';
 import type { Reports } from '../../output/reports.js';
 
-/** Warn of the parts of a resource that its exported commands do not reproduce, apart from those in its own sets. */
+/** Warn about settings of a resource that the exported commands omit. `exportedValues` covers the exported sets. */
 export function warnOfOmissions(resource: Element, reports: Reports): void {
   const omit = (part: string): void => warnOmitted(reports, `${part} of '${resource.id}'`);
   const omitSets = (owner: Element, names: readonly string[], exported?: string): void => {

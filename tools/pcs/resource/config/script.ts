@@ -70,12 +70,12 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
   }
 
   const bundles = data.bundles.flatMap(bundle);
-  const alone = data.primitives.filter(
+  const standalone = data.primitives.filter(
     ({ id }) => !inBundles.has(id) && !(isFencing(id) && parentOf(id) !== undefined),
   );
   return [
     ...bundles,
-    ...alone.flatMap((primitive) => primitiveCommands(primitive, reports)),
+    ...standalone.flatMap((primitive) => primitiveCommands(primitive, reports)),
     ...data.groups.flatMap(group),
     ...data.clones.flatMap(clone),
   ];

@@ -26,18 +26,18 @@ export function select(
   const wanted = new Set([...new Set(ids)].filter((id) => known.has(id)));
   for (const id of new Set(ids)) if (!known.has(id)) reports.warning(`Unable to find ${label} '${id}'`);
   if (wanted.size === 0) throw new CommandLineError(`No ${label} found`);
-  const isIn = ({ id }: { readonly id: string }): boolean => {
+  const isSelected = ({ id }: { readonly id: string }): boolean => {
     for (let at: string | undefined = id; at !== undefined; at = parents.get(at)) if (wanted.has(at)) return true;
     return false;
   };
-  const chosen = <T extends { readonly id: string }>(resources: readonly T[]): T[] =>
-    resources.filter(isIn).sort((a, b) => byCharacters(a.id, b.id));
+  const selectSorted = <T extends { readonly id: string }>(resources: readonly T[]): T[] =>
+    resources.filter(isSelected).sort((a, b) => byCharacters(a.id, b.id));
   return {
     data: {
-      primitives: chosen(data.primitives),
-      clones: chosen(data.clones),
-      groups: chosen(data.groups),
-      bundles: chosen(data.bundles),
+      primitives: selectSorted(data.primitives),
+      clones: selectSorted(data.clones),
+      groups: selectSorted(data.groups),
+      bundles: selectSorted(data.bundles),
     },
     parentOf,
     shown: ({ id }) => wanted.has(id),

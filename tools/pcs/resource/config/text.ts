@@ -28,7 +28,7 @@ export function resourcesText({ data, shown }: Selection, secrets: (resource: st
         ...attributes(resource.id, resource.instance_attributes),
         ...setText('Meta Attributes', resource.meta_attributes),
         ...setText('Utilization', resource.utilization),
-        ...headed('Operations:', resource.operations.flatMap(operationText)),
+        ...section('Operations:', resource.operations.flatMap(operationText)),
       ]),
     ];
   }
@@ -88,13 +88,13 @@ const setText = (label: string, [first]: readonly SetData[]): string[] =>
 const line = (title: string, pairs: Pairs, end: readonly string[] = []): string =>
   [title, ...pairs.map(pairText), ...end].filter(Boolean).join(' ');
 
-const headed = (title: string, lines: readonly string[]): string[] =>
+const section = (title: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [title, ...indented(lines)];
 
 /** An operation with its options. The id is empty if it is not in a CIB yet. */
 export function operationText(operation: OperationData): string[] {
   const title = `${operation.name}:${operation.id === '' ? '' : ` ${operation.id}`}`;
-  return headed(title, [line('', operationOptions(operation, false))]);
+  return section(title, [line('', operationOptions(operation, false))]);
 }
 
 function containerText(bundle: BundleData): string[] {
@@ -103,11 +103,11 @@ function containerText(bundle: BundleData): string[] {
   return [
     ...(type === '' ? [] : [line(`${type.charAt(0).toUpperCase()}${type.slice(1)}:`, containerOptions(bundle))]),
     ...(network.length === 0 ? [] : [line('Network:', network)]),
-    ...headed(
+    ...section(
       'Port Mapping:',
       bundle.port_mappings.map((mapping) => line('', portOptions(mapping), [`(${mapping.id})`])),
     ),
-    ...headed(
+    ...section(
       'Storage Mapping:',
       bundle.storage_mappings.map((mapping) => line('', storageOptions(mapping), [`(${mapping.id})`])),
     ),
