@@ -1,6 +1,6 @@
 /** Help text as Markdown. */
 
-/** Escapes markup outside the code spans that the text has. */
+/** Escapes markup outside code spans. */
 export const escaped = (text: string): string =>
   text.replace(/`[^`\n]*`|[\\<*[]|(?<!\w)_|^[#>]/gm, (found) => (found.length > 1 ? found : `\\${found}`));
 

@@ -1,4 +1,4 @@
-/** What the man pages and the reference both list, without markup. */
+/** The content shared by the man pages and the reference, without markup. */
 
 import type { Command } from '../lib/command/command.js';
 import { allOptions, groupsOf } from '../lib/command/help.js';
@@ -55,12 +55,12 @@ interface OptionGroup {
 }
 
 export function optionGroups(command: Command): OptionGroup[] {
-  const shown = Object.entries(allOptions(command)).filter(([, spec]) => !spec.hidden);
+  const visible = Object.entries(allOptions(command)).filter(([, spec]) => !spec.hidden);
   return [{ id: undefined, title: 'Options' }, ...groupsOf(command), { id: 'help', title: 'Help options' }]
     .map(({ id, title }) => ({
       id,
       title: title.replace(/:$/, ''),
-      options: shown.filter(([, spec]) => spec.group === id),
+      options: visible.filter(([, spec]) => spec.group === id),
     }))
     .filter(({ options }) => options.length > 0);
 }

@@ -1,6 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
-import { isBound } from '../lib/clients/cib/guard.js';
+import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal/dropped.js';
 import type { Clock } from '../lib/os/time/clock.js';
@@ -128,7 +128,8 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
   /** Logs and scheduler inputs are not filtered by ACLs. */
   incidents: queryRoute(async (client, _query, { exchange }) => {
-    if (await isBound(client)) throw new CibError('EACCES', 'Incidents are not available to users whom ACLs restrict.');
+    if (await isSubjectToAcls(client))
+      throw new CibError('EACCES', 'Incidents are not available to users whom ACLs restrict.');
     return incidentsOf(exchange.host);
   }),
   /** It queries nodes and fence devices with the rights of pcsd. */
@@ -136,7 +137,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     method: 'POST',
     run: (context) =>
       withClient(context, 'health check', async (client) =>
-        (await isBound(client))
+        (await isSubjectToAcls(client))
           ? failure(403, 'The full check is not available to users whom ACLs restrict.')
           : json(await healthOf(context.exchange.host, context.as, 'nodes')),
       ),

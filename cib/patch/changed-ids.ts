@@ -14,7 +14,7 @@ const MAX_PATCH_LENGTH = 64 * 1024;
 export function changedIds(patchset: string): string[] | undefined {
   if (patchset.length > MAX_PATCH_LENGTH) return undefined;
   try {
-    const ids = idsIn(patchset);
+    const ids = collectIds(patchset);
     return ids.length > MAX_IDS ? undefined : ids;
   } catch (error) {
     if (error instanceof CibError) return undefined;
@@ -22,7 +22,7 @@ export function changedIds(patchset: string): string[] | undefined {
   }
 }
 
-function idsIn(patchset: string): string[] {
+function collectIds(patchset: string): string[] {
   const ids = new Set<string | undefined>();
   for (const change of readPatchset(parseXml(patchset)).changes) {
     const created = change.operation === 'create' && change.node.kind === 'element' ? change.node : undefined;

@@ -9,24 +9,24 @@ import {
   type VersionTriple,
 } from './patchset.js';
 
-const UNKNOWN: VersionTriple = [0, 0, 0];
+const UNKNOWN_VERSION: VersionTriple = [0, 0, 0];
 
 /**
  * Format a patchset as `crm_shadow --diff` and the logs show it. Values of attributes that an element lists as `hidden`
  * are masked.
- * @throws CibError what `readPatchset` throws
+ * @throws CibError as `readPatchset`
  */
 export function describePatchset(patch: Patchset | Element): string[] {
   const {
-    source = UNKNOWN,
-    target = UNKNOWN,
+    source = UNKNOWN_VERSION,
+    target = UNKNOWN_VERSION,
     digest,
     changes,
   } = patch instanceof Element ? readPatchset(patch) : patch;
   const lines: string[] = [];
   const [from, to] = [source.join('.'), target.join('.')];
   if (from !== to) lines.push(`Diff: --- ${from} 2`, `Diff: +++ ${to} ${digest ?? '(no digest)'}`);
-  else if (to !== UNKNOWN.join('.')) lines.push(`Local-only Change: ${to}`);
+  else if (to !== UNKNOWN_VERSION.join('.')) lines.push(`Local-only Change: ${to}`);
   for (const change of changes) lines.push(...describeChange(change));
   return lines;
 }
@@ -47,10 +47,10 @@ function describeChange(change: PatchChange): string[] {
 
 function describeAttributes(path: string, changes: readonly AttributeChange[]): string[] {
   const set = changes.filter(({ value }) => value !== undefined).map(({ name, value }) => `@${name}=${value}`);
-  const gone = changes.filter(({ value }) => value === undefined).map(({ name }) => `@${name}`);
+  const removed = changes.filter(({ value }) => value === undefined).map(({ name }) => `@${name}`);
   const lines: string[] = [];
   if (set.length > 0) lines.push(`+  ${path}:  ${set.join(', ')}`);
-  if (gone.length > 0) lines.push(`-- ${path}:  ${gone.join(', ')}`);
+  if (removed.length > 0) lines.push(`-- ${path}:  ${removed.join(', ')}`);
   return lines;
 }
 

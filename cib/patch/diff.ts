@@ -39,7 +39,7 @@ export function diff(before: Element, after: Element, options: DiffOptions = {})
   };
 }
 
-/** `root` with the version of `from` where that has one; children are shared. */
+/** A copy of `root` with the version attributes that `from` defines. The children are shared. */
 function withVersionOf(root: Element, from: Element): Element {
   const copy = root.cloneShallow();
   for (const name of VERSION_ATTRIBUTES) {
@@ -81,7 +81,7 @@ class Comparison {
 
   private compareChildren(before: readonly Node[], after: readonly Node[]): Difference | undefined {
     const prefix = commonPrefix(before, after, this.exact);
-    /** By old index. */
+    /** The differences inside each child, by its old index. */
     let nested: (Difference | undefined)[] | undefined;
     for (let i = 0; i < prefix; i++) {
       const difference = this.compare(before[i] as Node, after[i] as Node);

@@ -60,28 +60,28 @@ const comparisons = (target: Element, { flat, children }: Element): number =>
 
 function subtract(target: Element, removed: Element, edits: Edits): void {
   edits.chargeVisits?.(comparisons(target, removed));
-  const gone = (name: string): boolean => name !== 'id' && removed.has(name);
-  const kept = [...target.attributes()].filter(([name]) => !gone(name)).flat();
+  const isRemoved = (name: string): boolean => name !== 'id' && removed.has(name);
+  const kept = [...target.attributes()].filter(([name]) => !isRemoved(name)).flat();
   if (kept.length < target.flat.length) edits.setAttributes(target, kept);
   for (const child of removed.children) {
-    const index = target.children.findIndex((own) => matches(own, child));
+    const index = target.children.findIndex((existing) => matches(existing, child));
     if (index < 0) continue;
-    const own = target.children[index] as Node;
+    const existing = target.children[index] as Node;
     const whole = child.kind !== 'element' || child.get(MARKER) === 'removed:top';
     if (whole) edits.removeAt(target, index);
-    else if (own.kind === 'element') subtract(own, child, edits);
+    else if (existing.kind === 'element') subtract(existing, child, edits);
   }
 }
 
 function add(target: Element, added: Element, edits: Edits): void {
   edits.chargeVisits?.(comparisons(target, added));
-  const fresh = [...added.attributes()].filter(([name]) => name !== MARKER);
+  const addedAttributes = [...added.attributes()].filter(([name]) => name !== MARKER);
   const kept = [...target.attributes()].filter(([name]) => !added.has(name));
-  if (fresh.length > 0) edits.setAttributes(target, [...kept, ...fresh].flat());
+  if (addedAttributes.length > 0) edits.setAttributes(target, [...kept, ...addedAttributes].flat());
   for (const child of added.children) {
-    const own = target.children.find((node) => matches(node, child));
-    if (own) {
-      if (own.kind === 'element') add(own, child as Element, edits);
+    const existing = target.children.find((node) => matches(node, child));
+    if (existing) {
+      if (existing.kind === 'element') add(existing, child as Element, edits);
     } else if (child.kind !== 'element' || child.get(MARKER) === 'added:top') {
       edits.insertAt(target, target.children.length, withoutMarkers(child));
     } else {
@@ -90,11 +90,11 @@ function add(target: Element, added: Element, edits: Edits): void {
   }
 }
 
-function matches(own: Node, other: Node): boolean {
-  if (own.kind === 'element' && other.kind === 'element') {
-    return own.name === other.name && (other.id === undefined || own.id === other.id);
+function matches(existing: Node, other: Node): boolean {
+  if (existing.kind === 'element' && other.kind === 'element') {
+    return existing.name === other.name && (other.id === undefined || existing.id === other.id);
   }
-  return own.kind === 'comment' && other.kind === 'comment' && own.text === other.text;
+  return existing.kind === 'comment' && other.kind === 'comment' && existing.text === other.text;
 }
 
 function withoutMarkers(node: Node): Node {

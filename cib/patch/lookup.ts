@@ -8,9 +8,9 @@ export interface Found {
   readonly node: Node;
 }
 
-/** Below this many children, or this many searches among them, looking is cheaper than indexing. */
-const LONG_LIST = 32;
-const MANY_SEARCHES = 4;
+/** Below this many children, or this many searches among them, a linear scan is cheaper than indexing. */
+const MIN_INDEXED_CHILDREN = 32;
+const SEARCHES_BEFORE_INDEXING = 4;
 
 /**
  * Finds nodes by path, and indexes long child lists that are searched often. The caller must report removals, moves to
@@ -18,7 +18,7 @@ const MANY_SEARCHES = 4;
  */
 export class Lookup {
   private readonly searches = new Map<Element, number>();
-  /** By name and id; several nodes of one key in document order. */
+  /** Each parent's children by name and id. Children with the same key are in document order. */
   private readonly tables = new Map<Element, Map<string, Element[]>>();
 
   /** @param chargeVisits receives the number of nodes visited, for the work budget */
@@ -59,10 +59,10 @@ export class Lookup {
 
   private child(parent: Element, step: Step, commentAt: number | undefined): Node | undefined {
     const { children } = parent;
-    if (step.id !== undefined && children.length >= LONG_LIST) {
+    if (step.id !== undefined && children.length >= MIN_INDEXED_CHILDREN) {
       const searches = (this.searches.get(parent) ?? 0) + 1;
       this.searches.set(parent, searches);
-      if (searches > MANY_SEARCHES) return this.table(parent).get(`${step.name}/${step.id}`)?.[0];
+      if (searches > SEARCHES_BEFORE_INDEXING) return this.table(parent).get(`${step.name}/${step.id}`)?.[0];
     }
     this.chargeVisits?.(children.length);
     return children.find(
@@ -74,7 +74,7 @@ export class Lookup {
   private table(parent: Element): Map<string, Element[]> {
     const known = this.tables.get(parent);
     if (known) return known;
-    this.chargeVisits?.(parent.children.length * MANY_SEARCHES);
+    this.chargeVisits?.(parent.children.length * SEARCHES_BEFORE_INDEXING);
     const table = new Map<string, Element[]>();
     for (const element of parent.elements()) {
       const key = siblingKey(element);

@@ -71,19 +71,19 @@ function matchRest(
   toNew: Int32Array,
   toOld: Int32Array,
 ): void {
-  const free = new Map<string, number[]>();
+  const unmatched = new Map<string, number[]>();
   for (let j = after.length - 1; j >= prefix; j--) {
     const node = after[j] as Node;
     if (node.kind !== 'element' || ambiguous.has(node.name)) continue;
     const key = siblingKey(node);
-    const list = free.get(key);
+    const list = unmatched.get(key);
     if (list) list.push(j);
-    else free.set(key, [j]);
+    else unmatched.set(key, [j]);
   }
   for (let i = prefix; i < before.length; i++) {
     const node = before[i] as Node;
     let j: number | undefined;
-    if (node.kind === 'element') j = free.get(siblingKey(node))?.pop();
+    if (node.kind === 'element') j = unmatched.get(siblingKey(node))?.pop();
     else if (!exact && i < after.length && same(node, after[i] as Node, exact)) j = i;
     if (j === undefined) continue;
     toNew[i] = j;
@@ -96,9 +96,9 @@ function matchRest(
  * that name. Unchanged elements need no path.
  */
 function unaddressable(before: readonly Node[], after: readonly Node[], aligned: boolean): ReadonlySet<string> {
-  const names = sharedNames(before);
+  const names = ambiguousNames(before);
   // Aligned lists have the same ambiguous names.
-  if (!aligned) for (const name of sharedNames(after)) names.add(name);
+  if (!aligned) for (const name of ambiguousNames(after)) names.add(name);
   if (!aligned || names.size === 0) return names;
   const changed = new Set<string>();
   before.forEach((old, i) => {
@@ -108,20 +108,20 @@ function unaddressable(before: readonly Node[], after: readonly Node[], aligned:
   return changed;
 }
 
-function sharedNames(children: readonly Node[]): Set<string> {
+function ambiguousNames(children: readonly Node[]): Set<string> {
   const shared = new Set<string>();
   if (children.length < 2) return shared;
   const keys = new Set<string>();
   /** The names seen without an id, and those seen with one. */
-  const bare = new Set<string>();
-  const named = new Set<string>();
+  const withoutId = new Set<string>();
+  const withId = new Set<string>();
   for (const child of children) {
     if (child.kind !== 'element') continue;
     const { name } = child;
     const key = siblingKey(child);
-    if (keys.has(key) || bare.has(name) || (key === name && named.has(name))) shared.add(name);
+    if (keys.has(key) || withoutId.has(name) || (key === name && withId.has(name))) shared.add(name);
     keys.add(key);
-    (key === name ? bare : named).add(name);
+    (key === name ? withoutId : withId).add(name);
   }
   return shared;
 }

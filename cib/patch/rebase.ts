@@ -14,12 +14,14 @@ export const BOOKKEEPING: ReadonlySet<string> = new Set([
 
 /**
  * Recompute a patchset for the current version of a CIB.
- * @throws CibError `diff_failed` if it no longer fits
+ * @throws CibError `diff_failed` if the patchset no longer applies
  */
 export function rebase(current: Element, { changes }: Patchset): Patchset {
-  const [ofRoot, others] = [changes.filter(isOfRoot), changes.filter((change) => !isOfRoot(change))];
-  const wanted = applyPatch(current.clone(), { changes: others });
-  for (const { name, value } of ofRoot.flatMap((change) => (change.operation === 'modify' ? change.attributes : []))) {
+  const [rootChanges, otherChanges] = [changes.filter(modifiesRoot), changes.filter((change) => !modifiesRoot(change))];
+  const wanted = applyPatch(current.clone(), { changes: otherChanges });
+  for (const { name, value } of rootChanges.flatMap((change) =>
+    change.operation === 'modify' ? change.attributes : [],
+  )) {
     if (BOOKKEEPING.has(name)) continue;
     if (value === undefined) wanted.unset(name);
     else wanted.set(name, value);
@@ -29,7 +31,7 @@ export function rebase(current: Element, { changes }: Patchset): Patchset {
   return diff(current, wanted, { exact: true });
 }
 
-const isOfRoot = ({ operation, path }: PatchChange): boolean => operation === 'modify' && path === '/cib';
+const modifiesRoot = ({ operation, path }: PatchChange): boolean => operation === 'modify' && path === '/cib';
 
 /** Whether a change affects only the root's version and last writer. */
 export const isBookkeeping = (change: PatchChange): boolean =>

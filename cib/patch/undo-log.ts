@@ -26,14 +26,14 @@ export class UndoLog implements Edits {
   }
 
   removeAt(parent: Element, index: number): Node {
-    this.keepChildren(parent);
+    this.saveChildren(parent);
     const [node] = parent.children.splice(index, 1) as [Node];
     node.parent = null;
     return node;
   }
 
   insertAt(parent: Element, index: number, node: Node): void {
-    this.keepChildren(parent);
+    this.saveChildren(parent);
     parent.insert(node, index);
   }
 
@@ -57,7 +57,7 @@ export class UndoLog implements Edits {
     for (const touched of [...this.attributes.keys(), ...this.children.keys()]) {
       for (let at: Element | null = touched; at && !affected.has(at); at = at.parent) affected.add(at);
     }
-    return this.past(this.root, affected);
+    return this.original(this.root, affected);
   }
 
   /** Make the current tree the new baseline. */
@@ -66,21 +66,21 @@ export class UndoLog implements Edits {
     this.children.clear();
   }
 
-  private past(element: Element, affected: ReadonlySet<Element>): Element {
+  private original(element: Element, affected: ReadonlySet<Element>): Element {
     if (!affected.has(element)) return element;
-    const past = new Element(element.name);
-    assign(past.flat, this.attributes.get(element) ?? element.flat);
+    const original = new Element(element.name);
+    assign(original.flat, this.attributes.get(element) ?? element.flat);
     for (const child of this.children.get(element) ?? element.children) {
-      past.children.push(child.kind === 'element' ? this.past(child, affected) : child);
+      original.children.push(child.kind === 'element' ? this.original(child, affected) : child);
     }
-    return past;
+    return original;
   }
 
   protected keepAttributes(element: Element): void {
     if (!this.attributes.has(element)) this.attributes.set(element, element.flat.slice());
   }
 
-  private keepChildren(element: Element): void {
+  private saveChildren(element: Element): void {
     if (this.children.has(element)) return;
     this.children.set(element, element.children.slice());
   }

@@ -16,7 +16,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 /** GNU extensions that `RegExp` shares. Any other escaped letter is a literal. */
 const SAME_ESCAPES = /[wWsSbB1-9]/;
-const EDGES: Readonly<Record<string, string>> = { '<': '\\b(?=\\w)', '>': '\\b(?<=\\w)', '`': '^', "'": '$' };
+const ANCHORS: Readonly<Record<string, string>> = { '<': '\\b(?=\\w)', '>': '\\b(?<=\\w)', '`': '^', "'": '$' };
 
 export interface Pattern {
   test(text: string): boolean;
@@ -30,15 +30,15 @@ const MAX_PATTERN_LENGTH = 4096;
 export const posixPattern = (source: string): Pattern | undefined => compilePattern(source, 'posix');
 
 /**
- * For a pattern in a message that every node applies. Releases must agree on it, so it lacks stacked repetitions, an
- * unmatched `)`, `[[.x.]]` and `[[=x=]]` until the protocol version is raised.
+ * Compiles a pattern from a message that every node applies. All releases must match it identically, so stacked
+ * repetitions, an unmatched `)`, `[[.x.]]` and `[[=x=]]` stay unsupported until the protocol version is raised.
  */
 export const replicatedPattern = (source: string): Pattern | undefined => compilePattern(source, 'replicated');
 
 type Syntax = 'posix' | 'replicated';
 
 function compilePattern(source: string, syntax: Syntax): Pattern | undefined {
-  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokensOf(source, syntax);
+  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokenize(source, syntax);
   if (!tokens) return undefined;
   try {
     // `RegExp` only checks the syntax.
@@ -55,7 +55,7 @@ const separateRepetitions = (tokens: readonly string[]): string[] =>
   tokens.map((token, at) => (boundsOf(token) && boundsOf(tokens[at - 1]) ? `.${token}` : token));
 
 /** The pattern's tokens in `RegExp` syntax. */
-function tokensOf(source: string, syntax: Syntax): string[] | undefined {
+function tokenize(source: string, syntax: Syntax): string[] | undefined {
   const tokens: string[] = [];
   let openGroups = 0;
   for (let at = 0; at < source.length; at++) {
@@ -68,7 +68,7 @@ function tokensOf(source: string, syntax: Syntax): string[] | undefined {
     } else if (character === '\\') {
       const next = source[++at];
       if (next === undefined) return undefined;
-      tokens.push(EDGES[next] ?? (SAME_ESCAPES.test(next) || /\W/.test(next) ? `\\${next}` : next));
+      tokens.push(ANCHORS[next] ?? (SAME_ESCAPES.test(next) || /\W/.test(next) ? `\\${next}` : next));
     } else if (character === '(' && source[at + 1] === '?') {
       return undefined;
     } else if (character === '{') {

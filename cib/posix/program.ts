@@ -48,7 +48,7 @@ export function compile(tokens: readonly string[]): Program {
   };
   const piece = (): Instruction[] => {
     const token = tokens[at++] as string;
-    let code = token === '(' ? group() : [single(token)];
+    let code = token === '(' ? group() : [compileAtom(token)];
     for (let bounds = boundsOf(tokens[at]); bounds; bounds = boundsOf(tokens[++at])) code = repeated(code, ...bounds);
     return code;
   };
@@ -61,7 +61,7 @@ function checkSize(size: number): void {
   if (size > MAX_INSTRUCTIONS) throw new RangeError('the pattern is too large');
 }
 
-const single = (token: string): Instruction =>
+const compileAtom = (token: string): Instruction =>
   /^\\\d$/.test(token)
     ? { kind: 'backReference', group: Number(token[1]) }
     : { kind: 'atom', sticky: new RegExp(token, 'sy') };
@@ -82,10 +82,10 @@ function repeated(code: readonly Instruction[], min: number, max: number): Instr
 
 /** The leftmost match and its submatches. As POSIX requires, the longest alternative wins, not the first. */
 export function run({ code, groups, hasBackReferences }: Program, text: string): (string | undefined)[] | undefined {
-  const tried = new Set<number>();
+  const visited = new Set<number>();
   let choices = 0;
   const isNew = (state: number): boolean =>
-    hasBackReferences ? ++choices <= MAX_BRANCHES : tried.size < tried.add(state).size;
+    hasBackReferences ? ++choices <= MAX_BRANCHES : visited.size < visited.add(state).size;
   const captured = (slots: readonly number[], group: number): string | undefined =>
     slots[2 * group + 1] === -1 ? undefined : text.slice(slots[2 * group], slots[2 * group + 1]);
   const none = new Array<number>(2 * groups).fill(-1);

@@ -13,10 +13,10 @@ export interface ReferenceReport {
 /** Are ids unique, and do references resolve, in the configuration of a whole CIB? */
 export function checkReferences(root: Element, version: Version): ReferenceReport {
   const index = ReferenceIndex.of(root, version);
-  return { duplicates: inOrder(index.duplicates()), unresolved: inOrder(index.unresolved()) };
+  return { duplicates: sortByLine(index.duplicates()), unresolved: sortByLine(index.unresolved()) };
 }
 
-/** By line; those made in memory (line 0) keep their order. */
-function inOrder(findings: Finding[]): Finding[] {
+/** The sort is stable, so findings for elements created in memory (line 0) keep their order. */
+function sortByLine(findings: Finding[]): Finding[] {
   return findings.sort((a, b) => a.line - b.line);
 }

@@ -5,7 +5,7 @@ import type { Element } from '../xml/element.js';
 
 /**
  * An index of the ids and references in a configuration. It is updated incrementally with `add` and `remove`, so the
- * cost of checking for duplicates and dangling references follows the size of a change.
+ * cost of checking for duplicates and dangling references is proportional to the size of a change.
  */
 export class ReferenceIndex {
   private readonly identifiers: ReadonlyMap<string, Identifiers>;
@@ -35,12 +35,12 @@ export class ReferenceIndex {
     for (const element of configurationOf(subtree)) this.unindexElement(element);
   }
 
-  /** The attributes of one element have been changed. */
+  /** Index a single element after its attributes have changed. */
   addOne(element: Element): void {
     if (!isStatus(element)) this.indexElement(element);
   }
 
-  /** The attributes of one element are about to be changed. */
+  /** Remove a single element from the index before its attributes change. */
   removeOne(element: Element): void {
     if (!isStatus(element)) this.unindexElement(element);
   }
@@ -129,7 +129,7 @@ export class ReferenceIndex {
   }
 }
 
-/** The part of a subtree that ids and references matter in: all but the status section. */
+/** The elements of a subtree, except the status section, whose ids and references are not checked. */
 function* configurationOf(subtree: Element): IterableIterator<Element> {
   if (!subtree.parent && subtree.name === 'cib') {
     for (const section of subtree.elements()) yield* configurationOf(section);

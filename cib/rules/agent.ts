@@ -4,7 +4,7 @@ import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 import { fault, type Verdict } from './verdict.js';
 
-/** An `<rsc_expression>`: class, provider and type of the resource's agent, those that are given. */
+/** An `<rsc_expression>`: compares the agent's class, provider and type. An omitted attribute matches any value. */
 export function evaluateResource(expression: Element, context: RuleContext): Verdict {
   if (!expression.id) {
     return fault(context, 'pcmk__evaluate_rsc_expression', 'Treating rsc_expression without id as not passing');

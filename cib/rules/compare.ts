@@ -35,7 +35,7 @@ function compareText(a: string, b: string): number {
   return Buffer.compare(lower(a), lower(b));
 }
 
-/** Dotted numbers, part by part; missing parts are 0, what follows the number is ignored. */
+/** Compares dotted version numbers part by part. Missing parts count as 0, and trailing text is ignored. */
 export function compareVersions(a: string, b: string): number {
   const [left, right] = [versionParts(a), versionParts(b)];
   for (let i = 0; i < Math.max(left.length, right.length); i++) {

@@ -16,7 +16,7 @@ export interface RuleContext {
   readonly operation?: { readonly name: string; readonly intervalMs: number } | undefined;
   /** Match of a location constraint's rsc-pattern: the whole (0), then the groups, for `%0` to `%9`. */
   readonly submatches?: readonly (string | undefined)[] | undefined;
-  /** Finds what an id-ref refers to; without it the whole document is searched. */
+  /** Finds the target of an id-ref. If absent, the whole document is searched. */
   readonly resolve?: (name: string, id: string) => Element | undefined;
   /** Receives a rule's errors and warnings. An invalid rule counts as not satisfied. */
   readonly report?: ReportFinding;

@@ -19,9 +19,9 @@ export function evaluateDate(expression: Element, context: RuleContext): Evaluat
     case 'in_range':
       return inRange(expression, id, context);
     case 'gt':
-      return after(expression, id, context);
+      return evaluateAfter(expression, id, context);
     case 'lt':
-      return before(expression, id, context);
+      return evaluateBefore(expression, id, context);
     case 'date_spec': {
       const spec = expression.child('date_spec');
       if (spec) return evaluateDateSpec(spec, context);
@@ -32,8 +32,8 @@ export function evaluateDate(expression: Element, context: RuleContext): Evaluat
   }
 }
 
-function invalid(context: RuleContext, source: string, id: string, because: string, code?: ErrorCode): Evaluation {
-  const message = `Treating date_expression ${id} as not passing because ${because}`;
+function invalid(context: RuleContext, source: string, id: string, reason: string, code?: ErrorCode): Evaluation {
+  const message = `Treating date_expression ${id} as not passing because ${reason}`;
   return { verdict: fault(context, source, message, code) };
 }
 
@@ -61,7 +61,7 @@ function inRange(expression: Element, id: string, context: RuleContext): Evaluat
   return { verdict: 'in effect', nextChange: addSeconds(end, 1) };
 }
 
-function after(expression: Element, id: string, context: RuleContext): Evaluation {
+function evaluateAfter(expression: Element, id: string, context: RuleContext): Evaluation {
   const start = dateOf(expression, 'start', context);
   if (start === 'invalid') return invalid(context, 'evaluate_gt', id, 'start is invalid');
   if (start === undefined) return invalid(context, 'evaluate_gt', id, 'gt requires start');
@@ -69,7 +69,7 @@ function after(expression: Element, id: string, context: RuleContext): Evaluatio
   return { verdict: 'not yet in effect', nextChange: addSeconds(start, 1) };
 }
 
-function before(expression: Element, id: string, context: RuleContext): Evaluation {
+function evaluateBefore(expression: Element, id: string, context: RuleContext): Evaluation {
   const end = dateOf(expression, 'end', context);
   if (end === 'invalid') return invalid(context, 'evaluate_lt', id, 'end is invalid');
   // Pacemaker prints gt here.

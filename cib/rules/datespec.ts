@@ -41,13 +41,13 @@ export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluatio
       const message = `${prefix} '${text}' is not a valid range for date_spec attribute ${name}`;
       return { verdict: fault(context, 'check_range', message) };
     }
-    const verdict = position(range, fields[name]);
+    const verdict = compareToRange(range, fields[name]);
     if (verdict !== 'satisfied') return { verdict };
   }
   return { verdict: 'satisfied' };
 }
 
-function position({ low, high }: IntegerRange, value: number): Verdict {
+function compareToRange({ low, high }: IntegerRange, value: number): Verdict {
   if (low !== undefined && value < low) return 'not yet in effect';
   return high !== undefined && value > high ? 'expired' : 'satisfied';
 }

@@ -1,6 +1,6 @@
 /**
- * Replace `%0` to `%9` by what a pattern's groups matched; a group that matched nothing is left
- * out. Without a match to take them from, the text stays as it is.
+ * Replace `%0` to `%9` with a pattern's submatches. An unmatched group becomes an empty string. Without `submatches`,
+ * the text is unchanged.
  */
 export function replaceSubmatches(text: string, submatches: readonly (string | undefined)[] | undefined): string {
   if (submatches === undefined) return text;

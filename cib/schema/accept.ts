@@ -17,16 +17,16 @@ export interface Acceptance {
 }
 
 const ORDER = new Map<Version, number>(VERSIONS.map((version, at) => [version, at]));
-const numberOf = (version: Version): number => ORDER.get(version) as number;
+const versionIndex = (version: Version): number => ORDER.get(version) as number;
 
 let compiler: Compiler | undefined;
 
 export function accept(root: Element, version: Version): Acceptance {
   compiler ??= new Compiler();
-  const pass = new ValidationPass(numberOf(version));
+  const pass = new ValidationPass(versionIndex(version));
   const [leaf] = compiler.start.child(root.name).leaves;
   const valid = leaf !== undefined && matchesElement(leaf, root, pass);
-  const covers = (other: Version): boolean => pass.from <= numberOf(other) && numberOf(other) <= pass.to;
+  const covers = (other: Version): boolean => pass.from <= versionIndex(other) && versionIndex(other) <= pass.to;
   return { valid, sound: pass.ids.sound, covers };
 }
 
@@ -76,7 +76,7 @@ class Compiler {
 
   /** Whether the range includes the current version. Narrows `from` and `to` to the versions with the same answer. */
   private exists({ from, to }: Range): boolean {
-    const [first, last] = [from === undefined ? 0 : numberOf(from), to === undefined ? Infinity : numberOf(to)];
+    const [first, last] = [from === undefined ? 0 : versionIndex(from), to === undefined ? Infinity : versionIndex(to)];
     if (this.version < first) this.to = Math.min(this.to, first - 1);
     else if (this.version > last) this.from = Math.max(this.from, last + 1);
     else {
@@ -98,7 +98,7 @@ class Compiler {
     return parts.reduceRight((right, left) => this.states.both(kind, left, right), this.states.empty);
   }
 
-  /** The same in all versions: its content is looked up by version. */
+  /** An element has one state for all versions. Its content is looked up by version. */
   private element(pattern: Pattern, name: string, patterns: readonly Pattern[]): State {
     const known = this.elements.get(pattern);
     if (known) return known;

@@ -38,7 +38,7 @@ class Collector {
         if (exists(pattern.range, this.version)) this.visit(pattern.of, element);
         return;
       case 'attribute':
-        this.note(element, pattern.name, pattern.value);
+        this.recordAttribute(element, pattern.name, pattern.value);
         return;
       case 'element':
         for (const part of pattern.content) this.visit(part, pattern.name);
@@ -55,9 +55,9 @@ class Collector {
     }
   }
 
-  private note(element: string, attribute: string, value: Value): void {
+  private recordAttribute(element: string, attribute: string, value: Value): void {
     if (value.kind === 'ranged') {
-      this.note(element, attribute, exists(value.range, this.version) ? value.of : value.otherwise);
+      this.recordAttribute(element, attribute, exists(value.range, this.version) ? value.of : value.otherwise);
     } else if (value.kind === 'type' && (value.type === 'ID' || value.type === 'IDREF')) {
       const entry = this.found.get(element) ?? { ids: [], references: [] };
       const list = value.type === 'ID' ? entry.ids : entry.references;

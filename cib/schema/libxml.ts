@@ -50,8 +50,8 @@ interface Detail {
 }
 
 /**
- * Maps libxml2's messages to elements of our tree by their node paths. A few messages have no
- * node; they precede the one about the element they belong to.
+ * Maps libxml2's messages to elements of our tree by their node paths. A few messages have no node; each of those
+ * belongs to the same element as the next message.
  */
 function locateFindings(root: Element, details: readonly Detail[]): Finding[] {
   const findings: Finding[] = [];
@@ -59,7 +59,7 @@ function locateFindings(root: Element, details: readonly Detail[]): Finding[] {
   for (const { message, xpath } of [...details].reverse()) {
     if (xpath !== undefined) element = elementAt(root, xpath);
     const text = withOriginalTypeName(message);
-    findings.unshift(findingAt(element, text, attributeIn(text, element)));
+    findings.unshift(findingAt(element, text, offendingAttribute(text, element)));
   }
   return findings;
 }
@@ -69,24 +69,24 @@ function elementAt(root: Element, nodePath: string): Element {
   let at = root;
   for (const step of nodePath.split('/').slice(2)) {
     const [, name, position = '1'] = /^([^[]+)(?:\[(\d+)\])?$/.exec(step) ?? [];
-    let left = Number(position);
+    let remaining = Number(position);
     for (const child of at.elements(name)) {
-      if (--left > 0) continue;
+      if (--remaining > 0) continue;
       at = child;
       break;
     }
-    if (left > 0) return at;
+    if (remaining > 0) return at;
   }
   return at;
 }
 
 /** The attribute a message names, or whose value it quotes. */
-function attributeIn(message: string, element: Element): string | undefined {
+function offendingAttribute(message: string, element: Element): string | undefined {
   const named = /^(?:Invalid attribute|IDREF attribute|Expecting attribute) (\S+)/.exec(message)?.[1];
   if (named !== undefined) return named;
   if (/^ID .* redefined$/.test(message)) return 'id';
   const quoted = /^Type \S+ doesn't allow value '(.*)'$/.exec(message)?.[1];
   if (quoted === undefined) return undefined;
-  const holders = [...element.attributes()].filter(([, value]) => value === quoted);
-  return holders.length === 1 ? holders[0]?.[0] : undefined;
+  const candidates = [...element.attributes()].filter(([, value]) => value === quoted);
+  return candidates.length === 1 ? candidates[0]?.[0] : undefined;
 }

@@ -52,16 +52,16 @@ export function passesFastValidation(
 }
 
 /**
- * The smallest document that is structurally valid if and only if the changed CIB is; undefined if
- * the schema constrains none of the changes. Shares the kept elements with the tree: it is
- * for reading only, and their parents are still those in the tree.
+ * The smallest document that is structurally valid if and only if the changed CIB is; undefined if the schema
+ * constrains none of the changes. The result is read-only: it shares elements with the original tree, and their
+ * `parent` links still point into that tree.
  */
 export function partialDocument(root: Element, changes: Iterable<EditedElement>): Element | undefined {
   const whole = new Set<Element>();
   const members = new Map<Element, Set<Element>>();
   let constrained = false;
   for (const { element, deep = false } of changes) {
-    const [origin, top, section, member] = lineage(element);
+    const [origin, top, section, member] = ancestry(element);
     if (origin !== root || (section && isStatus(section))) continue;
     constrained = true;
     if (member && section) members.set(section, (members.get(section) ?? new Set()).add(member));
@@ -90,7 +90,7 @@ function mapChildren(element: Element, replace: (child: Element) => Element): El
 }
 
 /** From the root down to the element, itself included. */
-function lineage(element: Element): Element[] {
+function ancestry(element: Element): Element[] {
   const line: Element[] = [];
   for (let at: Element | null = element; at; at = at.parent) line.unshift(at);
   return line;

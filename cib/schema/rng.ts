@@ -5,8 +5,8 @@ import { compareVersions, type Version } from './versions.js';
 /**
  * One self-contained RELAX NG grammar for a schema version, as XML text.
  *
- * An IDREF is written as NCName, which is the same lexically: whether the id exists is a question
- * about the whole document, answered by the references check, so that parts can be validated too.
+ * An IDREF is written as NCName, which is the same lexically: the reference check verifies separately that the id
+ * exists, so this grammar can also validate partial documents.
  */
 export function relaxNg(version: Version): string {
   const writer = new Writer(version);

@@ -1,6 +1,6 @@
 /**
- * Date arithmetic as Pacemaker does it, in 32-bit integers. Where calendars leave room Pacemaker's
- * choices hold, because two nodes that disagree on when a rule ends disagree on what to run:
+ * Date arithmetic as Pacemaker does it, in 32-bit integers. Ambiguous cases follow Pacemaker, because all nodes must
+ * agree on when a rule expires:
  *
  * - months and years keep the day of the month, or take the month's last day;
  * - there is nothing before 0001-01-01, and years stop at 2147483647;

@@ -8,7 +8,7 @@ export interface DateFormat {
   /** The parts to show. Both default to true. */
   readonly date?: boolean;
   readonly time?: boolean;
-  /** Keep the time zone it is written in; otherwise shown in UTC. */
+  /** Keep the date's own time zone instead of converting to UTC. */
   readonly zone?: boolean;
   /** Show this fraction of a second, 0 to 999999 (negative before the epoch). */
   readonly microseconds?: number;
@@ -22,10 +22,10 @@ export function formatDate(value: DateTime, format: DateFormat = {}): string {
   if (value.year === 0 && value.day === 0 && value.second === 0 && value.offset === 0) return '<undefined time>';
   if (form === 'seconds') return fraction(secondsSinceYearOne(value), microseconds);
   if (form === 'epoch') return fraction(secondsSinceYearOne(value) - EPOCH_SECONDS, microseconds);
-  const shown = format.zone ? value : toUtc(value);
+  const displayed = format.zone ? value : toUtc(value);
   const parts: string[] = [];
-  if (format.date !== false) parts.push(dateText(shown, form));
-  if (format.time !== false) parts.push(timeText(shown, microseconds));
+  if (format.date !== false) parts.push(dateText(displayed, form));
+  if (format.time !== false) parts.push(timeText(displayed, microseconds));
   return parts.filter((part) => part !== '').join(' ');
 }
 

@@ -17,9 +17,9 @@ const UNITS: readonly [prefix: RegExp, multiplier: bigint, divisor: bigint][] = 
 ];
 
 /**
- * An operation interval in milliseconds, at most 4294967295: a number with an optional unit (`10`,
- * `10s`, `500ms`, `5min`, `2h`) or an ISO 8601 duration.
- * @param report takes the warnings that go with a bad or clipped value
+ * An operation interval in milliseconds, at most 4294967295: a number with an optional unit (`10`, `10s`, `500ms`,
+ * `5min`, `2h`) or an ISO 8601 duration.
+ * @param report receives the warnings for an invalid or clipped value
  * @throws CibError `bad_input`, `EINVAL` or `ERANGE`
  */
 export function parseInterval(text: string, report?: ReportFinding): number {
@@ -34,7 +34,7 @@ export function parseInterval(text: string, report?: ReportFinding): number {
       source: 'pcmk__parse_ms',
       message: `'${text}' is not a valid time duration: ${error.message}`,
     });
-    report?.(notUsed(text));
+    report?.(invalidIntervalWarning(text));
     throw error;
   }
   const [, multiplier, divisor] = unit;
@@ -44,7 +44,7 @@ export function parseInterval(text: string, report?: ReportFinding): number {
   }
   const milliseconds = scanned.value > LLONG_MAX / multiplier ? LLONG_MAX : (scanned.value * multiplier) / divisor;
   if (milliseconds < 0n) {
-    report?.(notUsed(text));
+    report?.(invalidIntervalWarning(text));
     throw new CibError(scanned.clipped ? 'ERANGE' : 'EINVAL');
   }
   if (scanned.clipped) throw new CibError('ERANGE');
@@ -59,11 +59,11 @@ function durationInterval(text: string, report: ReportFinding | undefined): numb
     if (!(error instanceof TimeError)) throw error;
     report?.({ level: 'error', source: error.step, message: error.message });
   }
-  report?.(notUsed(text));
+  report?.(invalidIntervalWarning(text));
   throw new CibError('EINVAL');
 }
 
-const notUsed = (text: string) =>
+const invalidIntervalWarning = (text: string) =>
   ({
     level: 'warning',
     source: 'pcmk_parse_interval_spec',
@@ -75,14 +75,14 @@ const MILLISECONDS = { d: 86_400_000, h: 3_600_000, m: 60_000 };
 /** A human-readable interval: `1d2h3m4.500s`, `250ms`, `0s`. */
 export function formatInterval(milliseconds: number): string {
   if (milliseconds === 0) return '0s';
-  let left = milliseconds;
+  let remaining = milliseconds;
   let out = '';
   for (const [unit, size] of Object.entries(MILLISECONDS)) {
-    if (left >= size) out += `${Math.trunc(left / size)}${unit}`;
-    left %= size;
+    if (remaining >= size) out += `${Math.trunc(remaining / size)}${unit}`;
+    remaining %= size;
   }
-  const seconds = Math.trunc(left / 1000);
-  const rest = left % 1000;
+  const seconds = Math.trunc(remaining / 1000);
+  const rest = remaining % 1000;
   if (seconds > 0) return `${out}${seconds}${rest > 0 ? `.${String(rest).padStart(3, '0')}` : ''}s`;
   return rest > 0 ? `${out}${rest}ms` : out;
 }

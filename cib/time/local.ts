@@ -5,13 +5,13 @@ import type { Zone } from './zone.js';
 /** The runtime's local zone. The runtime supports only named zones. */
 const runtimeZone: Zone = (time) => 0 - new Date(time * 1000).getTimezoneOffset() * 60;
 
-let find: () => Zone | undefined = () => undefined;
-let found: Zone | undefined;
+let findZone: () => Zone | undefined = () => undefined;
+let cachedZone: Zone | undefined;
 
 /** Sets the function that finds this process's time zone, as tzset(3) does. It is called lazily. */
 export function setLocalZone(finder: () => Zone | undefined): void {
-  find = finder;
-  found = undefined;
+  findZone = finder;
+  cachedZone = undefined;
 }
 
 /** A point in time in the local time zone. */
@@ -21,12 +21,12 @@ export function localTime(date: Date): DateTime {
 
 /** Converts seconds since 1970 to local time. */
 export function localFromEpoch(seconds: number): DateTime {
-  found ??= find() ?? runtimeZone;
-  return fromEpoch(seconds, found(seconds));
+  cachedZone ??= findZone() ?? runtimeZone;
+  return fromEpoch(seconds, cachedZone(seconds));
 }
 
 /** The local zone's abbreviation for an offset; undefined if it has none. */
 export function localAbbreviation(offset: number): string | undefined {
-  found ??= find() ?? runtimeZone;
-  return found.abbreviations?.get(offset);
+  cachedZone ??= findZone() ?? runtimeZone;
+  return cachedZone.abbreviations?.get(offset);
 }

@@ -17,18 +17,23 @@ const INT_MAX = 2_147_483_647;
  */
 export function parseDate(text: string, now: DateTime): DateTime {
   if (text === '') throw new TimeError('parse_date', 'No ISO 8601 date/time specification given');
-  const date = text[0] === 'T' ? at(now, text.slice(1), now) : text[2] === ':' ? at(now, text, now) : dated(text, now);
+  const date =
+    text[0] === 'T'
+      ? withTimeOfDay(now, text.slice(1), now)
+      : text[2] === ':'
+        ? withTimeOfDay(now, text, now)
+        : parseDateAndTime(text, now);
   if (!isValid(date)) throw invalid(text);
   return date;
 }
 
 const EPOCH = /^epoch(?:$|[/ \t\n\v\f\r])/i;
 
-function dated(text: string, now: DateTime): DateTime {
+function parseDateAndTime(text: string, now: DateTime): DateTime {
   if (EPOCH.test(text)) return { year: 1970, day: 1, second: 0, offset: 0 };
   const date = parseDay(text);
   const after = text.slice(/^[\dW-]*/.exec(text)?.[0].length);
-  return after[0] === ' ' || after[0] === 'T' ? at(date, after.slice(1), now) : date;
+  return after[0] === ' ' || after[0] === 'T' ? withTimeOfDay(date, after.slice(1), now) : date;
 }
 
 const midnight = (year: number, day: number): DateTime => ({ year, day, second: 0, offset: 0 });
@@ -79,7 +84,7 @@ function invalid(text: string, reason?: string): TimeError {
 }
 
 /** The date with the time of day and zone that `text` begins with. */
-function at(date: DateTime, text: string, now: DateTime): DateTime {
+function withTimeOfDay(date: DateTime, text: string, now: DateTime): DateTime {
   const second = parseTimeOfDay(text);
   const offset = parseOffset(text, now);
   return second === SECONDS_IN_DAY ? addDays({ ...date, second: 0, offset }, 1) : { ...date, second, offset };
@@ -92,7 +97,7 @@ function parseTimeOfDay(text: string): number {
   if (fields.length === 0) throw new TimeError('parse_hms', `'${text}' is not a valid ISO 8601 time specification`);
   const [hour = 0, minute = 0, second = 0] = fields;
   const endOfDay = hour === 24 && minute === 0 && second === 0;
-  const wrong =
+  const problem =
     hour >= 24 && !endOfDay
       ? `${hour} is not a valid hour`
       : minute >= 60
@@ -100,8 +105,8 @@ function parseTimeOfDay(text: string): number {
         : second >= 60
           ? `${second} is not a valid second`
           : undefined;
-  if (wrong !== undefined) {
-    throw new TimeError('parse_hms', `${text} is not a valid ISO 8601 time specification because ${wrong}`);
+  if (problem !== undefined) {
+    throw new TimeError('parse_hms', `${text} is not a valid ISO 8601 time specification because ${problem}`);
   }
   return hour * 3600 + minute * 60 + second;
 }

@@ -1,10 +1,10 @@
 /**
- * Unsigned 32-bit numbers as C's `sscanf` reads them, because that decides which odd spellings of
- * a date Pacemaker accepts: white space before a number is skipped, a sign is allowed and counts
- * towards the width, and what does not fit wraps around.
+ * Unsigned 32-bit numbers as C's `sscanf` reads them, because that decides which odd spellings of a date Pacemaker
+ * accepts: white space before a number is skipped, a sign is allowed and counts towards the width, and values wrap
+ * around on overflow.
  *
- * A number in the pattern is the greatest width of a number to read (0: any), a string is text that
- * must follow. Returns the numbers read before the first mismatch.
+ * A number in the pattern is the greatest width of a number to read (0: any), a string is text that must follow.
+ * Returns the numbers read before the first mismatch.
  */
 export function scan(text: string, pattern: readonly (number | string)[]): number[] {
   const found: number[] = [];

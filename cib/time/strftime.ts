@@ -9,7 +9,7 @@ const MONTH_NAMES = [
   ...['July', 'August', 'September', 'October', 'November', 'December'],
 ];
 
-/** Conversions that are made of others, in the C locale. */
+/** Composite conversion specifiers, in the C locale. */
 const COMPOSED: Readonly<Record<string, string>> = {
   c: '%a %b %e %H:%M:%S %Y',
   D: '%m/%d/%y',
@@ -23,7 +23,7 @@ const COMPOSED: Readonly<Record<string, string>> = {
 
 const EPOCH_SECONDS = 62_135_596_800n;
 const MAX_WIDTH = 128;
-const two = (value: number): string => String(value).padStart(2, '0');
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /**
  * Formats a time like strftime(3). As in Pacemaker, `%3N` gives that many fractional digits (at most six), and `%N`
@@ -60,7 +60,7 @@ function convertWeekOrZone(letter: string, date: DateTime): string | undefined {
   if (letter === 'Z') return localAbbreviation(date.offset) ?? (date.offset === 0 ? 'UTC' : zone(date.offset));
   if (letter !== 'U' && letter !== 'W') return undefined;
   const { day } = weekDate(date);
-  return two(Math.floor((date.day + 6 - (letter === 'U' ? day % 7 : day - 1)) / 7));
+  return twoDigits(Math.floor((date.day + 6 - (letter === 'U' ? day % 7 : day - 1)) / 7));
 }
 
 function convert(letter: string, date: DateTime): string | undefined {
@@ -79,19 +79,19 @@ function convert(letter: string, date: DateTime): string | undefined {
     case 'B':
       return MONTH_NAMES[month - 1];
     case 'C':
-      return two(Math.trunc(year / 100));
+      return twoDigits(Math.trunc(year / 100));
     case 'd':
-      return two(day);
+      return twoDigits(day);
     case 'e':
       return String(day).padStart(2);
     case 'g':
-      return two(week.year % 100);
+      return twoDigits(week.year % 100);
     case 'G':
       return String(week.year);
     case 'H':
-      return two(hour);
+      return twoDigits(hour);
     case 'I':
-      return two(hour % 12 || 12);
+      return twoDigits(hour % 12 || 12);
     case 'j':
       return String(date.day).padStart(3, '0');
     case 'k':
@@ -99,9 +99,9 @@ function convert(letter: string, date: DateTime): string | undefined {
     case 'l':
       return String(hour % 12 || 12).padStart(2);
     case 'm':
-      return two(month);
+      return twoDigits(month);
     case 'M':
-      return two(minute);
+      return twoDigits(minute);
     case 'n':
       return '\n';
     case 'p':
@@ -111,17 +111,17 @@ function convert(letter: string, date: DateTime): string | undefined {
     case 's':
       return String(BigInt(secondsSinceYearOne(date)) - EPOCH_SECONDS);
     case 'S':
-      return two(second);
+      return twoDigits(second);
     case 't':
       return '\t';
     case 'u':
       return String(week.day);
     case 'V':
-      return two(week.week);
+      return twoDigits(week.week);
     case 'w':
       return String(weekday);
     case 'y':
-      return two(year % 100);
+      return twoDigits(year % 100);
     case 'Y':
       return String(year);
     case 'z':
@@ -135,5 +135,5 @@ function convert(letter: string, date: DateTime): string | undefined {
 
 function zone(offset: number): string {
   const { hour, minute } = hoursMinutesSeconds(Math.abs(offset));
-  return `${offset < 0 ? '-' : '+'}${two(hour)}${two(minute)}`;
+  return `${offset < 0 ? '-' : '+'}${twoDigits(hour)}${twoDigits(minute)}`;
 }

@@ -7,7 +7,7 @@ import { daysBeforeYear, daysInMonth, isLeapYear, ordinalDay } from './calendar.
 /** Maps a time in seconds since 1970 to the offset in seconds east of UTC. */
 export interface Zone {
   (time: number): number;
-  /** Such as `CEST`, by offset, under the zone's current rules. */
+  /** Abbreviations such as `CEST`, by UTC offset, under the zone's current rules. */
   readonly abbreviations?: ReadonlyMap<number, string> | undefined;
 }
 
@@ -85,30 +85,30 @@ function yearOf(time: number): number {
   return days < daysBeforeYear(year + 1) ? year : year + 1;
 }
 
-const HEADER = 44;
+const HEADER_BYTES = 44;
 
 /** Parses a zoneinfo file; undefined if it is invalid. */
 export function parseZoneFile(bytes: Uint8Array): Zone | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const isZone = (at: number): boolean => bytes.length >= at + HEADER && view.getUint32(at) === 0x545a6966;
-  if (!isZone(0)) return undefined;
+  const hasHeader = (at: number): boolean => bytes.length >= at + HEADER_BYTES && view.getUint32(at) === 0x545a6966;
+  if (!hasHeader(0)) return undefined;
   // After the data for 32-bit times, files of version 2 and later have them again for 64 bits.
   const isWide = (bytes[4] as number) !== 0;
-  const start = isWide ? HEADER + dataSize(view, 0, 4) : 0;
-  if (!isZone(start)) return undefined;
+  const start = isWide ? HEADER_BYTES + dataSize(view, 0, 4) : 0;
+  if (!hasHeader(start)) return undefined;
   const width = isWide ? 8 : 4;
-  const end = start + HEADER + dataSize(view, start, width);
+  const end = start + HEADER_BYTES + dataSize(view, start, width);
   if (end > bytes.length) return undefined;
-  const changes = readChanges(view, start, width);
+  const changes = readTransitions(view, start, width);
   const rule = isWide ? new TextDecoder().decode(bytes.subarray(end)).split('\n')[1] : undefined;
-  const later = parsePosixZone(rule ?? '');
+  const futureRule = parsePosixZone(rule ?? '');
   const { length } = changes.times;
   const offsetAt: Zone = (time) => {
-    if (later && (length === 0 || time >= (changes.times[length - 1] as number))) return later(time);
+    if (futureRule && (length === 0 || time >= (changes.times[length - 1] as number))) return futureRule(time);
     const next = changes.times.findIndex((change) => change > time);
     return (next < 0 ? changes.offsets[length - 1] : changes.offsets[next - 1]) ?? changes.first;
   };
-  return Object.assign(offsetAt, { abbreviations: later?.abbreviations });
+  return Object.assign(offsetAt, { abbreviations: futureRule?.abbreviations });
 }
 
 /** The header's counts: UT and standard indicators, leap seconds, transitions, time types and name characters. */
@@ -120,7 +120,7 @@ function dataSize(view: DataView, at: number, width: number): number {
   return changes * (width + 1) + kinds * 6 + letters + leaps * (width + 4) + standard + universal;
 }
 
-interface Changes {
+interface TransitionTable {
   /** Seconds since 1970, ascending. */
   readonly times: readonly number[];
   /** The offset after each transition. */
@@ -129,17 +129,17 @@ interface Changes {
   readonly first: number;
 }
 
-function readChanges(view: DataView, start: number, width: number): Changes {
+function readTransitions(view: DataView, start: number, width: number): TransitionTable {
   const [, , , count = 0] = counts(view, start);
-  const kindsOf = start + HEADER + count * width;
-  const offset = (kind: number): number => view.getInt32(kindsOf + count + kind * 6);
+  const typeIndexesStart = start + HEADER_BYTES + count * width;
+  const offset = (kind: number): number => view.getInt32(typeIndexesStart + count + kind * 6);
   const all = Array.from({ length: count }, (_, index) => index);
   return {
     times: all.map((index) => {
-      const at = start + HEADER + index * width;
+      const at = start + HEADER_BYTES + index * width;
       return width === 8 ? Number(view.getBigInt64(at)) : view.getInt32(at);
     }),
-    offsets: all.map((index) => offset(view.getUint8(kindsOf + index))),
+    offsets: all.map((index) => offset(view.getUint8(typeIndexesStart + index))),
     first: offset(0),
   };
 }

@@ -14,10 +14,10 @@ export interface ConfiguredOptions {
 }
 
 /**
- * The CIB as the tools and the scheduler work with it: upgraded if its schema is older than the
- * latest series. At no cost if it is not, which is the common case.
- * @throws CibError `cib_corrupt` if `validate-with` is missing or unknown; `transform_failed`, with
- *   the message for the user, if it cannot be brought to the latest series
+ * The CIB as the tools and the scheduler work with it: upgraded if its schema is older than the latest series. A CIB
+ * that needs no upgrade, which is the common case, is returned at once.
+ * @throws CibError `cib_corrupt` if `validate-with` is missing or unknown; `transform_failed`, with the message for the
+ * user, if it cannot be brought to the latest series
  */
 export async function upgradeConfigured(
   root: Element,
@@ -25,8 +25,8 @@ export async function upgradeConfigured(
 ): Promise<Upgrade> {
   const given = root.get('validate-with');
   if (!isKnown(given)) throw new CibError('cib_corrupt');
-  const least = firstOfLatestSeries();
-  const current = compareSchemas(given, least) >= 0;
+  const minimum = firstOfLatestSeries();
+  const current = compareSchemas(given, minimum) >= 0;
   if (current && given !== 'none') return { root, from: given, to: given, log: [] };
 
   const result =
@@ -34,13 +34,13 @@ export async function upgradeConfigured(
       ? await (await import('./pacemaker-2.js')).upgradeAsRunning(root)
       : await upgrade(root, { ...options, corrected: true });
   const log = [...result.log];
-  if (current) log.push(UNCHECKED);
+  if (current) log.push(VALIDATION_DISABLED);
   for (const step of log) onStep?.(step);
-  if (!current) assertReached(result, least);
+  if (!current) assertReached(result, minimum);
   return { ...result, log };
 }
 
-const UNCHECKED: UpgradeStep = {
+const VALIDATION_DISABLED: UpgradeStep = {
   kind: 'notice',
   level: 'warning',
   text:
@@ -48,11 +48,11 @@ const UNCHECKED: UpgradeStep = {
     'will be removed in a future release)',
 };
 
-function assertReached({ from, to, failure }: Upgrade, least: SchemaName): void {
-  const claim = `Cannot upgrade configuration (claiming ${from} schema) to at least ${least} because it`;
+function assertReached({ from, to, failure }: Upgrade, minimum: SchemaName): void {
+  const claim = `Cannot upgrade configuration (claiming ${from} schema) to at least ${minimum} because it`;
   const fail = (why: string): never => {
     throw new CibError('transform_failed', `${claim} ${why}`);
   };
   if (failure) fail(`does not validate with any schema from ${from} to the latest`);
-  if (compareSchemas(to, least) < 0) fail(`would not upgrade past ${to}`);
+  if (compareSchemas(to, minimum) < 0) fail(`would not upgrade past ${to}`);
 }

@@ -1,4 +1,4 @@
-/** Shows a cluster that Pacemaker 2 runs as that release sees it. It uses the 3.x schemas without an upgrade. */
+/** Reads the CIB of a running Pacemaker 2 cluster. That release uses the 3.x schemas without upgrading them. */
 import type { Element } from '../xml/element.js';
 import { isRetired } from './from-3.10/unsupported.js';
 import { type Upgrade, upgrade } from './upgrade.js';
@@ -6,7 +6,7 @@ import { type Upgrade, upgrade } from './upgrade.js';
 const resourcesIn = (cib: Element): Element[] =>
   [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter((element) => element.has('class'));
 
-/** As `upgrade`, but `nagios` and `upstart` resources stay. The result is to be read, never written. */
+/** As `upgrade`, but `nagios` and `upstart` resources are kept. The result must never be written back. */
 export async function upgradeAsRunning(root: Element): Promise<Upgrade> {
   const classes = new Map(resourcesIn(root).flatMap((each) => (isRetired(each) ? [[each.id, each.get('class')]] : [])));
   const source = classes.size > 0 ? root.clone() : root;

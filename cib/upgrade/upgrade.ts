@@ -6,14 +6,14 @@ import type { Element } from '../xml/element.js';
 import { changeReporter, type Level, type Origin, type UpgradeStep } from './step.js';
 import { type Transform, TransformError } from './transform.js';
 
-/** True, or no findings: valid. Findings go into the log. */
+/** A document is valid if this is true or empty. Findings are logged. */
 export type Verdict = boolean | readonly Finding[];
 export type Validate = (root: Element, schema: SchemaName) => Verdict | Promise<Verdict>;
 
 export interface UpgradeOptions {
   /** The target schema; the latest if it is missing or invalid. */
   readonly to?: string;
-  /** If missing, our own grammar, loaded when first needed. */
+  /** Defaults to the built-in validator, which is loaded lazily. */
   readonly validate?: Validate;
   /**
    * Correct the faults of Pacemaker's conversion from 3.10: invalid ids, dangling references and lost scores. Only for
@@ -45,9 +45,11 @@ export async function upgrade(root: Element, options: UpgradeOptions = {}): Prom
   const from = root.get('validate-with');
   if (!isKnown(from)) throw new CibError('cib_corrupt');
   const log: UpgradeStep[] = from === 'none' ? [NO_VALIDATION] : [];
-  const last = limit(options.to);
+  const last = targetSchema(options.to);
   if (SCHEMAS.indexOf(from) >= SCHEMAS.indexOf(last)) return { root, from, to: from, log };
-  return new Run(root, from, options.validate ?? validateBySchema(), log, options.corrected ?? false).through(last);
+  return new UpgradeRun(root, from, options.validate ?? validateBySchema(), log, options.corrected ?? false).upgradeTo(
+    last,
+  );
 }
 
 /** Validation results can be cached, because transforms create new trees. */
@@ -59,8 +61,8 @@ function validateBySchema(): Validate {
   };
 }
 
-/** "none" is beyond the latest schema, and the very first one counts as no limit. */
-function limit(name: string | undefined): SchemaName {
+/** An unknown name, "none" and the oldest schema all select the latest schema. */
+function targetSchema(name: string | undefined): SchemaName {
   return isKnown(name) && name !== 'none' && name !== SCHEMAS[0] ? name : LATEST_SCHEMA;
 }
 
@@ -76,7 +78,7 @@ const isValid = (verdict: Verdict): boolean => (typeof verdict === 'boolean' ? v
 const seriesOf = (schema: SchemaName): string => schema.slice(0, schema.indexOf('.'));
 
 /** The state of one upgrade. */
-class Run {
+class UpgradeRun {
   #best: SchemaName | undefined;
   #failure: CibError | undefined;
   readonly #silent = new Set<SchemaName>();
@@ -93,7 +95,7 @@ class Run {
     this.root = given;
   }
 
-  async through(last: SchemaName): Promise<Upgrade> {
+  async upgradeTo(last: SchemaName): Promise<Upgrade> {
     for (let schema: SchemaName | undefined = this.from; schema; schema = nextSchema(schema)) {
       if (!(await this.#isValid(schema))) {
         this.#progress('debug', 'pcmk__update_schema', `Schema ${schema} does not validate`);

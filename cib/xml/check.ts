@@ -16,7 +16,7 @@ export class XmlCheck {
     this.parser.write(piece);
   }
 
-  /** The text ends here. @throws CibError `bad_xml` */
+  /** Marks the end of the input. @throws CibError `bad_xml` */
   close(): void {
     this.parser.close();
   }

@@ -14,7 +14,7 @@ export function decodeText(bytes: Uint8Array): string {
     return decoder.decode(bytes);
   } catch {
     throw new CibError('EILSEQ', `the text is not valid ${encoding.toUpperCase()}`, {
-      line: brokenLine(bytes, decoder),
+      line: firstInvalidLine(bytes, decoder),
     });
   }
 }
@@ -39,7 +39,7 @@ function decoderOf(encoding: string): TextDecoder {
 }
 
 /** The first line that cannot be decoded; the last one if it is cut off. */
-function brokenLine(bytes: Uint8Array, decoder: TextDecoder): number {
+function firstInvalidLine(bytes: Uint8Array, decoder: TextDecoder): number {
   // In UTF-16 a newline is not one byte, so the bytes cannot be split at it.
   if (decoder.encoding.startsWith('utf-16'))
     return new TextDecoder(decoder.encoding)

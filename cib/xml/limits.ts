@@ -18,19 +18,22 @@ export function checkXmlLimits(text: string): void {
     start = text.indexOf('<', start + 1);
     const end = start < 0 ? text.length : start;
     const first = equals;
-    let own = 0;
+    let tagAttributes = 0;
     for (; equals >= 0 && equals < end; equals = text.indexOf('=', equals + 1)) {
       if (++attributes > MAX_ATTRIBUTES) throw exceeds(MAX_ATTRIBUTES, 'XML attributes');
-      own++;
+      tagAttributes++;
     }
     // Values and comments may contain `=` too.
-    if (own > MAX_ATTRIBUTES_PER_TAG && hasMore(text.slice(first, end), /=\s*["']/g, MAX_ATTRIBUTES_PER_TAG)) {
+    if (
+      tagAttributes > MAX_ATTRIBUTES_PER_TAG &&
+      hasMore(text.slice(first, end), /=\s*["']/g, MAX_ATTRIBUTES_PER_TAG)
+    ) {
       throw exceeds(MAX_ATTRIBUTES_PER_TAG, 'attributes in one XML tag');
     }
   }
 }
 
-/** Whether a text has more matches than a limit. @param pattern global, and not used before */
+/** Whether a text has more matches than a limit. @param pattern must be global, with `lastIndex` at 0 */
 export function hasMore(text: string, pattern: RegExp, limit: number): boolean {
   if (text.length <= limit) return false;
   let count = 0;

@@ -25,20 +25,20 @@ export function ownStrings(root: Element): Element {
   return root;
 }
 
-/** @param previous by name, the attributes of the last element, with which the next one shares most values */
+/** @param previous the attributes of the last element of each name; the next such element usually shares most values */
 function copyStrings(element: Element, previous: Map<string, readonly string[]>): void {
   const { flat, children } = element;
   element.name = ownName(element.name);
-  const model = previous.get(element.name) ?? [];
-  const places: number[] = [];
+  const previousFlat = previous.get(element.name) ?? [];
+  const indexesToCopy: number[] = [];
   for (let i = 0; i < flat.length; i++) {
-    if (flat[i] === model[i]) flat[i] = model[i] as string;
+    if (flat[i] === previousFlat[i]) flat[i] = previousFlat[i] as string;
     else if (i % 2 === 0) flat[i] = ownName(flat[i] as string);
-    else places.push(i);
+    else indexesToCopy.push(i);
   }
-  if (places.length > 0) {
-    const copies: string[] = JSON.parse(JSON.stringify(places.map((place) => flat[place])));
-    for (let i = 0; i < places.length; i++) flat[places[i] as number] = copies[i] as string;
+  if (indexesToCopy.length > 0) {
+    const copies: string[] = JSON.parse(JSON.stringify(indexesToCopy.map((index) => flat[index])));
+    for (let i = 0; i < indexesToCopy.length; i++) flat[indexesToCopy[i] as number] = copies[i] as string;
   }
   previous.set(element.name, flat);
   for (const child of children) {

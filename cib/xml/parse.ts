@@ -35,8 +35,7 @@ function assertLength({ length }: string, { maxLength }: ParseLimits): void {
 }
 
 /**
- * Parse a document of Pacemaker's. Text between its elements has no meaning and is left out, as
- * Pacemaker's programs do.
+ * Parse a Pacemaker document. Text between its elements has no meaning and is left out, as Pacemaker's programs do.
  * @throws CibError `bad_xml`, with line and column
  */
 export function parseDocument(text: string): Element {

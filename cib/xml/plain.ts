@@ -51,10 +51,10 @@ const MAX_SHAPES = 400;
 /** Limits the names and values of a tag, because the check for duplicates is quadratic. */
 const MAX_TAG_STRINGS = 400;
 
-/** Characters of a tag beyond which its shape is not kept. */
+/** The shape of a tag with more characters is not cached. */
 const MAX_TAG_LENGTH = 4096;
 
-/** By tag name. They outlive a document, since a daemon parses the same few tags in thousands of small ones. */
+/** Shapes by tag name. The cache is global, since a daemon parses the same few tags in thousands of small documents. */
 const knownShapes = new Map<string, Shape[]>();
 
 function shapeOf({ name, flat }: Element): Shape {
@@ -68,7 +68,7 @@ function shapeOf({ name, flat }: Element): Shape {
 }
 
 class Scanner {
-  private learned = 0;
+  private newShapes = 0;
   private at = 0;
   private line = 1;
   /** Offset of the first newline that is not counted in `line`. */
@@ -123,7 +123,7 @@ class Scanner {
       const plain = !found[0].includes('&');
       for (let at = 1; at < flat.length; at += 2) {
         const value = found[(at + 1) / 2] as string;
-        const decoded = plain ? value : resolved(value);
+        const decoded = plain ? value : expandEntities(value);
         if (decoded === undefined) {
           // Make all further matches fail.
           this.at = this.text.length;
@@ -141,12 +141,16 @@ class Scanner {
     const begin = this.at - name.length;
     for (let found = this.match(ATTRIBUTE); found; found = this.match(ATTRIBUTE)) {
       const attribute = found[1] as string;
-      const decoded = resolved((found[2] ?? found[3]) as string);
+      const decoded = expandEntities((found[2] ?? found[3]) as string);
       if (decoded === undefined || element.flat.length > MAX_TAG_STRINGS || element.has(attribute)) return undefined;
       element.flat.push(attribute, decoded);
     }
     if (!this.match(END)) return undefined;
-    if (element.flat.length <= MAX_SHAPE_STRINGS && this.at - begin <= MAX_TAG_LENGTH && this.learned++ < MAX_SHAPES) {
+    if (
+      element.flat.length <= MAX_SHAPE_STRINGS &&
+      this.at - begin <= MAX_TAG_LENGTH &&
+      this.newShapes++ < MAX_SHAPES
+    ) {
       if (knownShapes.size >= MAX_SHAPES) knownShapes.clear();
       knownShapes.set(ownName(name), [
         shapeOf(element),
@@ -174,7 +178,7 @@ class Scanner {
 }
 
 /** Expands the predefined entities; undefined if the value has any other reference. */
-function resolved(value: string): string | undefined {
+function expandEntities(value: string): string | undefined {
   if (!value.includes('&')) return value;
   let known = true;
   const text = value.replace(REFERENCE, (reference) => {

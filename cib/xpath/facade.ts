@@ -191,7 +191,7 @@ class FacadeText extends FacadeNode {
   }
 }
 
-/** More than an element can have. */
+/** An upper bound on the number of attributes of an element. */
 const MAX_ATTRIBUTES = 2 ** 24;
 
 class FacadeAttribute extends FacadeNode {

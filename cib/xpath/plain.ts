@@ -2,7 +2,7 @@ import { type Cib, inOrder, isWithin } from '../document/cib.js';
 import type { Element } from '../xml/element.js';
 import type { Match } from './select.js';
 
-/** A path of child and descendant steps, with attributes that must be there or have a value. */
+/** A path of child and descendant steps, whose predicates test only the presence or value of attributes. */
 export interface PlainPath {
   readonly steps: readonly Step[];
   /** The attribute the path ends with, `*` for all of them. */
@@ -75,7 +75,7 @@ function parsePredicates(text: string): Condition[] | undefined {
 export function selectPlain(tree: Cib | Element, { steps, attribute }: PlainPath): Match[] {
   const cib = 'root' in tree ? tree : undefined;
   const root = 'root' in tree ? tree.root : tree;
-  // null is the document, which the root is the only child of.
+  // null stands for the document node, whose only child is the root.
   let contexts: readonly (Element | null)[] = [null];
   for (const step of steps) {
     const found = step.id === undefined || !cib ? walk(contexts, root, step) : lookUp(contexts, cib, step);
@@ -83,10 +83,8 @@ export function selectPlain(tree: Cib | Element, { steps, attribute }: PlainPath
     if (found.length === 0) return [];
   }
   if (!attribute) return contexts as Element[];
-  const holders = attribute.descendant
-    ? [...outermost(contexts)].flatMap((top) => [...(top ?? root).walk()])
-    : contexts;
-  return holders.flatMap((element) =>
+  const owners = attribute.descendant ? [...outermost(contexts)].flatMap((top) => [...(top ?? root).walk()]) : contexts;
+  return owners.flatMap((element) =>
     element === null
       ? []
       : element

@@ -5,7 +5,7 @@ import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { ClientEnvironment, LiveClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
 import { openLive } from '../../lib/clients/cib/live.js';
-import { isOfDaemons, touches } from '../../lib/clients/cib/touches.js';
+import { isFromDaemon, touches } from '../../lib/clients/cib/touches.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Write, WrittenValue } from './writes.js';
 
@@ -100,7 +100,7 @@ export class StatusSection {
     await client.subscribe(
       (change) => {
         if (touches(change.patch, [ALERTS])) void read();
-        if (!isOfDaemons(change) && touches(change.patch, VALUES)) overwritten(change.client);
+        if (!isFromDaemon(change) && touches(change.patch, VALUES)) overwritten(change.client);
       },
       { parts: [ALERTS, ...VALUES], skipsRoutine: true },
     );

@@ -30,7 +30,7 @@ export function adviseOperations(primitive: Element, metadata: AgentMetadata): v
   for (const action of actions) {
     if (!OPERATIONS.includes(action.name) || given.has(action.name)) continue;
     const op = advisedOperation(action);
-    // Monitors of different depths may have one interval, which the scheduler rejects.
+    // Monitors of different depths may have the same interval, which the scheduler rejects.
     const isDuplicate = (other: Element) => ['name', 'interval', 'role'].every((key) => other.get(key) === op.get(key));
     if (!operations.elements('op').some(isDuplicate)) operations.append(op);
   }

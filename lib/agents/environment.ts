@@ -14,7 +14,8 @@ export function agentLimits(env: Environment): ProgramOptions['limits'] {
 
 /** The common environment of resource, fence and alert agents. @param daemon the daemon that runs them */
 export function daemonEnvironment(env: Environment, daemon: string): Environment {
-  // With these, agents would report readiness to systemd for us, and our commands would take the daemon's name.
+  // With NOTIFY_SOCKET, agents could report readiness to systemd on our behalf. With METRONOME_ARGV0, our commands
+  // would run under the daemon's name.
   const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...rest } = env;
   return {
     ...rest,

@@ -88,7 +88,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     const execution = executionOf(file, end);
     if (execution.status !== 'done') return execution;
     const exit = kind === 'lsb' ? lsbExit(action, execution.exit) : ocfExit(execution.exit);
-    return { ...execution, exit, reason: kind === 'ocf' ? exitReasonIn(execution.stderr) : undefined };
+    return { ...execution, exit, reason: kind === 'ocf' ? parseExitReason(execution.stderr) : undefined };
   });
   return {
     get pid() {
@@ -102,7 +102,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
 /** The result of every operation of an OCF agent or init script that is not installed; otherwise undefined. */
 export function missingAgentResult(agent: AgentReference, env: Environment): Execution | undefined {
   const { file, errorCode } = locate(standardOf(agent, env).toLowerCase(), agent, env);
-  return errorCode !== undefined && MISSING.has(errorCode) ? spawnFailure(file, errorCode) : undefined;
+  return errorCode !== undefined && MISSING_AGENT_ERRORS.has(errorCode) ? spawnFailure(file, errorCode) : undefined;
 }
 
 function locate(
@@ -135,17 +135,27 @@ function statErrorOf(file: string): string | undefined {
 /** An agent that cannot be looked up, as on a failing disk, is not known to be missing. */
 function ocfLookupErrorOf({ provider = '', type }: AgentReference, env: Environment): string {
   const errorCode = statErrorOf(join(ocfDirectory(env), provider, type));
-  return errorCode === undefined || MISSING.has(errorCode) ? 'ENOENT' : errorCode;
+  return errorCode === undefined || MISSING_AGENT_ERRORS.has(errorCode) ? 'ENOENT' : errorCode;
 }
 
-/** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */
-const MISSING: ReadonlySet<string> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'EINVAL', 'ENOEXEC', 'ENAMETOOLONG']);
+/**
+ * Only these errors mean that the agent is missing. That bans the resource from the node, and a probe then counts it as
+ * stopped.
+ */
+const MISSING_AGENT_ERRORS: ReadonlySet<string> = new Set([
+  'ENOENT',
+  'EISDIR',
+  'ENOTDIR',
+  'EINVAL',
+  'ENOEXEC',
+  'ENAMETOOLONG',
+]);
 
 function spawnFailure(file: string, code: string): Execution {
   const text = fromSystemError({ code }).rc.description;
   const reason = `${file}: ${text}`;
   if (code === 'EACCES' || code === 'EPERM') return { status: 'error', exit: DENIED, reason };
-  if (!MISSING.has(code)) return { status: 'error', exit: ERROR, reason };
+  if (!MISSING_AGENT_ERRORS.has(code)) return { status: 'error', exit: ERROR, reason };
   return { status: 'notInstalled', exit: NOT_INSTALLED, reason };
 }
 
@@ -197,7 +207,7 @@ const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
 };
 
 /** The last exit reason in an OCF agent's stderr. */
-function exitReasonIn(stderr = ''): string | undefined {
+function parseExitReason(stderr = ''): string | undefined {
   const at = stderr.lastIndexOf(EXIT_REASON_PREFIX);
   const reason = at < 0 ? '' : (stderr.slice(at + EXIT_REASON_PREFIX.length).split('\n')[0] ?? '');
   return reason === '' ? undefined : reason;

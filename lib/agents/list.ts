@@ -60,7 +60,7 @@ export function providersOf(type: string, env: Environment): string[] {
 
 /**
  * Agents of a class, sorted.
- * @param provider of OCF agents: those of every provider if absent
+ * @param provider limits OCF agents to one provider; all providers if absent
  */
 export function types(standard: string, provider: string | undefined, env: Environment): string[] {
   const saved = standard === 'ocf' ? undefined : snapshotNames(env, `${standard}:`);
@@ -112,7 +112,7 @@ export function agentFile(agent: AgentName, env: Environment): string | undefine
 /** The full unit name. The default suffix is `.service`. */
 export const unitName = (name: string): string => (UNIT.test(name) ? name : `${name}.service`);
 
-/** The file of a systemd unit; for an instance without one of its own, that of its template. */
+/** The file of a systemd unit. An instance without its own file uses the template's file. */
 export function unitFile(name: string, directories: readonly string[] = UNIT_DIRECTORIES): string | undefined {
   if (name.includes('/')) return undefined;
   const file = unitName(name);

@@ -17,13 +17,13 @@ import { standInMetadata } from './stand-ins/metadata.js';
 
 const AGENT_TIMEOUT_MS = 30_000;
 
-/** Cached metadata without it is ignored: on a full disk, an agent may print nothing and still exit with 0. */
+/** Cached metadata without this tag is ignored: on a full disk, an agent may print nothing and still exit with 0. */
 const END_TAG = '</resource-agent>';
 
 /** A failure is cached briefly, so that one command does not run a broken agent for each of its resources. */
 const FAILURE_LIFETIME_MS = 10_000;
 
-const parsed = new Map<string, { readonly metadata: Promise<AgentMetadata>; expiresAt: number }>();
+const metadataCache = new Map<string, { readonly metadata: Promise<AgentMetadata>; expiresAt: number }>();
 
 /**
  * An agent's metadata, cached in memory and on disk.
@@ -31,10 +31,10 @@ const parsed = new Map<string, { readonly metadata: Promise<AgentMetadata>; expi
  */
 export async function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
   const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)}`;
-  const known = parsed.get(key);
+  const known = metadataCache.get(key);
   if (known && systemClock.monotonic() < known.expiresAt) return known.metadata;
   const entry = { metadata: readMetadata(agent, env).then(parseMetadata), expiresAt: Infinity };
-  parsed.set(key, entry);
+  metadataCache.set(key, entry);
   try {
     return await entry.metadata;
   } catch (error) {

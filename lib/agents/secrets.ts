@@ -37,9 +37,9 @@ export class SecretStore {
     return value !== undefined && checksumOf(value) === sum ? 'good' : 'bad';
   }
 
-  /** @throws CibError `EINVAL`, or one of the file system */
+  /** @throws CibError `EINVAL`, or a file system error */
   set(resource: string, parameter: string, value: string): void {
-    // It would be trimmed when it is read, as in Pacemaker, and then fail its checksum.
+    // As in Pacemaker, a secret is trimmed when it is read, so trailing white space would fail the checksum.
     if (value !== value.trimEnd())
       throw new CibError(
         'EINVAL',
@@ -55,7 +55,7 @@ export class SecretStore {
     }
   }
 
-  /** @throws CibError of the file system */
+  /** @throws CibError for a file system error */
   remove(resource: string, parameter: string): void {
     const file = this.fileOf(resource, parameter);
     try {
@@ -67,7 +67,7 @@ export class SecretStore {
   }
 }
 
-/** Unlike "not configured", it bans the resource from this node only: others may have the secret. */
+/** Unlike "not configured", this status bans the resource only from this node. Other nodes may have the secret. */
 const INVALID_PARAMETER = 2;
 
 /**

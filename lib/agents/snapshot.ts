@@ -1,4 +1,4 @@
-/** While `CIB_file` names a snapshot, and in a lab's copy of a cluster, saved agents replace those of this host. */
+/** While `CIB_file` names a snapshot, and in a lab copy, saved agent metadata replaces the installed agents. */
 import { readFileSync, statSync } from 'node:fs';
 import { SNAPSHOT_ELEMENT, type Snapshot, snapshotIn } from '../../cib/document/snapshot.js';
 import { inFile } from '../../cib/result/error.js';
@@ -7,26 +7,26 @@ import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES } from '../os/fs/read.js';
 import { CopyStore } from './stand-ins/store.js';
 
-/** Edits of a file do not change its agents. */
-let latest: { readonly file: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
+/** Cached by path, because editing a snapshot does not change its agents. */
+let cached: { readonly file: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
 
 /** @returns undefined if no snapshot is in use */
 export function snapshotAgents(env: Environment): Snapshot['agents'] | undefined {
   const copy = CopyStore.of(env);
   if (copy) {
-    if (latest?.file !== copy.directory) latest = { file: copy.directory, agents: copy.agents };
-    return latest.agents;
+    if (cached?.file !== copy.directory) cached = { file: copy.directory, agents: copy.agents };
+    return cached.agents;
   }
   const file = env['CIB_file'];
   if (!file) return undefined;
-  if (latest?.file !== file) {
+  if (cached?.file !== file) {
     const content = contentOf(file);
     const snapshot = content?.includes(`<${SNAPSHOT_ELEMENT} `)
       ? inFile(file, () => snapshotIn(parseXml(new TextDecoder().decode(content))))
       : undefined;
-    latest = { file, agents: snapshot?.agents };
+    cached = { file, agents: snapshot?.agents };
   }
-  return latest.agents;
+  return cached.agents;
 }
 
 function contentOf(file: string): Buffer | undefined {
@@ -35,12 +35,12 @@ function contentOf(file: string): Buffer | undefined {
     // A pipe can be read only once.
     return stat.isFile() && stat.size <= MAX_INPUT_BYTES ? readFileSync(file) : undefined;
   } catch {
-    // The CIB client reports that.
+    // The CIB client reports an unreadable file.
     return undefined;
   }
 }
 
-/** The saved agents' names that have this prefix, without it and sorted. */
+/** The saved agents' names that have this prefix, sorted and with the prefix removed. */
 export function snapshotNames(env: Environment, prefix: string): string[] | undefined {
   const agents = snapshotAgents(env);
   return (

@@ -14,8 +14,8 @@ const ESCAPES: Readonly<Record<string, string>> = { '"': '\\"', '\n': '\\n', '\r
 /** One line: the value alone if `quiet`, otherwise `scope=… name=… value=…`. */
 export function attributeText({ scope, id, name, value }: Attribute, quiet: boolean): string {
   if (quiet) return value === undefined ? '' : `${value}\n`;
-  const shown = value?.replace(/["\n\r\t]/g, (character) => ESCAPES[character] as string);
-  return `${scope ? `scope=${scope} ` : ''}${id ? `id=${id} ` : ''}name=${name ?? ''} value=${shown ?? '(null)'}\n`;
+  const escaped = value?.replace(/["\n\r\t]/g, (character) => ESCAPES[character] as string);
+  return `${scope ? `scope=${scope} ` : ''}${id ? `id=${id} ` : ''}name=${name ?? ''} value=${escaped ?? '(null)'}\n`;
 }
 
 export function attributeXml({ scope, id, name, value }: Attribute): Element {

@@ -51,7 +51,7 @@ export async function updateAttribute(
   const owner = pair.id === undefined && place.setId === undefined ? await readOwner(client, place) : undefined;
   const found = withoutRuleBased(owner, matches);
   if (found.length > 1) {
-    noteMatches(found, pair, log);
+    reportMatches(found, pair, log);
     throw new CibError('ENOTUNIQ');
   }
   const chosen = owner && setForModify(owner, kind, name, defaultSetId(place));
@@ -77,7 +77,9 @@ export async function updateAttribute(
   for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
 }
 
-/** Of several matches of a name, the one that an update would write, if there is one. Warns of rules that override it. */
+/**
+ * Narrows several matches to the nvpair that an update would write, if that is unique. Warns of rules that override it.
+ */
 export async function preferUnconditional(
   client: CibClient,
   place: AttributeLocation,
@@ -92,7 +94,10 @@ export async function preferUnconditional(
   return [pair];
 }
 
-/** The node or section. If it has an id-ref, the whole configuration is read so that the reference resolves. */
+/**
+ * Reads the node or section that owns the attribute. If it has an id-ref, the whole configuration is read so that the
+ * reference resolves.
+ */
 async function readOwner(client: CibClient, place: AttributeLocation): Promise<Element | undefined> {
   const path = configuredOwnerPath(place);
   const [owner] = path === undefined ? [] : await findReadable(client, path);
@@ -102,8 +107,8 @@ async function readOwner(client: CibClient, place: AttributeLocation): Promise<E
 }
 
 /**
- * Delete an attribute. Of several matches, those under a rule are kept. If several others match, they are listed and
- * nothing is deleted, which is not an error.
+ * Delete an attribute. If several nvpairs match, the rule-based ones are kept. If several matches still remain, they
+ * are listed and nothing is deleted, which is not an error.
  * @throws CibError `ENXIO` if none matches, or if the request fails
  */
 export async function deleteAttribute(
@@ -116,7 +121,7 @@ export async function deleteAttribute(
   if (id === undefined) {
     const matches = await findAttributes(client, place, selection);
     const found = matches.length > 1 ? withoutRuleBased(await readOwner(client, place), matches) : matches;
-    if (found.length > 1) return noteMatches(found, selection, log);
+    if (found.length > 1) return reportMatches(found, selection, log);
     id = found[0]?.id;
   }
   await client.call({
@@ -136,7 +141,7 @@ export async function deleteAttribute(
 const optionsFor = ({ section }: AttributeLocation): CallOptions =>
   section === 'nodes' ? { withoutQuorum: true } : {};
 
-function noteMatches(found: readonly Element[], { name }: Selection, log: Log): void {
+function reportMatches(found: readonly Element[], { name }: Selection, log: Log): void {
   if (name === undefined) return;
   log.note(`Multiple attributes match name=${name}`);
   for (const pair of found) log.note(`  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);

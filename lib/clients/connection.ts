@@ -9,7 +9,7 @@ import type { Stream } from './daemon-stream.js';
 import { connectToDaemon } from './listener.js';
 
 /** A reply of any size comes as one frame. */
-const MAX_FRAME = 0x7fff_ffff;
+const MAX_FRAME_BYTES = 0x7fff_ffff;
 
 /** A connection to a daemon that speaks JSON (`lib/ipc/service.ts`). */
 export interface Connection {
@@ -26,7 +26,7 @@ export interface Connection {
   close(): void;
 }
 
-interface Waiting {
+interface PendingRequest {
   done(reply: unknown): void;
   failed(error: CibError): void;
 }
@@ -45,10 +45,10 @@ export async function connectDaemon(name: DaemonName, env: LocationEnvironment, 
 export const connectionOver = (stream: Stream, program: string): Connection => new StreamConnection(stream, program);
 
 class StreamConnection implements Connection {
-  private readonly waiting = new Map<number, Waiting>();
-  private readonly events: ((event: unknown) => void)[] = [];
+  private readonly pending = new Map<number, PendingRequest>();
+  private readonly eventListeners: ((event: unknown) => void)[] = [];
   private readonly closeListeners: (() => void)[] = [];
-  private received: (channel: number, data: Buffer) => void = () => {};
+  private dataListener: (channel: number, data: Buffer) => void = () => {};
   private readonly output = new FrameGatherer((bytes) => this.stream.write(bytes));
   private nextId = 1;
   /** The error for all further requests. */
@@ -58,18 +58,18 @@ class StreamConnection implements Connection {
     private readonly stream: Stream,
     program: string,
   ) {
-    const reader = new FrameReader(MAX_FRAME, (kind, id, body) => this.receive(kind, id, body));
+    const reader = new FrameReader(MAX_FRAME_BYTES, (kind, id, body) => this.receive(kind, id, body));
     stream.listen(
       (chunk) => {
         try {
           reader.push(chunk);
         } catch (error) {
           if (!(error instanceof FrameError)) throw error;
-          this.lost(new CibError('EPROTO', error.message));
+          this.handleDisconnect(new CibError('EPROTO', error.message));
           stream.destroy();
         }
       },
-      () => this.lost(new CibError('ENOTCONN')),
+      () => this.handleDisconnect(new CibError('ENOTCONN')),
     );
     stream.write(encodeFrame(FRAME.hello, helloId(), program));
     // A client with nothing outstanding must not keep its process alive.
@@ -84,14 +84,14 @@ class StreamConnection implements Connection {
       }
       const id = this.nextId;
       this.nextId = nextSerial(id);
-      this.waiting.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
+      this.pending.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
       this.stream.ref();
       this.output.add(encodeFrame(FRAME.request, id, JSON.stringify(body)));
     });
   }
 
   onEvent(listener: (event: unknown) => void): void {
-    this.events.push(listener);
+    this.eventListeners.push(listener);
     this.stream.ref();
   }
 
@@ -102,7 +102,7 @@ class StreamConnection implements Connection {
   }
 
   onData(listener: (channel: number, data: Buffer) => void): void {
-    this.received = listener;
+    this.dataListener = listener;
   }
 
   onClosed(listener: () => void): void {
@@ -114,42 +114,42 @@ class StreamConnection implements Connection {
     this.output.flush();
     this.stream.end();
     // A daemon that hangs never closes its end.
-    if (this.waiting.size > 0) this.stream.unref();
+    if (this.pending.size > 0) this.stream.unref();
   }
 
   private receive(kind: number, id: number, body: Buffer): void {
     if (kind === FRAME.data) {
-      this.received(id, body);
+      this.dataListener(id, body);
       return;
     }
     if (kind !== FRAME.done && kind !== FRAME.failed && kind !== FRAME.event) return;
     const text = body.toString();
-    const value = parsed(text, kind !== FRAME.done);
+    const value = parseBody(text, kind !== FRAME.done);
     if (kind === FRAME.done) this.takeRequest(id)?.done(value);
-    else if (kind === FRAME.event) for (const listener of this.events) listener(value);
+    else if (kind === FRAME.event) for (const listener of this.eventListeners) listener(value);
     // An error without an id concerns the whole connection.
-    else if (id === 0) this.lost(readError(text));
+    else if (id === 0) this.handleDisconnect(readError(text));
     else this.takeRequest(id)?.failed(readError(text));
   }
 
-  private takeRequest(id: number): Waiting | undefined {
-    const item = this.waiting.get(id);
-    this.waiting.delete(id);
-    if (this.waiting.size === 0 && this.events.length === 0) this.stream.unref();
+  private takeRequest(id: number): PendingRequest | undefined {
+    const item = this.pending.get(id);
+    this.pending.delete(id);
+    if (this.pending.size === 0 && this.eventListeners.length === 0) this.stream.unref();
     return item;
   }
 
-  private lost(error: CibError): void {
+  private handleDisconnect(error: CibError): void {
     if (this.closed) return;
     this.closed = error;
-    for (const item of this.waiting.values()) item.failed(error);
-    this.waiting.clear();
+    for (const item of this.pending.values()) item.failed(error);
+    this.pending.clear();
     for (const listener of this.closeListeners) listener();
   }
 }
 
 /** @throws FrameError */
-function parsed(text: string, mustBeObject: boolean): unknown {
+function parseBody(text: string, mustBeObject: boolean): unknown {
   try {
     const value: unknown = JSON.parse(text);
     if (!mustBeObject || (typeof value === 'object' && value !== null)) return value;

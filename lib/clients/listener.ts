@@ -12,21 +12,21 @@ import { connectTo, type Stream } from './daemon-stream.js';
 export async function connectToDaemon(paths: readonly string[]): Promise<{ stream: Stream; path: string }> {
   let refused: CibError | undefined;
   for (const path of paths) {
-    const place = resolved(path);
-    if (place === undefined) continue;
-    const foreign = untrustedReason(place);
-    if (foreign !== undefined) {
-      refused ??= new CibError('EACCES', `not connecting to ${path}: ${foreign}`, { file: path });
+    const realPath = resolvePath(path);
+    if (realPath === undefined) continue;
+    const reason = untrustedReason(realPath);
+    if (reason !== undefined) {
+      refused ??= new CibError('EACCES', `not connecting to ${path}: ${reason}`, { file: path });
       continue;
     }
-    const stream = await connectTo(place);
+    const stream = await connectTo(realPath);
     if (typeof stream !== 'string') return { stream, path };
     if (stream === 'EACCES') refused ??= new CibError('EACCES', undefined, { file: path });
   }
   throw refused ?? new CibError('ENOTCONN');
 }
 
-function resolved(path: string): string | undefined {
+function resolvePath(path: string): string | undefined {
   try {
     return realpathSync.native(path);
   } catch {

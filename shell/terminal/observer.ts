@@ -10,7 +10,7 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
 import { openLive } from '../../lib/clients/cib/live.js';
-import { isOfDaemons } from '../../lib/clients/cib/touches.js';
+import { isFromDaemon } from '../../lib/clients/cib/touches.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
@@ -164,7 +164,7 @@ export class Observer {
     if (!isTakeover && !patch.elements('change').some(concernsPrompt)) return;
     const isRollback = client === ROLLBACK && user === 'root';
     if (isRollback) this.listener.announce(rollbackText(this.lastTrial));
-    if (!isOfDaemons(change)) {
+    if (!isFromDaemon(change)) {
       const author = isRollback ? 'the rollback' : isTakeover ? 'another partition' : `${user} (${client})`;
       this.foreign.note(readPatchset(patch), author);
       if (this.isAtPrompt) this.announceForeign();

@@ -9,7 +9,13 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { isBound, readAllNodes, resolveNode, writingAllStates, writingState } from '../../lib/clients/cib/guard.js';
+import {
+  isSubjectToAcls,
+  readAllNodes,
+  resolveNode,
+  writingAllStates,
+  writingState,
+} from '../../lib/clients/cib/guard.js';
 import type { Impact } from '../../lib/editing/impact/impact.js';
 import { predict } from '../../lib/editing/impact/predict.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
@@ -102,7 +108,7 @@ export async function checkOperation(
 ): Promise<void> {
   const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
   const known =
-    client.backend === 'live' && (await isBound(client))
+    client.backend === 'live' && (await isSubjectToAcls(client))
       ? await readAllNodes(client, 'pcsd')
       : [...nodes, ...(cib.child('status')?.elements('node_state') ?? [])];
   const requests = name === 'fence' ? [writingState(subject)] : writingAllStates(known);

@@ -82,7 +82,7 @@ const configuration = element(
   ),
 );
 
-/** The whole document. The name in `validate-with` is only required to be a known one. */
+/** The whole document. The name in `validate-with` may be that of any known schema. */
 export const CIB: Pattern = element(
   'cib',
   attribute('validate-with', words(...SCHEMAS)),

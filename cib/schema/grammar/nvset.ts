@@ -23,8 +23,8 @@ import { type RuleContext, rule } from './rule.js';
 import { SCORE } from './score.js';
 
 /**
- * A name that a block of name-value pairs refuses, because support for it was dropped and setting it
- * would silently do nothing; with `values`, only those values of it are refused.
+ * An nvpair name that the schema rejects, because it is no longer supported and would be silently ignored. If `values`
+ * is given, only those values are rejected.
  */
 export interface Refusal extends Range {
   readonly name: string;
@@ -74,17 +74,17 @@ function nvpair({ pairReferences }: BlockContext, refusals: readonly Refusal[]):
 }
 
 function nameAndValue(refusals: readonly Refusal[]): Pattern {
-  const free = group(
+  const unrestricted = group(
     attribute('name', refusals.length > 0 ? except(refusals.map(refusedName)) : undefined),
     until('3.10', may('value')),
     since('4.0', attribute('value')),
   );
-  const partly = refusals.filter(({ values }) => values !== undefined);
-  if (partly.length === 0) return free;
-  const restricted = partly.map((refusal) =>
+  const valueRefusals = refusals.filter(({ values }) => values !== undefined);
+  if (valueRefusals.length === 0) return unrestricted;
+  const restricted = valueRefusals.map((refusal) =>
     ranged(refusal, group(attribute('name', exactly(refusal.name)), attribute('value', except(refusal.values ?? [])))),
   );
-  return choice(free, ...restricted);
+  return choice(unrestricted, ...restricted);
 }
 
 const refusedName = (refusal: Refusal): Ranged<string> => ({ range: refusal, of: refusal.name });

@@ -31,7 +31,7 @@ export const REFUSED_META: readonly Refusal[] = [
   ...REFUSED_OPERATION_META,
 ];
 
-/** Options of an operation were once accepted as its parameters; 3.0 alone refuses them there. */
+/** Operation options were once accepted as instance attributes. Only schema 3.0 rejects them there. */
 const REFUSED_PARAMETERS = refuse(
   { from: '3.0', to: '3.0' },
   'interval-origin',

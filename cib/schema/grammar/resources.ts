@@ -28,7 +28,7 @@ export const REFUSED_PRIMITIVE_META: readonly Refusal[] = [
   ...REFUSED_RESOURCE_META,
 ];
 
-/** Old spellings of fence device parameters; refused by 3.0 alone. */
+/** Old spellings of fence device parameters; only schema 3.0 rejects them. */
 const REFUSED_PARAMETERS = refuse(
   { from: '3.0', to: '3.0' },
   'pcmk_arg_map',
@@ -61,8 +61,8 @@ function agent(newerSince: Version): Pattern {
 const sets = any(choice(nvset('meta_attributes', MEMBER, REFUSED_RESOURCE_META), nvset('instance_attributes', MEMBER)));
 
 /**
- * A primitive or template. Both forms accept the same documents, but libxml2's error messages differ, and we print
- * them.
+ * A primitive or template. The patterns for 3.10 and 4.0 accept the same documents. Both are needed because we print
+ * libxml2's error messages, which differ between them.
  */
 function resource(name: string, ...identity: Pattern[]): Pattern {
   const body = [

@@ -22,9 +22,9 @@ const DEFAULTS = ['op_defaults', 'rsc_defaults'] as const;
 type Defaults = (typeof DEFAULTS)[number];
 
 /**
- * The configuration with the cluster options that have become defaults moved there: into the first
- * unconditional set, or into one made for them if the section is missing. Where the section exists
- * but has only conditional sets, they are lost, and so are options that were conditional.
+ * Moves the cluster options that have become resource or operation defaults into the first unconditional set of their
+ * section. A missing section is created. An option is lost if it was conditional, or if the section exists but has only
+ * conditional sets.
  */
 export function configuration(old: Element, rewriter: Rewriter): Element {
   const copy = rewriter.shallow(old);
@@ -59,7 +59,7 @@ function withOptions(section: Element, moved: readonly Node[], rewriter: Rewrite
   return copy;
 }
 
-/** The pairs that move to a section of defaults, each after the comments it had before it. */
+/** The pairs that move to a section of defaults, each with its preceding comments. */
 function movedInto(section: Defaults, old: Element): Node[] {
   const existing = [...old.elements(section)].flatMap((defaults) => unconditional(defaults, 'meta_attributes'));
   const moved: Node[] = [];

@@ -19,7 +19,7 @@ export function rewriteSet(
 ): Element | undefined {
   const children: Node[] = [];
   let before: Comment[] = [];
-  let alive = comments === 'all' && isAllComments(set);
+  let keepsSet = comments === 'all' && isAllComments(set);
   for (const child of set.children) {
     if (child.kind === 'comment') {
       before.push(child);
@@ -27,7 +27,7 @@ export function rewriteSet(
     } else if (child.kind === 'element') {
       if (child.name === 'nvpair') {
         const result = decide(child);
-        alive ||= result !== 'dropped';
+        keepsSet ||= result !== 'dropped';
         if (typeof result !== 'string') children.push(...before.map((comment) => comment.clone()), result);
       } else {
         children.push(...rewriter.node(child));
@@ -35,7 +35,7 @@ export function rewriteSet(
       before = [];
     }
   }
-  if (!alive) return undefined;
+  if (!keepsSet) return undefined;
   const copy = rewriter.shallow(set);
   for (const child of children) copy.append(child);
   return copy;

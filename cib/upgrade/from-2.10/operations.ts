@@ -11,7 +11,7 @@ const retired = (table: ReplacementTable, option: string, op: Element): Replacem
 
 const optionOf = (pair: Element): string => pair.get('name') ?? '';
 
-/** True if the resource sets this meta-attribute without condition, so that nothing may be moved over it. */
+/** True if the resource sets this meta-attribute unconditionally, so a moved option must not override it. */
 const ownerSets = (owner: Element, name: string): boolean =>
   unconditional(owner, 'meta_attributes').some((set) => hasPair(set, name));
 
@@ -29,20 +29,20 @@ export function operations(old: Element, owner: Element, rewriter: Rewriter, rep
 }
 
 function operation(op: Element, owner: Element, rewriter: Rewriter, report: ReportChange): Element {
-  announceSets(op, owner, report);
+  reportSets(op, owner, report);
   const parameters = unconditional(op, 'instance_attributes');
-  const moved = parameters.flatMap((set) => movable(set, op, owner));
-  const [host] = unconditional(op, 'meta_attributes');
+  const moved = parameters.flatMap((set) => pairsToMove(set, op, owner));
+  const [targetSet] = unconditional(op, 'meta_attributes');
   const copy = mapAttributes(op, (name, value) => (retired(OPERATION_META, name, op) ? undefined : [name, value]));
   for (const child of op.children) {
-    for (const node of operationPart(child, op, rewriter, child === host ? moved : [])) copy.append(node);
+    for (const node of operationPart(child, op, rewriter, child === targetSet ? moved : [])) copy.append(node);
   }
-  if (!host && moved.length > 0) {
+  if (!targetSet && moved.length > 0) {
     copy.append(new Element('meta_attributes', { id: `_2TO3_${op.id ?? ''}-meta` }, moved));
   }
   for (const set of op.elements('instance_attributes')) {
     if (!hasRule(set)) continue;
-    const pairs = movable(set, op, owner);
+    const pairs = pairsToMove(set, op, owner);
     if (pairs.length > 0) copy.append(asMeta(set, pairs, rewriter));
   }
   return copy;
@@ -60,9 +60,9 @@ function operationPart(child: Node, op: Element, rewriter: Rewriter, moved: read
   return set ? [set] : [];
 }
 
-/** Parameters first unless conditional, then meta-attributes, then the conditional parameters. */
-function announceSets(op: Element, owner: Element, report: ReportChange): void {
-  const announceSet = (set: Element, table: ReplacementTable): void => {
+/** Reports changes in this order: unconditional parameters, meta-attributes, conditional parameters. */
+function reportSets(op: Element, owner: Element, report: ReportChange): void {
+  const reportSet = (set: Element, table: ReplacementTable): void => {
     for (const pair of set.elements('nvpair')) {
       const replacement = retired(table, optionOf(pair), op);
       const about = `${op.id ?? ''} (rsc=${owner.id ?? ''}, meta=${set.id ?? ''})`;
@@ -70,13 +70,13 @@ function announceSets(op: Element, owner: Element, report: ReportChange): void {
     }
   };
   const parameters = [...op.elements('instance_attributes')];
-  for (const set of parameters) if (!hasRule(set)) announceSet(set, OPERATION_PARAMETERS);
-  for (const set of op.elements('meta_attributes')) announceSet(set, OPERATION_META);
-  for (const set of parameters) if (hasRule(set)) announceSet(set, OPERATION_PARAMETERS);
+  for (const set of parameters) if (!hasRule(set)) reportSet(set, OPERATION_PARAMETERS);
+  for (const set of op.elements('meta_attributes')) reportSet(set, OPERATION_META);
+  for (const set of parameters) if (hasRule(set)) reportSet(set, OPERATION_PARAMETERS);
 }
 
 /** The pairs among parameters that become meta-attributes of the operation, each with its comments. */
-function movable(set: Element, op: Element, owner: Element): Node[] {
+function pairsToMove(set: Element, op: Element, owner: Element): Node[] {
   const siblings = [...op.elements('instance_attributes')];
   const later = siblings.slice(siblings.indexOf(set) + 1).filter((sibling) => !hasRule(sibling));
   const moved: Node[] = [];
@@ -89,7 +89,7 @@ function movable(set: Element, op: Element, owner: Element): Node[] {
   return moved;
 }
 
-/** Meta-attributes under the same conditions as some set of an operation, with these pairs instead of its own. */
+/** A `meta_attributes` set with the rules of `set` and the given pairs. */
 function asMeta(set: Element, pairs: readonly Node[], rewriter: Rewriter): Element {
   const meta = mapAttributes(set, (name, value) => (name === 'id' ? undefined : [name, value]));
   meta.name = 'meta_attributes';
@@ -103,16 +103,16 @@ function asMeta(set: Element, pairs: readonly Node[], rewriter: Rewriter): Eleme
 }
 
 const REQUIRES = 'requires';
-const isRequired = (op: Element): boolean => retired(OPERATION_META, REQUIRES, op)?.under !== undefined;
+const honoursRequires = (op: Element): boolean => retired(OPERATION_META, REQUIRES, op)?.under !== undefined;
 
 /**
- * Converts `requires` of start and promote operations to resource meta-attributes. Of several
- * sources one wins: the resource's own value, then attributes of operations, then
- * meta-attributes of operations, then their parameters; and always the last of a kind.
+ * Converts `requires` of start and promote operations to resource meta-attributes. The order of precedence is the
+ * resource's own value, operation attributes, operation meta-attributes, then operation parameters. Within each source,
+ * the last value wins.
  */
 export function requirements(owner: Element, rewriter: Rewriter, report: ReportChange): Element[] {
   const sections = [...owner.elements('operations')];
-  for (const section of sections) for (const op of section.elements('op')) announceAttributes(op, owner, report);
+  for (const section of sections) for (const op of section.elements('op')) reportAttributes(op, owner, report);
   if (ownerSets(owner, REQUIRES)) return [];
 
   const sets: Element[] = [];
@@ -130,16 +130,18 @@ export function requirements(owner: Element, rewriter: Rewriter, report: ReportC
   return sets;
 }
 
-function announceAttributes(op: Element, owner: Element, report: ReportChange): void {
+function reportAttributes(op: Element, owner: Element, report: ReportChange): void {
   for (const name of op.attributeNames()) {
     const replacement = retired(OPERATION_META, name, op);
     if (replacement) announce(OPERATION_META, `${op.id ?? ''} (rsc=${owner.id ?? ''})`, replacement, report);
   }
 }
 
-/** A pair for the last `requires` attribute that counts. */
+/** An nvpair for the last `requires` attribute of a start or promote operation. */
 function lastAttribute(section: Element): Element | undefined {
-  const op = [...section.elements('op')].filter((candidate) => isRequired(candidate) && candidate.has(REQUIRES)).at(-1);
+  const op = [...section.elements('op')]
+    .filter((candidate) => honoursRequires(candidate) && candidate.has(REQUIRES))
+    .at(-1);
   const value = op?.get(REQUIRES) ?? '';
   return op && new Element('nvpair', { id: `_2TO3_${op.id ?? ''}-meta-${REQUIRES}`, name: REQUIRES, value });
 }
@@ -147,21 +149,21 @@ function lastAttribute(section: Element): Element | undefined {
 /** The `requires` pairs of an operation's set, unless a set with higher precedence has one. */
 function requiresPairs(set: Element, op: Element, section: Element): Element[] {
   const kind = set.name;
-  if ((kind !== 'meta_attributes' && kind !== 'instance_attributes') || !isRequired(op)) return [];
+  if ((kind !== 'meta_attributes' && kind !== 'instance_attributes') || !honoursRequires(op)) return [];
   const own = [...set.elements('nvpair')].filter((pair) => optionOf(pair) === REQUIRES);
   if (own.length === 0) return [];
 
   const ops = [...section.elements('op')];
   const siblings = [...op.elements(kind)];
-  const winning: [Element, Element[]][] = [
+  const higherPrecedence: [Element, Element[]][] = [
     [op, siblings.slice(siblings.indexOf(set) + 1)],
     ...ops.slice(ops.indexOf(op) + 1).map((later): [Element, Element[]] => [later, [...later.elements(kind)]]),
   ];
   if (kind === 'instance_attributes') {
-    winning.push(...ops.map((any): [Element, Element[]] => [any, [...any.elements('meta_attributes')]]));
+    higherPrecedence.push(...ops.map((any): [Element, Element[]] => [any, [...any.elements('meta_attributes')]]));
   }
-  const isOverridden = winning.some(
-    ([otherOp, sets]) => isRequired(otherOp) && sets.some((other) => !hasRule(other) && hasPair(other, REQUIRES)),
+  const isOverridden = higherPrecedence.some(
+    ([otherOp, sets]) => honoursRequires(otherOp) && sets.some((other) => !hasRule(other) && hasPair(other, REQUIRES)),
   );
   return isOverridden ? [] : own.map((pair) => pair.cloneShallow());
 }

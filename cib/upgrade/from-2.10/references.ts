@@ -6,7 +6,7 @@ import { CopyBudget, TransformError } from '../transform.js';
 
 /** The sets that `id-ref` can refer to. */
 const KINDS = ['cluster_property_set', 'instance_attributes', 'meta_attributes'];
-const COPY = '_cibtr-2_';
+const COPY_ID_PREFIX = '_cibtr-2_';
 
 const forKinds = (rule: Rule): Record<string, Rule> => Object.fromEntries(KINDS.map((kind) => [kind, rule]));
 
@@ -50,13 +50,13 @@ function copyOf(original: Element, id: string, budget: CopyBudget): Element {
   budget.spend(original.children.length + 1);
   const copy = original.cloneShallow();
   copy.unset('id');
-  copy.flat.unshift('id', `${COPY}${id}`);
+  copy.flat.unshift('id', `${COPY_ID_PREFIX}${id}`);
   for (const child of original.children) {
     const node = copy.append(child.clone());
     if (node.kind !== 'element') continue;
     for (const element of node.walk()) {
       if (element.id !== undefined && element.name !== 'resource_ref')
-        element.set('id', `_${COPY}${id}__${element.id}`);
+        element.set('id', `_${COPY_ID_PREFIX}${id}__${element.id}`);
     }
   }
   return copy;
@@ -67,9 +67,9 @@ export function collapseReferences(root: Element, report: ReportChange): Element
   let byId: Map<string, Element[]> | undefined;
   return rewrite(root, {
     named: forKinds((set, rewriter) => {
-      if (!set.id?.startsWith(COPY)) return rewriter.copy(set);
+      if (!set.id?.startsWith(COPY_ID_PREFIX)) return rewriter.copy(set);
       byId ??= index(root);
-      return collapse(set, set.id.slice(COPY.length), byId, rewriter, report);
+      return collapse(set, set.id.slice(COPY_ID_PREFIX.length), byId, rewriter, report);
     }),
   });
 }

@@ -24,7 +24,7 @@ export interface ReplacementTable {
   readonly entries: readonly Replacement[];
 }
 
-/** The entry for a name. One for the specific value takes precedence. */
+/** The entry for a name. An entry for the specific value takes precedence. */
 export function find(table: ReplacementTable, what: string, subject: string): Replacement | undefined {
   const named = table.entries.filter((entry) => entry.what === what);
   return named.find((entry) => isSpecific(entry) && applies(entry, subject)) ?? named.find((e) => !isSpecific(e));
@@ -33,7 +33,7 @@ export function find(table: ReplacementTable, what: string, subject: string): Re
 const isSpecific = ({ when, prefix }: Replacement): boolean => when !== undefined || prefix !== undefined;
 
 function applies({ when, prefix }: Replacement, subject: string): boolean {
-  // A run of alternatives joined by bars counts as one of them, as it always has.
+  // For compatibility, consecutive alternatives joined by `|` also match.
   if (when && `|${when.join('|')}|`.includes(`|${subject}|`)) return true;
   return prefix !== undefined && subject.startsWith(prefix) && !subject.includes(',');
 }

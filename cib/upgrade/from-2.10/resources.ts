@@ -9,26 +9,26 @@ import { RESOURCE_META, RESOURCE_PARAMETERS } from './retired.js';
 /** Upgrades a primitive or template. The `requires` of its operations becomes a resource meta-attribute. */
 export function resource(old: Element, rewriter: Rewriter, report: ReportChange): Element {
   const copy = rewriter.shallow(old);
-  for (const child of old.children) for (const node of part(child, old, rewriter, report)) copy.append(node);
+  for (const child of old.children) for (const node of upgradeChild(child, old, rewriter, report)) copy.append(node);
   for (const set of requirements(old, rewriter, report)) copy.append(set);
   return copy;
 }
 
-function part(child: Node, owner: Element, rewriter: Rewriter, report: ReportChange): readonly Node[] {
+function upgradeChild(child: Node, owner: Element, rewriter: Rewriter, report: ReportChange): readonly Node[] {
   if (child.kind !== 'element') return [child.clone()];
   switch (child.name) {
     case 'operations':
       return [operations(child, owner, rewriter, report)];
     case 'instance_attributes':
-      return some(parameters(child, rewriter, report));
+      return toList(parameters(child, rewriter, report));
     case 'meta_attributes':
-      return some(metaAttributes(child, owner, rewriter, report));
+      return toList(metaAttributes(child, owner, rewriter, report));
     default:
       return rewriter.node(child);
   }
 }
 
-const some = (set: Element | undefined): Element[] => (set ? [set] : []);
+const toList = (set: Element | undefined): Element[] => (set ? [set] : []);
 
 function parameters(set: Element, rewriter: Rewriter, report: ReportChange): Element | undefined {
   return rewriteSet(set, rewriter, 'all', (pair) => {
@@ -55,16 +55,16 @@ const replacementOf = (pair: Element): Replacement | undefined =>
   find(RESOURCE_META, pair.get('name') ?? '', pair.get('value') ?? '');
 
 /**
- * The remaining pairs of the unconditional sets from this one on. Of those renamed to the same name, one survives only
- * if it is the first remaining pair.
+ * The pairs that are kept in the unconditional sets, starting at `set`. If several are renamed to the same name, such a
+ * pair survives only if it is the first in this list.
  */
 function remainingPairs(set: Element, owner: Element): Element[] {
   const sets = [...owner.elements('meta_attributes')];
   const later = sets.slice(sets.indexOf(set)).filter((candidate) => !hasRule(candidate));
-  return later.flatMap((candidate) => [...candidate.elements('nvpair')]).filter(stays);
+  return later.flatMap((candidate) => [...candidate.elements('nvpair')]).filter(isKept);
 }
 
-function stays(pair: Element): boolean {
+function isKept(pair: Element): boolean {
   const replacement = replacementOf(pair);
   return !replacement || replacement.as !== undefined;
 }

@@ -5,7 +5,7 @@ import type { Replacement, ReplacementTable } from './replacements.js';
 const renames = (pairs: Readonly<Record<string, string>>): Replacement[] =>
   Object.entries(pairs).map(([what, as]) => ({ what, as }));
 
-/** The two spellings that options of the oldest clusters come in. */
+/** Entries for both spellings of a legacy option: with hyphens and with underscores. */
 const spellings = (what: string, ...entries: readonly Omit<Replacement, 'what'>[]): Replacement[] =>
   [what, what.replaceAll('-', '_')].flatMap((spelling) => entries.map((entry) => ({ ...entry, what: spelling })));
 

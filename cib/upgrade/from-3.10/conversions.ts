@@ -7,7 +7,7 @@ import { replaceAttribute } from './references.js';
 export function convertElements(root: Element, provenance: Provenance): Element {
   const pings = [...root.walk()].filter((element) => element.name === 'node' && element.get('type') === 'ping');
   const copy = (element: Element, rewriter: Rewriter): Element =>
-    promotedMax(rewriter.copy(element, withoutRepeats(element)), provenance);
+    promotedMax(rewriter.copy(element, withoutOverriddenPairs(element)), provenance);
   const locations = splitLocations(root);
   return rewrite(root, {
     copied: provenance.inherit,
@@ -31,7 +31,7 @@ export function convertElements(root: Element, provenance: Provenance): Element 
 }
 
 /** The children without overridden pairs. The first pair of a name applies, but "#default" cancels all earlier ones. */
-function withoutRepeats(set: Element): Iterable<Node> {
+function withoutOverriddenPairs(set: Element): Iterable<Node> {
   const effective = new Map<string, Element>();
   let repeated = false;
   for (const pair of set.elements('nvpair')) {

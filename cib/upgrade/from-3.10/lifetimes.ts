@@ -4,9 +4,8 @@ import type { ReportChange } from '../step.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 
 /**
- * Lifetimes of location constraints become part of their rules. Those of colocation and order
- * constraints are dropped, except that rules in them that are referred to from elsewhere are kept in
- * a location constraint that matches no resource.
+ * Lifetimes of location constraints become part of their rules. Lifetimes of colocation and order constraints are
+ * dropped. If a dropped rule is referenced elsewhere, it is kept in a location constraint that matches no resource.
  */
 export function convertLifetimes(
   root: Element,
@@ -23,7 +22,7 @@ export function convertLifetimes(
         const defined = droppedRules(section, provenance);
         if (defined.length > 0) rules ??= rulesById(root);
         const kept = defined.filter((rule) => isUsedElsewhere(rule, rules as Map<string, Element[]>));
-        if (kept.length > 0) copy.append(holder(rewriter.nodes(kept), provenance));
+        if (kept.length > 0) copy.append(placeholderLocation(rewriter.nodes(kept), provenance));
         return copy;
       },
       rsc_location: (location, rewriter) =>
@@ -65,11 +64,11 @@ function rulesById(root: Element): Map<string, Element[]> {
 /** A rule also counts as used elsewhere if a single lifetime contains it twice. */
 function isUsedElsewhere(rule: Element, rules: ReadonlyMap<string, Element[]>): boolean {
   const same = rules.get(rule.id ?? '') ?? [];
-  const lifetimes = new Set(same.flatMap((copy) => droppedLifetimesAround(copy)));
+  const lifetimes = new Set(same.flatMap((copy) => enclosingDroppedLifetimes(copy)));
   return lifetimes.size !== same.length;
 }
 
-function droppedLifetimesAround(rule: Element): Element[] {
+function enclosingDroppedLifetimes(rule: Element): Element[] {
   const around: Element[] = [];
   for (let at = rule.parent; at; at = at.parent) {
     const constraint = at.parent?.name;
@@ -78,7 +77,7 @@ function droppedLifetimesAround(rule: Element): Element[] {
   return around;
 }
 
-function holder(rules: readonly Node[], provenance: Provenance): Element {
+function placeholderLocation(rules: readonly Node[], provenance: Provenance): Element {
   const id = `${ID_PREFIX}coloc-order-lifetime-rules`;
   const rule = new Element('rule', { id: `${id}-rule`, score: '-INFINITY' }, rules);
   // The pattern matches nothing, as nothing comes before the start of a name.
@@ -87,7 +86,7 @@ function holder(rules: readonly Node[], provenance: Provenance): Element {
   return provenance.derive(location);
 }
 
-/** The constraint applies if its own rule does, or its node matches, and one of the lifetime's rules does. */
+/** Builds a rule that requires both the constraint's own rule or node, and any of the lifetime's rules. */
 function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenance, corrected: boolean): Element {
   const location = rewriter.shallow(old);
   location.unset('node');
@@ -95,17 +94,17 @@ function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenanc
   for (const set of rewriter.nodes(old.elements('resource_set'))) location.append(set);
 
   const id = `${ID_PREFIX}${old.id ?? ''}`;
-  const both = location.append(new Element('rule', { id: `${id}-lifetime-and-rule`, 'boolean-op': 'and' }));
-  provenance.derive(both);
+  const andRule = location.append(new Element('rule', { id: `${id}-lifetime-and-rule`, 'boolean-op': 'and' }));
+  provenance.derive(andRule);
   if (corrected) {
     // The scheduler reads these from the outermost rule only.
     for (const [name, value] of (old.child('rule') ?? old).attributes())
-      if (['score', 'score-attribute', 'role'].includes(name)) both.set(name, value);
+      if (['score', 'score-attribute', 'role'].includes(name)) andRule.set(name, value);
   }
   const own = old.child('rule') ? rewriter.nodes(old.elements('rule')) : [provenance.deriveAll(nodeRule(old, id))];
-  for (const rule of own) both.append(rule);
+  for (const rule of own) andRule.append(rule);
   for (const lifetime of old.elements('lifetime')) {
-    for (const node of lifetimeRule(lifetime, id, rewriter, provenance)) both.append(node);
+    for (const node of lifetimeRule(lifetime, id, rewriter, provenance)) andRule.append(node);
   }
   return location;
 }

@@ -77,14 +77,14 @@ export function upgradeOption(pair: Element): boolean {
 }
 
 function option(pair: Element, rewriter: Rewriter, provenance: Provenance, report: ReportChange): Element | undefined {
-  const ofCluster = pair.parent?.name === 'cluster_property_set';
-  if (ofCluster && isRemovedOption(pair.get('name'))) {
+  const isClusterOption = pair.parent?.name === 'cluster_property_set';
+  if (isClusterOption && isRemovedOption(pair.get('name'))) {
     report('warning', `Dropping nvpair ${pair.id ?? ''} because the remove-after-stop property is unsupported`);
     return undefined;
   }
   if (!pair.has('value')) return undefined;
   const copy = sorted(pair, rewriter);
-  return ofCluster && upgradeOption(copy) ? provenance.change(copy) : copy;
+  return isClusterOption && upgradeOption(copy) ? provenance.change(copy) : copy;
 }
 
 function withoutMoon(spec: Element, rewriter: Rewriter, provenance: Provenance, report: ReportChange): Element {

@@ -20,13 +20,13 @@ export class Provenance {
     return this.#changed.has(element);
   }
 
-  /** Returns the element. */
+  /** Marks an element as derived, and returns it. */
   derive(element: Element): Element {
     this.#derived.add(element);
     return element;
   }
 
-  /** This element and all below it. Returns the element. */
+  /** Marks an element and its descendants as derived, and returns it. */
   deriveAll(element: Element): Element {
     for (const each of element.walk()) this.#derived.add(each);
     return element;
@@ -38,7 +38,7 @@ export class Provenance {
     return element;
   }
 
-  /** Usable as the `copied` of rewriting rules. */
+  /** Passes an element's marks on to its copy. Suitable as `Rules.copied`. */
   readonly inherit = (from: Element, to: Element): void => {
     if (this.#derived.has(from)) this.#derived.add(to);
     if (this.#changed.has(from)) this.#changed.add(to);

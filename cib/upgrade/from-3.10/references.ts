@@ -4,7 +4,7 @@ import type { ReportChange } from '../step.js';
 import { CopyBudget, TransformError } from '../transform.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 
-/** Elements by id, in document order, for those ids only. */
+/** Elements by id, in document order, limited to the `wanted` ids. */
 function index(root: Element, wanted: ReadonlySet<string | undefined>): Map<string, Element[]> {
   const byId = new Map<string, Element[]>();
   if (wanted.size === 0) return byId;
@@ -18,7 +18,7 @@ function index(root: Element, wanted: ReadonlySet<string | undefined>): Map<stri
   return byId;
 }
 
-function attributesIn(root: Element, name: string): Set<string> {
+function attributeValues(root: Element, name: string): Set<string> {
   const values = new Set<string>();
   for (const element of root.walk()) {
     const value = element.get(name);
@@ -33,8 +33,8 @@ const MAX_DEPTH = 1000;
 /** Replaces every element that has an id-ref with a copy of its target. */
 export function resolveReferences(root: Element, provenance: Provenance, corrected: boolean): Element {
   // A status element with the same id must not be copied into the configuration.
-  const byId = index(root.child('configuration') ?? root, attributesIn(root, 'id-ref'));
-  const open = new Set<Element>();
+  const byId = index(root.child('configuration') ?? root, attributeValues(root, 'id-ref'));
+  const inProgress = new Set<Element>();
   const budget = new CopyBudget();
 
   const visit = (node: Node, derived: boolean): Node[] => {
@@ -45,14 +45,14 @@ export function resolveReferences(root: Element, provenance: Provenance, correct
       if (node.name === 'nvpair' && node.has('name')) return [namedPair(node, originals)];
       return originals.flatMap((original) => visit(original, true));
     }
-    if (open.has(node)) throw new TransformError(`${node.name} ${node.id} refers to itself`);
-    if (open.size > MAX_DEPTH) throw new TransformError(`references are nested deeper than ${MAX_DEPTH}`);
+    if (inProgress.has(node)) throw new TransformError(`${node.name} ${node.id} refers to itself`);
+    if (inProgress.size > MAX_DEPTH) throw new TransformError(`references are nested deeper than ${MAX_DEPTH}`);
     if (derived) budget.spend(1);
-    open.add(node);
+    inProgress.add(node);
     const copy = node.cloneShallow();
     if (derived) provenance.derive(copy);
     for (const child of node.children) for (const each of visit(child, derived)) copy.append(each);
-    open.delete(node);
+    inProgress.delete(node);
     return [copy];
   };
 

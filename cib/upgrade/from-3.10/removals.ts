@@ -12,7 +12,7 @@ export function removeUnsupported(
   corrected: boolean,
 ): Element {
   const unsupported = new Unsupported(root, corrected);
-  const unless =
+  const dropIf =
     (drop: (element: Element) => boolean, onDrop?: (element: Element) => void): Rule =>
     (element, rewriter) => {
       if (!drop(element)) return rewriter.copy(element);
@@ -20,26 +20,26 @@ export function removeUnsupported(
       return undefined;
     };
   const constraint = (...attributes: readonly string[]): Rule =>
-    unless((element) => unsupported.constraint(element, attributes));
-  const emptied = (element: Element): void =>
+    dropIf((element) => unsupported.constraint(element, attributes));
+  const reportEmptied = (element: Element): void =>
     report('info', `Dropping ${element.name} ${element.id ?? ''} because it would become empty`);
   return rewrite(root, {
     copied: provenance.inherit,
     named: {
-      template: unless(unsupported.template, (element) =>
-        retiredClass('template', element, element.get('class'), report),
+      template: dropIf(unsupported.template, (element) =>
+        reportRetiredClass('template', element, element.get('class'), report),
       ),
-      primitive: unless(unsupported.primitive, (element) =>
-        retiredClass('resource', element, unsupported.classOf(element), report),
+      primitive: dropIf(unsupported.primitive, (element) =>
+        reportRetiredClass('resource', element, unsupported.classOf(element), report),
       ),
-      group: unless(unsupported.group, emptied),
-      clone: unless(unsupported.clone, emptied),
-      bundle: unless(unsupported.bundle, ({ id = '' }) =>
+      group: dropIf(unsupported.group, reportEmptied),
+      clone: dropIf(unsupported.clone, reportEmptied),
+      bundle: dropIf(unsupported.bundle, ({ id = '' }) =>
         report('warning', `Dropping bundle resource ${id} because rkt containers are no longer supported`),
       ),
-      nvpair: unless(isUnsupportedMeta, (pair) => dropMeta(pair, report)),
-      resource_ref: unless(unsupported.reference),
-      resource_set: unless(unsupported.resourceSet),
+      nvpair: dropIf(isUnsupportedMeta, (pair) => reportDroppedMeta(pair, report)),
+      resource_ref: dropIf(unsupported.reference),
+      resource_set: dropIf(unsupported.resourceSet),
       rsc_location: constraint('rsc'),
       rsc_ticket: constraint('rsc'),
       rsc_colocation: constraint('rsc', 'with-rsc'),
@@ -48,7 +48,7 @@ export function removeUnsupported(
   });
 }
 
-function retiredClass(what: string, element: Element, kind: string | undefined, report: ReportChange): void {
+function reportRetiredClass(what: string, element: Element, kind: string | undefined, report: ReportChange): void {
   report('warning', `Dropping ${what} ${element.id ?? ''} because ${kind ?? ''} resources are no longer supported`);
 }
 
@@ -72,7 +72,7 @@ function isUnsupportedMeta(pair: Element): boolean {
   return set?.name === 'meta_attributes' && (unsupportedMeta(pair)?.of.includes(set.parent?.name ?? '') ?? false);
 }
 
-function dropMeta(pair: Element, report: ReportChange): void {
+function reportDroppedMeta(pair: Element, report: ReportChange): void {
   const [name, set] = [pair.get('name') ?? '', pair.parent?.id ?? ''];
   const advice = `Consider setting ${unsupportedMeta(pair)?.instead}`;
   report('warning', `Dropping ${name} meta-attribute from ${set} because it is no longer supported. ${advice}`);

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Notification } from '../../../lib/clients/cib/client.js';
-import { isOfDaemons } from '../../../lib/clients/cib/touches.js';
+import { isFromDaemon } from '../../../lib/clients/cib/touches.js';
 
 /** Node states and their resource history. Transient attributes are left to the attribute manager. */
 const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
@@ -9,7 +9,7 @@ const ROOT_ATTRIBUTES = ['dc-uuid', 'have-quorum'];
 
 /** Whether another client changed state that controllers own, as by erasing the CIB or restoring an older copy. */
 export const isOverwriting = (change: Notification): boolean =>
-  change.isTakeover || (!isOfDaemons(change) && change.patch.elements('change').some(concernsState));
+  change.isTakeover || (!isFromDaemon(change) && change.patch.elements('change').some(concernsState));
 
 function concernsState(change: Element): boolean {
   const path = change.get('path') ?? '';

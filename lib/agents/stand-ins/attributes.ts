@@ -1,4 +1,7 @@
-/** The node attributes that stand-ins maintain: promotion scores, and those of ocf:pacemaker:ping and attribute. */
+/**
+ * The node attributes that stand-ins maintain: promotion scores, and the attributes of the agents ocf:pacemaker:ping
+ * and ocf:pacemaker:attribute.
+ */
 import { parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -17,7 +20,7 @@ interface Change {
   readonly unlessAtLeast?: number;
 }
 
-/** The attribute that an agent maintains, if any. @param given its parameter `name` */
+/** The attribute that an agent maintains, if any. @param given the resource's `name` parameter */
 export function maintainedAttribute(
   { provider, type }: Omit<AgentReference, 'standard'>,
   resource: string,
@@ -58,7 +61,7 @@ async function currentScore(client: Attributes, name: string, node: string): Pro
   }
 }
 
-/** After a successful action. */
+/** Updates the node attributes after a successful action. */
 export async function publishAttributes(run: StandInRun): Promise<void> {
   const changes = [agentAttribute(run), promotionScore(run)].filter((change) => change !== undefined);
   if (changes.length === 0) return;

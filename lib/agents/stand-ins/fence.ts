@@ -10,27 +10,27 @@ import type { CopyStore } from './store.js';
 export interface FenceStandInRun {
   readonly device: string;
   readonly agent: string;
-  /** As the fencer requests it. `parameters` has the name that the agent would get. */
+  /** The action that the fencer requests. `parameters.action` is the action that the real agent would receive. */
   readonly action: string;
   readonly target?: string | undefined;
   readonly parameters: Readonly<Record<string, string>>;
 }
 
 /** `pcmk_reboot_action` and `pcmk_off_action` can name these, which succeed and leave the target running. */
-const QUERIES = ['metadata', 'monitor', 'status', 'list', 'list-status', 'validate-all'];
+const QUERY_ACTIONS = ['metadata', 'monitor', 'status', 'list', 'list-status', 'validate-all'];
 
 const success = (output = ''): DeviceResult => ({ status: 'done', exitStatus: 0, reason: '', output });
 const failure = (reason: string): DeviceResult => ({ status: 'done', exitStatus: 1, reason, output: '' });
 
-const isSwitching = (action: string | undefined): action is 'on' | 'off' | 'reboot' =>
+const isPowerAction = (action: string | undefined): action is 'on' | 'off' | 'reboot' =>
   action === 'on' || action === 'off' || action === 'reboot';
 
 /** @param node the node that runs the agent */
 export async function runFenceStandIn(store: CopyStore, node: string, run: FenceStandInRun): Promise<DeviceResult> {
   const { device: resource, agent, parameters } = run;
   if (run.action === 'list') return success([...store.nodes, ...store.cluster.ports].join('\n'));
-  if (!isSwitching(run.action)) return success();
-  const action = isSwitching(parameters['action']) ? parameters['action'] : run.action;
+  if (!isPowerAction(run.action)) return success();
+  const action = isPowerAction(parameters['action']) ? parameters['action'] : run.action;
   const target = store.nodes.find((name) => isSameName(name, run.target ?? ''));
   if (target === undefined) return failure(`${run.target} is not a node of the lab`);
   const record = (exit: number): void => {
@@ -44,7 +44,7 @@ export async function runFenceStandIn(store: CopyStore, node: string, run: Fence
     record(1);
     return failure(isBroken ? 'Failure injected by the lab' : `${target} is not writing a crash dump`);
   }
-  if (agent.startsWith('fence_heuristics_') || QUERIES.includes(parameters['action'] ?? '')) return success();
+  if (agent.startsWith('fence_heuristics_') || QUERY_ACTIONS.includes(parameters['action'] ?? '')) return success();
   if (action === 'on' && (staysOff || store.isPowered(target))) return success();
   if (store.isPowered(target)) await sleep(1000 * (Number.parseInt(parameters['delay'] ?? '', 10) || 0));
   // Recorded first, because the target may be switching this node off too.

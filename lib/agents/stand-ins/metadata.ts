@@ -1,4 +1,4 @@
-/** Metadata for an agent that no snapshot describes. A copy never asks an installed agent. */
+/** Metadata for an agent that no snapshot describes. A lab copy never runs an installed agent. */
 import { UNFENCING_AGENTS } from '../../../cib/cluster/agent-caveats.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';

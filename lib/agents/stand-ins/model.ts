@@ -1,21 +1,21 @@
-/** The data that a copy of a cluster keeps for its stand-ins. */
+/** The state of the stand-ins, which replace the real agents in a lab copy of a cluster. */
 
 /** `failed`: active, but its monitor fails until it is stopped. */
 export type InstanceRole = 'stopped' | 'started' | 'promoted' | 'failed';
 
-/** Fixed when the copy is made. */
+/** Properties of the original cluster, recorded when the lab copy is created. */
 export interface CopiedCluster {
-  /** A guest has the id of the resource that contains it. */
+  /** Remote and guest nodes. For a guest node, `container` is the id of the resource that runs it. */
   readonly remotes: readonly {
     readonly name: string;
     readonly container?: string | undefined;
     readonly isBundle: boolean;
   }[];
-  /** By attribute: the promotion scores that a stand-in sets. Null if the original's agent sets no transient ones. */
+  /** The promotion scores that stand-ins set, by attribute name. Null if the real agent sets no transient score. */
   readonly scores: Readonly<Record<string, { readonly started: number; readonly promoted: number } | null>>;
   /** The ports in `pcmk_host_map`, which a device's `list` has to print. */
   readonly ports: readonly string[];
-  /** The original runs sbd. */
+  /** The original cluster runs sbd. */
   readonly hasWatchdog: boolean;
 }
 
@@ -38,24 +38,24 @@ export interface Fault extends OperationFilter {
   readonly exit?: number | undefined;
 }
 
-/** The settings that an operator or a scenario changes while the copy runs. */
+/** The settings that an operator or a scenario changes while the lab copy runs. */
 export interface Conditions {
   readonly serial: number;
   readonly faults: readonly Fault[];
-  /** Operations that do not end while they are listed. */
+  /** Operations that block until they are removed from this list. */
   readonly held: readonly OperationFilter[];
-  /** Each cut separates the listed nodes from all others. */
+  /** Network partitions. Each entry separates the listed nodes from all others. */
   readonly cuts: readonly (readonly string[])[];
   /** Nodes that cannot reach the quorum device. */
   readonly withoutDevice: readonly string[];
-  /** By node: transient attributes that describe its surroundings, such as the result of a ping. */
+  /** Transient attributes that describe a node's environment, such as ping results, by node name. */
   readonly attributes: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** A fenced node does not boot again. */
   readonly staysOff: boolean;
   /** No transition is calculated, so that several changes take effect together. */
   readonly isPaused: boolean;
   readonly clockOffsetMs: number;
-  /** The scheduler's time stands still at this moment. */
+  /** The scheduler's clock is frozen at this time. */
   readonly schedulerTime?: number | undefined;
 }
 

@@ -17,7 +17,7 @@ export interface StandInRun {
   readonly resource: string;
   readonly action: string;
   readonly parameters: Readonly<Record<string, string>>;
-  /** The executor's own part of an action that the stand-in lets succeed, such as connecting to a remote node. */
+  /** Real work that the executor does unless the stand-in fails the action, such as connecting to a remote node. */
   readonly complete?: (() => Promise<Execution>) | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The files through which a copy's stand-ins, its daemons and `crm lab` communicate. */
+/** The files through which a lab copy's stand-ins, its daemons and `crm lab` communicate. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Environment } from '../../os/environment.js';
@@ -22,7 +22,7 @@ export class CopyStore {
     this.directory = join(lab, COPY_FILES);
   }
 
-  /** Undefined outside a copy. */
+  /** Undefined outside a lab copy. */
   static of(env: Environment): CopyStore | undefined {
     const lab = copyOf(env);
     return lab === undefined ? undefined : new CopyStore(lab);
@@ -90,7 +90,7 @@ export class CopyStore {
     return lines.map((line) => JSON.parse(line));
   }
 
-  /** The cluster nodes, including those of `crm lab add`. */
+  /** The cluster nodes, including nodes added by `crm lab add`. */
   get members(): readonly string[] {
     return JSON.parse(readFileSync(join(this.lab, 'lab.json'), 'utf8')).nodes;
   }
@@ -131,7 +131,7 @@ export class CopyStore {
     else replaceFile(file, role);
   }
 
-  /** The node's monitors have run under the conditions with this serial number. */
+  /** Records that the node's monitors have run under the conditions with this serial number. */
   acknowledge(node: string, serial: number): void {
     replaceFile(this.runFile(node, 'acknowledged'), String(serial));
   }
@@ -146,12 +146,12 @@ export class CopyStore {
     return container === undefined ? undefined : this.nodes.find((node) => this.roleOf(node, container) !== 'stopped');
   }
 
-  /** Equal for cluster nodes that can reach each other. */
+  /** A partition key, which is equal for cluster nodes that can reach each other. */
   sideOf(node: string): string {
     return this.conditions.cuts.map((cut) => Number(cut.includes(node))).join('');
   }
 
-  /** All sides reach a remote node that no cut names. */
+  /** Whether a node can reach a remote node. Every partition can, unless `cuts` lists the remote node. */
   reaches(node: string, remote: string): boolean {
     return this.conditions.cuts.every((cut) => !cut.includes(remote) || cut.includes(node));
   }

@@ -21,13 +21,13 @@ export async function connectAttributes(env: ClientEnvironment, program: string)
 
 /** An attribute manager at the other end of a connection. */
 export function attributesOver(connection: Connection): Attributes {
-  const ask = <Reply>(request: AttributesRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: AttributesRequest) => connection.request<Reply>(request);
   return {
-    update: (updates, wait = 'no') => ask({ kind: 'update', updates, wait }),
-    query: (name, node) => ask({ kind: 'query', name, node }),
-    clearFailures: (filter) => ask({ kind: 'clear-failures', filter }),
-    forgetNode: (node, purge = false) => ask({ kind: 'forget-node', node, purge }),
-    refresh: () => ask({ kind: 'refresh' }),
+    update: (updates, wait = 'no') => send({ kind: 'update', updates, wait }),
+    query: (name, node) => send({ kind: 'query', name, node }),
+    clearFailures: (filter) => send({ kind: 'clear-failures', filter }),
+    forgetNode: (node, purge = false) => send({ kind: 'forget-node', node, purge }),
+    refresh: () => send({ kind: 'refresh' }),
     onClosed: (listener) => connection.onClosed(listener),
     close: () => connection.close(),
   };

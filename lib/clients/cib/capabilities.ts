@@ -1,4 +1,4 @@
-/** What only some CIB clients can do. Callers ask for the capability, not for the kind of client. */
+/** Features that only some CIB clients support. Callers test for the capability, not for the kind of client. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
@@ -27,7 +27,7 @@ export function requireCapability(client: CibClient, capability: Capability): vo
 export interface InstalledScheduler {
   /**
    * Run its `crm_simulate` on a CIB.
-   * @param isSanitized secrets in the CIB are masked, so changes of them do not count
+   * @param isSanitized secrets in the CIB are masked, so differences in them are ignored
    * @returns the standard output @throws CibError with the command's message
    */
   simulate(cib: Element, args: readonly string[], isSanitized?: boolean): Promise<string>;

@@ -11,7 +11,7 @@ export interface Reply {
   readonly output?: Element | undefined;
   /** Version after the request. */
   readonly version: Version;
-  /** What an upgrade did, if it was done in this process. */
+  /** The log of a schema upgrade, if it ran in this process. */
   readonly upgrade?: readonly UpgradeStep[];
 }
 
@@ -20,17 +20,17 @@ export interface CibClient {
   readonly backend: 'file' | 'shadow' | 'live';
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
-  /** What this cluster's daemons cannot do: see `whyMissing`. */
+  /** The capabilities that this cluster's daemons lack: see `whyMissing`. */
   readonly missing?: Missing | undefined;
-  /** Every query transfers the whole CIB, so one for all of it is cheaper than two for its parts. */
+  /** Every query transfers the whole CIB, so one full query is cheaper than two partial queries. */
   readonly readsWholeCib?: boolean | undefined;
-  /** The scheduler that acts on this CIB, or will once it is committed; undefined if that is ours. */
+  /** The scheduler that acts on this CIB, or will once it is committed; undefined for metronome's scheduler. */
   installedScheduler?(): Promise<InstalledScheduler | undefined>;
   /** Perform one request. @throws CibError with the daemon's or the operation's return code */
   call(request: Request): Promise<Reply>;
   /**
-   * The text of a whole-CIB query, as `cibadmin --query` prints it: passed through from the daemon
-   * without being parsed, so that its cost is that of the copy.
+   * The text of a whole-CIB query, as `cibadmin --query` prints it: passed through from the daemon without being
+   * parsed, so that it costs only a copy.
    */
   queryText(request: Request): Promise<string>;
   close(): Promise<void>;
@@ -46,7 +46,7 @@ export interface Notification {
   readonly isTakeover?: boolean;
 }
 
-/** A subscription filter. Changes that match any field are delivered, and others may be. */
+/** A subscription filter. Changes that match any field are delivered, and other changes may be delivered too. */
 export interface Interest {
   /** Paths below the root, such as `configuration/nodes`; the whole CIB if absent. */
   readonly parts?: readonly string[];

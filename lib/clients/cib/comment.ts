@@ -4,7 +4,7 @@ import { whyMissing } from './capabilities.js';
 import type { CibClient } from './client.js';
 import { noting, withCall } from './forced.js';
 
-/** The same connection, with `CIB_comment` on each change, or a warning if the cluster cannot record it. */
+/** Wraps a client to add `CIB_comment` to each change, or to warn if the cluster cannot record comments. */
 export function commenting(client: CibClient, comment: string, program: string): CibClient {
   const reason = whyMissing(client, 'comments');
   if (reason === undefined) return noting(client, () => ({ comment }));

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
-/** The elements that match an XPath, with or without their children. No match is no error. @throws CibError */
+/** The elements that match an XPath, with or without their children. Empty if nothing matches. @throws CibError */
 export async function findElements(
   cib: Pick<CibClient, 'call'>,
   xpath: string,

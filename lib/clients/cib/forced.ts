@@ -1,7 +1,7 @@
 import type { Note } from '../../../cib/operations/request.js';
 import type { CibClient } from './client.js';
 
-/** The same connection, with another `call`. */
+/** Wraps a client, replacing its `call` method. */
 export const withCall = <Client extends CibClient>(client: Client, call: CibClient['call']): Client =>
   new Proxy(client, {
     get(target, name) {
@@ -11,7 +11,7 @@ export const withCall = <Client extends CibClient>(client: Client, call: CibClie
     },
   });
 
-/** The same connection, with a journal note on each change. A request's own note takes precedence. */
+/** Wraps a client to add a journal note to each change. A request's own note takes precedence. */
 export function noting<Client extends CibClient>(client: Client, note: () => Note): Client {
   return withCall(client, (request) => {
     if (request.operation === 'query') return client.call(request);
@@ -21,7 +21,7 @@ export function noting<Client extends CibClient>(client: Client, note: () => Not
   });
 }
 
-/** The same connection, but its changes are also accepted in a partition without quorum. */
+/** Wraps a client so that its changes are also accepted in a partition without quorum. */
 export function forced<Client extends CibClient>(client: Client): Client {
   if (client.backend !== 'live') return client;
   return withCall(client, (request) =>

@@ -31,9 +31,9 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
   const check = async (body: unknown, user: string): Promise<void> => {
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
-      const isRestricted = await isBound(client);
+      const isRestricted = await isSubjectToAcls(client);
       const nodes = isRestricted ? await readAllNodes(client, program) : [];
-      // Also without ACLs, this rejects a request that is malformed or requires root.
+      // Even without ACLs, this rejects a request that is malformed or requires root.
       const requests = equivalent(body, nodes);
       if (!isRestricted) return;
       for (const request of requests)
@@ -49,10 +49,10 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
     queues.set(user, queue);
     queue.length++;
     const checked = queue.last.then(() => check(body, user));
-    const leave = (): void => {
+    const dequeue = (): void => {
       if (--queue.length === 0) queues.delete(user);
     };
-    queue.last = checked.then(leave, leave);
+    queue.last = checked.then(dequeue, dequeue);
     return checked;
   };
   return {
@@ -65,7 +65,7 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
 }
 
 /** Whether ACLs apply to the client. The daemon refuses subscriptions exactly in that case. */
-export async function isBound(client: LiveClient): Promise<boolean> {
+export async function isSubjectToAcls(client: LiveClient): Promise<boolean> {
   try {
     const unsubscribe = await client.subscribe(() => {});
     unsubscribe();
@@ -94,7 +94,7 @@ export const WRITING_STATUS: Request = {
 
 /**
  * The permission to fence a node or change its history.
- * @param id by default that of a remote node; `resolveNode` replaces it if the node is known
+ * @param id defaults to the name, as for a remote node; `resolveNode` replaces it if the node is known
  */
 export function writingState(node: string, id = node): Request {
   const state = new Element('node_state', { id, uname: node, 'may-this-be-changed': 'true' });
@@ -124,7 +124,10 @@ export function resolveNode(request: Request, nodes: readonly Element[]): Reques
   return matches.length === 0 ? [request] : [...namesById].map(([id, uname]) => writingState(uname, id));
 }
 
-/** The `node` and `node_state` elements of a client's CIB, read with this process's rights because a denial hides them. */
+/**
+ * The `node` and `node_state` elements of a client's CIB, read with this process's rights because ACLs may hide them
+ * from the user.
+ */
 export async function readAllNodes({ location }: LiveClient, program: string): Promise<Element[]> {
   const client = await openLive({ PCMK_cib_socket: location }, program, { command: program });
   try {

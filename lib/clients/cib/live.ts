@@ -22,13 +22,13 @@ import { getVersion, MAX_COMMAND_LENGTH, PROTOCOL, readEntries, writeHello, writ
 import { continueIfUnstored } from './unstored.js';
 
 /** The daemon splits replies into chunks, but sends each notification as one frame. */
-const MAX_FRAME = 0x7fff_ffff;
+const MAX_FRAME_BYTES = 0x7fff_ffff;
 
 /** The nesting limit of the fast parser. */
 const MAX_DEPTH = 256;
 
 export interface About {
-  /** Command line, for the daemon's journal; that of this process if absent. */
+  /** Command line, for the daemon's journal; defaults to this process's command line. */
   readonly command?: string | undefined;
   readonly node?: string | undefined;
 }
@@ -55,7 +55,7 @@ async function openOurs(env: ClientEnvironment, program: string, about: About): 
 const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]* se[cret]* \S+) set(?= )/;
 
 /** A command line as the journal records it. A secret is meant to stay out of the CIB, and so out of its history. */
-function forJournal(command: string): string {
+function redactCommand(command: string): string {
   const line = command.slice(0, MAX_COMMAND_LENGTH);
   const match = SETS_SECRET.exec(line);
   return match ? line.slice(0, match.index + match[0].length) : line;
@@ -64,7 +64,7 @@ function forJournal(command: string): string {
 const notConnected = (): CibError => new CibError('ENOTCONN');
 
 /** A request that waits for its reply. */
-interface Waiting {
+interface PendingRequest {
   readonly chunks: Buffer[];
   done(body: Buffer, chunks: readonly Buffer[]): void;
   failed(error: CibError): void;
@@ -72,7 +72,7 @@ interface Waiting {
 
 class Connection implements LiveClient {
   readonly backend = 'live';
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly pending = new Map<number, PendingRequest>();
   private readonly listeners = new Set<(change: Notification) => void>();
   private parsePatch: ((text: string) => Element) | undefined;
   private nextId = 1;
@@ -85,7 +85,7 @@ class Connection implements LiveClient {
     private readonly stream: Stream,
     readonly location: string,
   ) {
-    const reader = new FrameReader(MAX_FRAME, (kind, id, body) => this.receive(kind, id, body));
+    const reader = new FrameReader(MAX_FRAME_BYTES, (kind, id, body) => this.receive(kind, id, body));
     const receive = (chunk: Buffer) => {
       try {
         reader.push(chunk);
@@ -100,7 +100,7 @@ class Connection implements LiveClient {
 
   /** Send the hello. Requests may follow at once; if the daemon refuses the connection, they fail with its error. */
   sendHello({ CIB_user }: ClientEnvironment, program: string, about: About): void {
-    const command = forJournal(about.command ?? [program, ...process.argv.slice(2)].join(' '));
+    const command = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
     const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), node: about.node };
     this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
   }
@@ -122,7 +122,7 @@ class Connection implements LiveClient {
     const isNew = !this.listeners.has(listener);
     const unsubscribe = (): void => {
       this.listeners.delete(listener);
-      if (this.listeners.size === 0 && this.waiting.size === 0) this.stream.unref();
+      if (this.listeners.size === 0 && this.pending.size === 0) this.stream.unref();
     };
     this.listeners.add(listener);
     await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '').catch((error: unknown) => {
@@ -150,7 +150,7 @@ class Connection implements LiveClient {
       }
       const id = this.nextId;
       this.nextId = nextSerial(id);
-      this.waiting.set(id, {
+      this.pending.set(id, {
         chunks: [],
         done: (end, chunks) => resolve({ body: Buffer.from(end), chunks }),
         failed: reject,
@@ -163,7 +163,7 @@ class Connection implements LiveClient {
   private receive(kind: number, id: number, body: Buffer): void {
     switch (kind) {
       case FRAME.chunk:
-        this.waiting.get(id)?.chunks.push(Buffer.from(body));
+        this.pending.get(id)?.chunks.push(Buffer.from(body));
         return;
       case FRAME.done:
         this.resolveRequest(id, (request) => request.done(body, request.chunks));
@@ -180,11 +180,11 @@ class Connection implements LiveClient {
     }
   }
 
-  private resolveRequest(id: number, complete: (request: Waiting) => void): void {
-    const request = this.waiting.get(id);
+  private resolveRequest(id: number, complete: (request: PendingRequest) => void): void {
+    const request = this.pending.get(id);
     if (!request) return;
-    this.waiting.delete(id);
-    if (this.waiting.size === 0 && this.listeners.size === 0) this.stream.unref();
+    this.pending.delete(id);
+    if (this.pending.size === 0 && this.listeners.size === 0) this.stream.unref();
     complete(request);
   }
 
@@ -211,8 +211,8 @@ class Connection implements LiveClient {
     const wasOpen = !this.closed;
     this.closed = true;
     this.closeReason = error;
-    const lost = [...this.waiting.values()];
-    this.waiting.clear();
+    const lost = [...this.pending.values()];
+    this.pending.clear();
     for (const request of lost) request.failed(error);
     this.stream.destroy();
     if (wasOpen) for (const listener of this.closeListeners) listener();

@@ -10,7 +10,7 @@ import type { HistoryRange, Interest, JournalEntry } from './client.js';
 /** Release 0.1.0 requires this value in a hello. Versions are negotiated by `lib/ipc/handshake.ts`. */
 export const PROTOCOL = 1;
 
-/** What this daemon can do beyond protocol 1, by name. */
+/** The features that this daemon supports beyond protocol 1. */
 export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction', 'trial'];
 
 /** A client's first message. Its content is not verified. */
@@ -81,7 +81,7 @@ const MAX_CACHED_HEADER_LENGTH = 500;
 /** Parses one client's requests, which are untrusted. Field names and types are checked here, and XML by the parser. */
 export class RequestReader {
   /** The last header line and its parsed form, since many clients repeat a request. */
-  private known: { readonly line: string; readonly request: Request } | undefined;
+  private cached: { readonly line: string; readonly request: Request } | undefined;
 
   constructor(
     /** Parses the input. */
@@ -91,18 +91,19 @@ export class RequestReader {
 
   /** @throws CibError `EPROTO` for a malformed header, and what `parse` throws */
   read(body: string): Request {
-    if (this.known && body.startsWith(this.known.line)) return this.with(this.known.request, body, this.known.line);
+    if (this.cached && body.startsWith(this.cached.line))
+      return this.withInput(this.cached.request, body, this.cached.line);
     const end = body.indexOf('\n');
     if (end < 0) throw malformed('no header');
     const line = body.slice(0, end + 1);
     const header = parseJson(line);
     const request = { ...readHeader(header, undefined, this.parse, 0), origin: withNote(this.origin, header) };
     // Copy the line, because a substring would keep the whole body in memory.
-    if (end < MAX_CACHED_HEADER_LENGTH) this.known = { line: Buffer.from(line).toString(), request };
-    return this.with(request, body, line);
+    if (end < MAX_CACHED_HEADER_LENGTH) this.cached = { line: Buffer.from(line).toString(), request };
+    return this.withInput(request, body, line);
   }
 
-  private with(request: Request, body: string, { length }: string): Request {
+  private withInput(request: Request, body: string, { length }: string): Request {
     return body.length > length ? { ...request, input: this.parse(body.slice(length)) } : request;
   }
 }
@@ -125,7 +126,7 @@ function withNote(origin: Origin, header: unknown): Origin {
   const comment = printableField(note, 'comment', MAX_COMMENT_LENGTH)?.trim();
   const shadow = printableField(note, 'shadow', MAX_NAME_LENGTH);
   const subcommand = printableField(note, 'subcommand', MAX_NAME_LENGTH);
-  // A rollback follows this record with all rights, so it must not come from a user whom ACLs may restrict.
+  // A rollback reverts these renames with full privileges, so they must not come from a user whom ACLs may restrict.
   const renames = isPrivileged(origin.user) ? optionalString(note, 'renames') : undefined;
   return {
     ...origin,
@@ -136,7 +137,7 @@ function withNote(origin: Origin, header: unknown): Origin {
   };
 }
 
-/** Limited because a pending trial blocks all others. */
+/** Limited because a pending `commit confirm` blocks any further one. */
 const MAX_TRIAL_MS = 24 * 60 * 60 * 1000;
 
 function readHeader(
@@ -200,9 +201,9 @@ export function readHello(body: string): Hello {
 const MAX_NAME_LENGTH = 256;
 export const MAX_COMMAND_LENGTH = 1000;
 
-function printableField(hello: Record<string, unknown>, name: string, longest: number): string | undefined {
+function printableField(hello: Record<string, unknown>, name: string, maxLength: number): string | undefined {
   const text = optionalString(hello, name);
-  return text === undefined ? undefined : printable(text, longest);
+  return text === undefined ? undefined : printable(text, maxLength);
 }
 
 /** @throws CibError `EPROTO` */

@@ -3,7 +3,7 @@ import type { InstalledScheduler, Missing } from './capabilities.js';
 import type { HistoryRange, Interest, JournalEntry, LiveClient, Notification, Reply } from './client.js';
 
 /**
- * A connection for long-running clients. If the daemon exits, the next request reconnects to any available one. A
+ * A connection for long-running clients. If the daemon exits, the next request reconnects to any available daemon. A
  * request in flight is not repeated, because it may have been performed.
  */
 export class ReconnectingClient implements LiveClient {
@@ -20,10 +20,10 @@ export class ReconnectingClient implements LiveClient {
     client: LiveClient,
     private readonly reopen: () => Promise<LiveClient>,
   ) {
-    this.take(client);
+    this.adopt(client);
   }
 
-  private take(client: LiveClient): LiveClient {
+  private adopt(client: LiveClient): LiveClient {
     client.onClosed(() => {
       if (this.current === client) this.current = undefined;
     });
@@ -37,7 +37,7 @@ export class ReconnectingClient implements LiveClient {
   private async client(): Promise<LiveClient> {
     if (this.current) return this.current;
     this.connecting ??= this.reopen()
-      .then((client) => this.take(client))
+      .then((client) => this.adopt(client))
       .finally(() => {
         this.connecting = undefined;
       });

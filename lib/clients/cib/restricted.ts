@@ -1,5 +1,5 @@
 import type { Environment } from '../../os/environment.js';
-import { isBound } from './guard.js';
+import { isSubjectToAcls } from './guard.js';
 import { openLive } from './live.js';
 
 /** Whether ACLs apply to this user on the live CIB. */
@@ -7,7 +7,7 @@ export async function isRestricted(env: Environment): Promise<boolean> {
   // The test subscribes to changes, so it gets a connection of its own.
   const client = await openLive(env, 'crm');
   try {
-    return await isBound(client);
+    return await isSubjectToAcls(client);
   } finally {
     await client.close();
   }

@@ -1,8 +1,11 @@
-/** The rule for repeating a conditional write, on every kind of CIB. */
+/** Retries conditional writes, for every CIB backend. */
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 
-/** Each failed attempt means that another writer succeeded, so a slow commit has to outlast a script's whole burst. */
+/**
+ * Each failed attempt means that another writer succeeded, so the limit is high enough for a slow commit to outlast a
+ * script's burst of writes.
+ */
 const MAX_ATTEMPTS = 1000;
 
 /** Never retried, because nested retry loops would multiply the attempts. */
@@ -18,7 +21,7 @@ export const mayBeOutdated = (error: unknown): error is CibError =>
   !(error instanceof AttemptsExhausted) &&
   (error.code === 'old_data' || error.code === 'diff_failed');
 
-/** A CIB that only has a newer status refuses a patch with `old_data`, so that does not explain `diff_failed`. */
+/** Whether a concurrent change explains the error. A newer status alone causes `old_data`, but never `diff_failed`. */
 function explainsRefusal(read: Version, now: Version, { code }: CibError): boolean {
   if (now.adminEpoch !== read.adminEpoch || now.epoch !== read.epoch) return true;
   return code === 'old_data' ? now.numUpdates !== read.numUpdates : now.numUpdates < read.numUpdates;

@@ -14,13 +14,16 @@ export function shadowFile(name: string, env: ClientEnvironment): string {
   return `${env.CIB_shadow_dir ?? defaultDirectory(env)}/shadow.${name}`;
 }
 
-/** A hidden file that belongs to a copy: `.base.NAME` for `shadow.NAME`. */
+/** A hidden file that belongs to a shadow copy: `.base.NAME` for `shadow.NAME`. */
 export const besideShadow = (file: string, prefix: string): string =>
   join(dirname(file), basename(file).replace(/^(shadow)?/, prefix));
 
 export const editMarker = (file: string): string => besideShadow(file, '.edited');
 
-/** Record that a command tries to edit a copy. From then on, committing it merges instead of restoring it. */
+/**
+ * Record that a command tries to edit a shadow copy. From then on, a commit merges the copy's changes instead of
+ * restoring the whole copy.
+ */
 export function markEdited(file: string): void {
   if (!existsSync(file) || existsSync(editMarker(file))) return;
   try {
@@ -30,7 +33,7 @@ export function markEdited(file: string): void {
   }
 }
 
-/** The same for the copy that the environment selects, if any. */
+/** Calls `markEdited` for the shadow copy that the environment selects, if any. */
 export function markEditAttempt(env: ClientEnvironment): void {
   if (env.CIB_shadow) markEdited(shadowFile(env.CIB_shadow, env));
 }

@@ -29,14 +29,14 @@ export function setNodeAttribute({ id, name }: NodeIdentity, attribute: string, 
   const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
   const input = new Element('node', { id: String(id), uname: name }, [set]);
   if (id === name) input.set('type', 'remote');
-  const others = [
+  const duplicatePaths = [
     `${attributePath(id, attribute)}[@id!='${pair.id}']`,
     attributePath(id, attribute, `[@id!='${set.id}']`),
   ];
   return {
     operation: 'transaction',
     requests: [
-      ...others.map((xpath): Request => ({ operation: 'delete', xpath, options: { multiple: true } })),
+      ...duplicatePaths.map((xpath): Request => ({ operation: 'delete', xpath, options: { multiple: true } })),
       { operation: 'modify', section: 'nodes', input, options: { canCreate: true } },
     ],
   };

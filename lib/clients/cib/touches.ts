@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Interest, Notification } from './client.js';
 
-/** Changes by cluster daemons reflect the cluster's real state. Those by tools may not. */
-export const isOfDaemons = ({ client }: Notification): boolean => client.startsWith('pacemaker-');
+/** Changes by cluster daemons reflect the cluster's real state. Changes by tools may not. */
+export const isFromDaemon = ({ client }: Notification): boolean => client.startsWith('pacemaker-');
 
 /**
  * Whether a change affects these parts of the CIB, or replaces one of their ancestors.

@@ -3,36 +3,36 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
-/** What a trial changed. */
+/** The changes of a trial: a `commit confirm` that is rolled back unless it is confirmed in time. */
 export type TrialContent =
-  /** The CIB just after it, without status, and the patchset that leads back from there. */
+  /** The CIB just after the commit, without status, and the patchset that reverts the commit. */
   | { readonly after: Element; readonly inverse: Element }
-  /** For users whom ACLs restrict, and for a trial that protocol version 1 began: ids of readable elements. */
+  /** Only the ids of readable changed elements, if ACLs restrict the user or the trial began under protocol 1. */
   | { readonly changedIds: readonly string[] };
 
-/** The `commit confirm` that awaits confirmation, if there is one and this user may know of it. */
+/** The `commit confirm` that awaits confirmation, if there is one and this user may see it. */
 export async function pendingTrial(client: CibClient): Promise<Trial | undefined> {
-  const answer = await askForTrial(client, true);
-  return answer && trialOf(answer);
+  const reply = await queryTrial(client, true);
+  return reply && parseTrial(reply);
 }
 
-/** The same with its content, which can be as large as the configuration. */
+/** Like `pendingTrial`, but includes the changes, which can be as large as the configuration. */
 export async function pendingTrialContent(client: CibClient): Promise<(Trial & TrialContent) | undefined> {
-  const answer = await askForTrial(client, false);
-  if (!answer) return undefined;
-  const [after, inverse] = [answer.child('cib'), answer.child('diff')];
-  if (!after || !inverse) return { ...trialOf(answer), changedIds: answer.elements().map(({ id = '' }) => id) };
+  const reply = await queryTrial(client, false);
+  if (!reply) return undefined;
+  const [after, inverse] = [reply.child('cib'), reply.child('diff')];
+  if (!after || !inverse) return { ...parseTrial(reply), changedIds: reply.elements().map(({ id = '' }) => id) };
   after.remove();
-  return { ...trialOf(answer), after, inverse };
+  return { ...parseTrial(reply), after, inverse };
 }
 
-const trialOf = (answer: Element): Trial => ({
-  revision: answer.get('revision') ?? '',
-  user: answer.get('user') ?? '',
-  deadline: Number(answer.get('deadline')),
+const parseTrial = (reply: Element): Trial => ({
+  revision: reply.get('revision') ?? '',
+  user: reply.get('user') ?? '',
+  deadline: Number(reply.get('deadline')),
 });
 
-async function askForTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
+async function queryTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
   if (client.backend !== 'live') return undefined;
   try {
     return (await client.call({ operation: 'trial', options: { noChildren } })).output;

@@ -21,7 +21,7 @@ export interface KnownNode {
 }
 
 export interface KnownNodes {
-  /** Where the client runs; a remote node has the id 0. */
+  /** The client's node; a remote node has the id 0. */
   readonly self: KnownNode;
   readonly nodes: readonly KnownNode[];
   readonly isQuorate: boolean;
@@ -31,7 +31,7 @@ export interface KnownNodes {
 export interface ResourceRoute {
   /** The cluster node whose controller handles the request. */
   readonly node?: string | undefined;
-  /** The remote node, if the resource is on one that `node` is connected to. */
+  /** The remote node, if the resource is on a remote node that `node` is connected to. */
   readonly remote?: string | undefined;
 }
 
@@ -67,7 +67,8 @@ export interface ControllerClient {
   /** Erases a resource's history on a node, so that it is probed again. */
   forget(resource: string, scope: CleanupScope): Promise<void>;
   /**
-   * Perform a whole clean-up or refresh, fail counts included. Present where each `forget` costs a process.
+   * Perform a whole clean-up or refresh, fail counts included. Only clients that would spawn a process for each
+   * `forget` implement this.
    * @returns the report, as `crm_resource` prints it
    */
   cleanUp?(request: WholeCleanup): Promise<string>;
@@ -75,7 +76,7 @@ export interface ControllerClient {
   fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
   /** Removes a node from a controller's node cache, unless it is still a member. */
   purge(removed: string, node?: string): Promise<void>;
-  /** Move a node's resources away, then stop its controller; settles when that has begun. */
+  /** Move a node's resources away, then stop its controller; resolves when the shutdown has begun. */
   shutDown(node?: string): Promise<void>;
   close(): void;
 }
@@ -89,14 +90,14 @@ export async function connectController(env: ClientEnvironment, program: string)
 }
 
 export function controllerOver(connection: Connection): ControllerClient {
-  const ask = <Reply>(request: ControllerRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: ControllerRequest) => connection.request<Reply>(request);
   return {
-    status: (node) => ask({ kind: 'status', node }),
-    nodes: () => ask({ kind: 'nodes' }),
-    forget: (resource, scope) => ask({ kind: 'forget', resource, ...scope }),
-    fail: (resource, agent, route) => ask({ kind: 'fail', resource, agent, ...route }),
-    purge: (removed, node) => ask({ kind: 'purge', removed, node }),
-    shutDown: (node) => ask({ kind: 'shutdown', node }),
+    status: (node) => send({ kind: 'status', node }),
+    nodes: () => send({ kind: 'nodes' }),
+    forget: (resource, scope) => send({ kind: 'forget', resource, ...scope }),
+    fail: (resource, agent, route) => send({ kind: 'fail', resource, agent, ...route }),
+    purge: (removed, node) => send({ kind: 'purge', removed, node }),
+    shutDown: (node) => send({ kind: 'shutdown', node }),
     close: () => connection.close(),
   };
 }

@@ -24,13 +24,13 @@ export interface ResourceAction {
   readonly timeout: number;
   /** Milliseconds before the first run; later actions of the resource wait, too. */
   readonly startDelay: number;
-  /** As the transition has them: parameters by their names, meta-attributes as `CRM_meta_…`. */
+  /** As in the transition graph: parameters by their names, meta-attributes as `CRM_meta_…`. */
   readonly parameters: Readonly<Record<string, string>>;
   /** Returned unchanged with the result. The controller puts the transition key here. */
   readonly userData: string;
 }
 
-/** How it ended; `Execution[status]` is its code in the operation history. */
+/** How an action ended; `Execution[status]` is its code in the operation history. */
 export type ExecutionStatus = Exclude<keyof typeof Execution, 'pending'>;
 
 /** An action has to wait for an earlier one, such as a start that a former controller requested. */
@@ -41,8 +41,8 @@ export interface QueuedAction {
 }
 
 /**
- * The result of one run. Every call has one, if only `cancelled`. A recurring action reports its first result, and then
- * only changes.
+ * The result of one run. Every call gets a result, even if it is cancelled. A recurring action reports its first
+ * result, and then only changes.
  */
 export interface ActionResult {
   readonly request: ResourceAction;
@@ -63,13 +63,13 @@ export interface ActionResult {
   readonly queueTime: number;
 }
 
-/** The controller uses none of these. */
+/** Options for clients other than the controller. */
 export interface ExecutionOptions {
   /** Report the result of every run. */
   readonly everyRun?: boolean | undefined;
   /** Report results only to this client. */
   readonly private?: boolean | undefined;
-  /** A recurring action does not end with its client. */
+  /** A recurring action continues after its client disconnects. */
   readonly lasting?: boolean | undefined;
 }
 
@@ -87,7 +87,7 @@ export interface AlertRun {
 
 /**
  * Runs agents on one node, and on the remote nodes that it is connected to: resources of the agent
- * `ocf:pacemaker:remote` are such connections. Where a method takes a `node`, that is a remote one.
+ * `ocf:pacemaker:remote` are such connections. Where a method takes a `node`, it names a remote node.
  */
 export interface Executor {
   /**

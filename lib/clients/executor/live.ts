@@ -11,7 +11,7 @@ import type {
   ResourceAction,
 } from './executor.js';
 
-/** Absent: the executor's own node. */
+/** The target of a request. Without `node`, it is the executor's own node. */
 interface OnNode {
   readonly node?: string | undefined;
 }
@@ -45,7 +45,10 @@ export type ExecutorEvent =
   /** The connection to a remote node is lost. */
   | { readonly kind: 'disconnected'; readonly node: string };
 
-/** The reply of a remote node to the request `greet`. A client that greets also answers each `shutdown` with a request. */
+/**
+ * The reply of a remote node to the request `greet`. A client that sends `greet` must also acknowledge each `shutdown`
+ * event by sending a request.
+ */
 export interface RemoteGreeting {
   /** This process has served a cluster node before: the node has not restarted. */
   readonly isResumed?: boolean;
@@ -69,17 +72,17 @@ export async function connectExecutor(env: ClientEnvironment, program: string): 
 
 /** An executor at the other end of a connection. */
 export function executorOver(connection: Connection): Executor {
-  const ask = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
   return {
-    execute: (action, options = {}) => ask({ kind: 'execute', action, options }),
-    cancel: (resource, action, interval, node) => ask({ kind: 'cancel', resource, action, interval, node }),
+    execute: (action, options = {}) => send({ kind: 'execute', action, options }),
+    cancel: (resource, action, interval, node) => send({ kind: 'cancel', resource, action, interval, node }),
     async forget(resource, node) {
-      await ask({ kind: 'forget', resource, node });
+      await send({ kind: 'forget', resource, node });
     },
-    unreported: (node) => ask({ kind: 'unreported', node }),
-    metadata: (agent, node) => ask({ kind: 'metadata', agent, node }),
+    unreported: (node) => send({ kind: 'unreported', node }),
+    metadata: (agent, node) => send({ kind: 'metadata', agent, node }),
     async alert(alert) {
-      await ask({ kind: 'alert', alert });
+      await send({ kind: 'alert', alert });
     },
     onResult(listener) {
       connection.onEvent((event) => {
@@ -87,7 +90,7 @@ export function executorOver(connection: Connection): Executor {
         if (received.kind === 'result') listener(received.result);
       });
       // A lost connection is reported by `onClosed`.
-      ask({ kind: 'listen' }).catch(() => {});
+      send({ kind: 'listen' }).catch(() => {});
     },
     onQueued(listener) {
       connection.onEvent((event) => {

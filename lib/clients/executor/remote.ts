@@ -34,7 +34,7 @@ export interface RemoteNode {
 
 /** The executor of a node without the cluster stack (`pacemaker-remoted`). */
 export interface RemoteExecutor extends Executor, RemoteGreeting {
-  /** Settles if the node still answers. @throws CibError */
+  /** Resolves if the node still answers. @throws CibError */
   ping(): Promise<void>;
   /** The node requests its shutdown, and exits when this connection is closed. */
   onShutdown(listener: () => void): void;
@@ -57,7 +57,7 @@ export async function connectRemoteExecutor(
     await connection.request({ kind: 'agent', resource: '' });
   };
   const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' }).catch((error: unknown) => {
-    // Release 0.1.0 does not know the request, so a migration has to be trusted.
+    // Release 0.1.0 does not know the request, so assume that a migration kept the node's state.
     if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false, isHandover: true };
     connection.close();
     throw error;
@@ -92,7 +92,7 @@ async function attach(
 ): Promise<Connection> {
   const connection = connectionOver(streamOver(socket), program);
   relay(connection, node.name ?? node.host, env);
-  // From now on, clients there are connected to this node.
+  // From now on, clients on the remote node are relayed to this node's daemons.
   await connection.request({ kind: 'agent', resource: '' });
   return connection;
 }
@@ -130,9 +130,9 @@ const streamOver = (connection: SocketConnection): Stream => ({
 /** Relays between clients on the remote node and local daemons. An empty frame closes a channel. */
 function relay(connection: Connection, node: string, env: LocationEnvironment): void {
   const channels = new Map<number, Stream>();
-  const early = new Map<number, Buffer[]>();
+  const buffered = new Map<number, Buffer[]>();
   const open = async (channel: number, daemon: DaemonName) => {
-    early.set(channel, []);
+    buffered.set(channel, []);
     const closeChannel = () => {
       if (channels.delete(channel)) connection.send(channel, Buffer.alloc(0));
     };
@@ -142,15 +142,15 @@ function relay(connection: Connection, node: string, env: LocationEnvironment): 
       stream.listen((data) => connection.send(channel, data), closeChannel);
       // CIB requests do not depend on the client's node.
       if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
-      for (const data of early.get(channel) ?? []) pass(channel, data);
+      for (const data of buffered.get(channel) ?? []) forward(channel, data);
     } catch {
       connection.send(channel, Buffer.alloc(0));
     }
-    early.delete(channel);
+    buffered.delete(channel);
   };
-  const pass = (channel: number, data: Buffer) => {
+  const forward = (channel: number, data: Buffer) => {
     const stream = channels.get(channel);
-    if (!stream) early.get(channel)?.push(Buffer.from(data));
+    if (!stream) buffered.get(channel)?.push(Buffer.from(data));
     else if (data.length > 0) stream.write(Buffer.from(data));
     else {
       channels.delete(channel);
@@ -161,7 +161,7 @@ function relay(connection: Connection, node: string, env: LocationEnvironment): 
     const event = received as RemoteEvent;
     if (event.kind === 'open') void open(event.channel, event.daemon);
   });
-  connection.onData(pass);
+  connection.onData(forward);
   connection.onClosed(() => {
     for (const stream of channels.values()) stream.end();
     channels.clear();

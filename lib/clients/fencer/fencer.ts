@@ -13,9 +13,9 @@ export interface FencingRequest {
   readonly tolerance?: number | undefined;
   /** Milliseconds to wait first. -1 also disables the devices' configured delays. */
   readonly delay?: number | undefined;
-  /** The target's boot to fence; by default, the last that the fencer knows of. */
+  /** The boot id of the target to fence; by default, the latest that the fencer knows. */
   readonly boot?: string | undefined;
-  /** The client assumes quorum. The request fails if the fencer knows that it is lost. */
+  /** The client assumes quorum. The request fails if the fencer knows that quorum is lost. */
   readonly hadQuorum?: boolean | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface FencingAction {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The boot of the target that it is about. Absent from a manual confirmation or an older build: then it is about any. */
+  /** The target's boot id. Manual confirmations and older builds omit it; the action then applies to any boot. */
   readonly boot?: string | undefined;
   readonly state: 'pending' | 'success' | 'failed';
   /** The node and the client that requested it. */
@@ -41,20 +41,23 @@ export interface FencingAction {
   readonly reason?: string | undefined;
   /** It was merged with an equal pending action, and shares its result. */
   readonly merged?: boolean | undefined;
-  /** No device has confirmed it: the target's watchdog is taken to have expired. */
+  /** No device has confirmed it: the target's watchdog is assumed to have expired. */
   readonly assumed?: boolean | undefined;
 }
 
-/** The boot of a target that the fencer has never seen. One that is seen later may have begun after the device switched. */
+/**
+ * The placeholder boot id of a target that the fencer has never seen. It matches no real boot id, because a boot that
+ * is seen later may have begun after the fencing.
+ */
 export const UNSEEN_BOOT = 'unseen';
 
-/** Whether two boots may be the same: an absent one may be any. */
+/** Whether two boot ids may be the same. An absent id matches any boot. */
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;
 
 export interface FencingDevice {
   readonly id: string;
-  /** `fence_ipmilan` …, or `external/ssh` and the like of cluster-glue. */
+  /** `fence_ipmilan` …, or `external/ssh` or another cluster-glue plugin. */
   readonly agent: string;
   /** The agent's parameters, and the fencer's (`pcmk_host_list` …). */
   readonly parameters: Readonly<Record<string, string>>;
@@ -100,11 +103,11 @@ export interface Fencer {
   fence(request: FencingRequest): Promise<FencingAction>;
   /** An operator confirms that a node is down. */
   confirm(target: string): Promise<FencingAction>;
-  /** Newest first; of one target, or all. */
+  /** The fencing history of one target or all targets, newest first. */
   history(target?: string): Promise<readonly FencingAction[]>;
   /** The actions in progress. A fencer that has just started answers once it has its peers' histories. */
   pending(): Promise<readonly FencingAction[]>;
-  /** Drop the finished actions, on all nodes; of one target, or all. */
+  /** Clears the finished actions of one target or all targets, on all nodes. */
   forgetHistory(target?: string): Promise<void>;
 
   /** Registers a device, replacing one with the same id. Its agent is not tested. */
@@ -112,7 +115,7 @@ export interface Fencer {
   deregister(device: string): Promise<void>;
   registerLevel(level: FencingLevel): Promise<void>;
   deregisterLevel(target: LevelTarget, index: number): Promise<void>;
-  /** Ids of the local devices that can fence a target, or of all. */
+  /** Ids of the local devices that can fence the target; all local devices without a target. */
   devices(target?: string): Promise<readonly string[]>;
   /** Runs a query on a local device: `monitor`, `list` or a target's `status`. */
   run(device: string, action: string, timeout: number, target?: string): Promise<DeviceResult>;

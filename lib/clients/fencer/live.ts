@@ -33,23 +33,23 @@ export async function connectFencer(env: ClientEnvironment, program: string): Pr
 
 /** A fencer at the other end of a connection. */
 export function fencerOver(connection: Connection): Fencer {
-  const ask = <Reply>(request: FencerRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: FencerRequest) => connection.request<Reply>(request);
   return {
-    fence: (request) => ask({ kind: 'fence', request }),
-    confirm: (target) => ask({ kind: 'confirm', target }),
-    history: (target) => ask({ kind: 'history', target }),
-    pending: () => ask({ kind: 'pending' }),
-    forgetHistory: (target) => ask({ kind: 'forget-history', target }),
-    register: (device) => ask({ kind: 'register', device }),
-    deregister: (device) => ask({ kind: 'deregister', device }),
-    registerLevel: (level) => ask({ kind: 'register-level', level }),
-    deregisterLevel: (target, index) => ask({ kind: 'deregister-level', target, index }),
-    devices: (target) => ask({ kind: 'devices', target }),
-    run: (device, action, timeout, target) => ask({ kind: 'run', device, action, timeout, target }),
+    fence: (request) => send({ kind: 'fence', request }),
+    confirm: (target) => send({ kind: 'confirm', target }),
+    history: (target) => send({ kind: 'history', target }),
+    pending: () => send({ kind: 'pending' }),
+    forgetHistory: (target) => send({ kind: 'forget-history', target }),
+    register: (device) => send({ kind: 'register', device }),
+    deregister: (device) => send({ kind: 'deregister', device }),
+    registerLevel: (level) => send({ kind: 'register-level', level }),
+    deregisterLevel: (target, index) => send({ kind: 'deregister-level', target, index }),
+    devices: (target) => send({ kind: 'devices', target }),
+    run: (device, action, timeout, target) => send({ kind: 'run', device, action, timeout, target }),
     onEvent: (listener) => {
       connection.onEvent((event) => listener(event as FencingEvent));
       // A lost connection is reported by `onClosed`.
-      ask({ kind: 'listen' }).catch(() => {});
+      send({ kind: 'listen' }).catch(() => {});
     },
     onClosed: (listener) => connection.onClosed(listener),
     close: () => connection.close(),

@@ -1,7 +1,7 @@
 import { maybe, type Schema } from '../../ipc/schema.js';
 import type { FencingAction } from './fencer.js';
 
-/** Both fencers and controllers send it to their peers. */
+/** The message schema of a fencing action, which both fencers and controllers send to their peers. */
 export const FENCING_ACTION: Schema<FencingAction> = {
   id: 'string',
   target: 'string',

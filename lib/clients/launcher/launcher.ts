@@ -1,7 +1,7 @@
 import type { ClientEnvironment } from '../cib/client.js';
 import { connectDaemon } from '../connection.js';
 
-/** As `crmadmin --pacemakerd` names them. */
+/** The states that `crmadmin --pacemakerd` reports. */
 export type LauncherState =
   'init' | 'wait_for_ping' | 'starting_daemons' | 'running' | 'shutting_down' | 'shutdown_complete';
 
@@ -29,12 +29,12 @@ export interface LauncherClient {
 /** @throws CibError as `connectDaemon` */
 export async function connectLauncher(env: ClientEnvironment, program: string): Promise<LauncherClient> {
   const connection = await connectDaemon('launcher', env, program);
-  const ask = <Reply>(request: LauncherRequest) => connection.request<Reply>(request);
+  const send = <Reply>(request: LauncherRequest) => connection.request<Reply>(request);
   return {
-    status: () => ask({ kind: 'status' }),
-    shutDown: () => ask({ kind: 'shutdown' }),
+    status: () => send({ kind: 'status' }),
+    shutDown: () => send({ kind: 'shutdown' }),
     onClosed(listener) {
-      // Only an event listener keeps the process alive until then.
+      // Only an event listener keeps the process alive until the connection closes.
       connection.onEvent(() => {});
       connection.onClosed(listener);
     },

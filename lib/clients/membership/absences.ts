@@ -3,19 +3,20 @@ import { type GroupMember, memberKey } from './membership.js';
 /** By member key, how often a member has left the group. */
 export type AbsenceCounts = Readonly<Record<string, number>>;
 
-/** The greeting that showed a member a partition that it had missed. */
+/** A partition that a member missed, as reported in a peer's greeting. */
 export interface Split {
   readonly seenBy: number;
   readonly returned: AbsenceCounts;
 }
 
 /**
- * Finds partitions that only one side has seen. While Corosync forms a membership, a node can install one of its own
- * and return before the others have installed any without it. It sees them leave and join; they see nothing, and would
- * never resynchronise with it. So each member reports to a returning peer how often it has seen that peer leave.
+ * Finds partitions that only one side has seen. While Corosync forms a membership, a node can install a membership
+ * without its peers and rejoin before they have installed one without it. That node sees its peers leave and join. The
+ * peers see no change, and would never resynchronise with it. So each member reports to a returning peer how often it
+ * has seen that peer leave.
  */
 export class Absences {
-  /** By node: only its latest process can return. */
+  /** Leave counts by node id. Only a node's latest process can rejoin. */
   private readonly counts = new Map<number, { readonly pid: number; readonly count: number }>();
   /** Nodes that have greeted this process. Their first count may include an earlier process with the same id. */
   private readonly greetedBy = new Set<number>();

@@ -59,7 +59,7 @@ export interface Administration {
   /** Id of this node. */
   readonly self: number;
   quorum(): Promise<QuorumStatus>;
-  /** Settles when members or quorum have changed. */
+  /** Resolves when members or quorum have changed. */
   changed(): Promise<void>;
   /** Undefined if votes are not counted, or the node is unknown. */
   votes(node: number): Promise<Votes | undefined>;

@@ -2,7 +2,7 @@ import type { VersionRange } from '../../os/versions.js';
 
 /** The protocol versions that a group member announces. */
 export interface Offer extends VersionRange {
-  /** When it started, in milliseconds since 1970. */
+  /** When the member started, in milliseconds since 1970. */
   readonly since: number;
 }
 

@@ -18,11 +18,11 @@ export function aloneMembership(self: Member, pid: number): Membership {
     close: () => {},
     async join(_name: string, listener: GroupListener): Promise<Group> {
       let joined = true;
-      const later = (notify: () => void) => queueMicrotask(() => joined && notify());
-      later(() => listener.changed([me], [me], []));
+      const defer = (notify: () => void) => queueMicrotask(() => joined && notify());
+      defer(() => listener.changed([me], [me], []));
       return {
         backlog: 0,
-        send: (message) => later(() => listener.received(message, me)),
+        send: (message) => defer(() => listener.received(message, me)),
         leave: () => {
           joined = false;
         },

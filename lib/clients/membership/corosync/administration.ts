@@ -38,7 +38,7 @@ const VOTES_SIZE = 9 * 4 + 256;
 const LINKS = { count: 8, from: 16, size: 520, hostname: 256 } as const;
 const ADDRESS = { count: 8, size: 32 } as const;
 
-type Declared = ReturnType<typeof declare>;
+type AdminCalls = ReturnType<typeof declare>;
 
 /** Calls that only administrators need. */
 function declare({ native }: Libraries) {
@@ -88,7 +88,7 @@ class CorosyncAdministration implements Administration {
 
   constructor(
     private readonly libraries: Libraries,
-    private readonly calls: Declared,
+    private readonly calls: AdminCalls,
     private readonly cfg: bigint,
     readonly self: number,
   ) {}

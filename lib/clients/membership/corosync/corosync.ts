@@ -80,14 +80,14 @@ class CorosyncMembership implements Membership {
   nodes = (): Promise<readonly Member[]> => this.serialised(() => this.list.read());
 
   join = async (name: string, listener: GroupListener): Promise<Group> => {
-    const held: (() => void)[] = [];
+    const deferred: (() => void)[] = [];
     let hasChanged = false;
     const me = { node: this.self.id, pid: process.pid };
     const messages: LargeMessages = new LargeMessages(me, MAX_PART_BYTES, (part) => group.send(part), {
-      received: (message, from) => held.push(() => listener.received(message, from)),
+      received: (message, from) => deferred.push(() => listener.received(message, from)),
       changed(members, joined, left) {
         hasChanged = true;
-        held.push(() => listener.changed(members, joined, left));
+        deferred.push(() => listener.changed(members, joined, left));
       },
     });
     const group = await this.connect(name, messages);
@@ -95,7 +95,7 @@ class CorosyncMembership implements Membership {
       hasChanged = false;
       group.dispatch();
       if (hasChanged) await this.catchUp();
-      for (const deliver of held.splice(0)) if (this.groups.has(group)) deliver();
+      for (const deliver of deferred.splice(0)) if (this.groups.has(group)) deliver();
     });
     return {
       get backlog() {
@@ -158,7 +158,7 @@ class CorosyncMembership implements Membership {
     group.leave();
   }
 
-  /** Make the view, names included, as new as the group changes that have arrived. */
+  /** Bring the view and its node names up to date with the group changes received so far. */
   private async catchUp(): Promise<void> {
     await this.serialised(() => this.quorum.synchronise());
     await this.updateView();
@@ -170,7 +170,7 @@ class CorosyncMembership implements Membership {
 
   private async updateView(): Promise<void> {
     for (const change of this.quorum.take()) {
-      // A joining node may be new to the node list. A loss is published without another call to Corosync.
+      // A joining node may be new to the node list. A node loss is published without another call to Corosync.
       if (change.ids.some((id) => !this.view.members.some((member) => member.id === id)))
         await this.serialised(() => this.list.read(change.ids));
       this.publish(change);

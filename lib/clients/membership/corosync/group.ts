@@ -17,7 +17,7 @@ interface Address {
 /** A Corosync closed process group (CPG), with its own connection. */
 export class CorosyncGroup implements Group {
   backlog = 0;
-  private readonly waiting: Buffer[] = [];
+  private readonly sendQueue: Buffer[] = [];
   private retry: Cancel | undefined;
   private left = false;
 
@@ -87,7 +87,7 @@ export class CorosyncGroup implements Group {
 
   send(message: Buffer): void {
     if (this.left) return;
-    this.waiting.push(message);
+    this.sendQueue.push(message);
     this.backlog += message.length;
     if (!this.retry) this.flush();
   }
@@ -103,7 +103,7 @@ export class CorosyncGroup implements Group {
   /** Send queued messages until Corosync is busy. */
   private flush(): void {
     this.retry = undefined;
-    for (let message = this.waiting[0]; message !== undefined && !this.left; message = this.waiting[0]) {
+    for (let message = this.sendQueue[0]; message !== undefined && !this.left; message = this.sendQueue[0]) {
       const part = { base: message, length: message.length };
       const status = this.libraries.cpgSend(this.handle, CPG_AGREED, part, 1);
       if (status === CS_TRY_AGAIN) {
@@ -114,7 +114,7 @@ export class CorosyncGroup implements Group {
         this.lost();
         return;
       }
-      this.waiting.shift();
+      this.sendQueue.shift();
       this.backlog -= message.length;
     }
   }

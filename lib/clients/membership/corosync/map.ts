@@ -1,13 +1,16 @@
 import { check, isMissing, type Libraries, request } from './libraries.js';
 import { decodeValue } from './values.js';
 
-/** Corosync's reply is as long as the buffer offered, and each page of the shared ring that it touches stays resident. */
+/**
+ * Kept small: Corosync's reply is as long as the caller's buffer, and each page of the shared ring that it touches
+ * stays resident.
+ */
 const INITIAL_VALUE_BYTES = 256;
 const MAX_VALUE_BYTES = 64 * 1024;
 /** `CS_ERR_INVALID_PARAM`, also for a value that does not fit. */
 const TOO_LONG = 7;
 
-/** Corosync's configuration map, one call at a time: `nodelist.node.0.name` … */
+/** Reads Corosync's configuration map (cmap). Calls must not overlap. Keys look like `nodelist.node.0.name` … */
 export class ConfigurationMap {
   private constructor(
     private readonly libraries: Libraries,

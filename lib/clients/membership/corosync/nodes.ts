@@ -8,7 +8,10 @@ import { nodeDirectories } from '../../../os/fs/directories.js';
 import type { GroupProcess } from '../administration.js';
 import type { Member } from '../membership.js';
 
-/** A node without `name:` announces its name by joining a group called after it, which all nodes can list. */
+/**
+ * A node without `name:` announces its name by joining a group with this prefix and that name. All nodes can list the
+ * groups.
+ */
 const NAME_GROUP = 'node-name:';
 
 interface Entry extends Member {
@@ -90,7 +93,10 @@ export class NodeList {
     return nodes.sort((a, b) => a.id - b.id);
   }
 
-  /** A reload between two keys can pair one node's ID with another's name, so two reads in a row must agree. */
+  /**
+   * A reload between the reads of two keys can pair one node's ID with another's name, so two reads in a row must
+   * agree.
+   */
   private async readStableEntries(): Promise<readonly Entry[]> {
     for (;;) {
       const previous = this.lastEntries;

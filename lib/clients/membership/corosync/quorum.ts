@@ -51,7 +51,7 @@ export class QuorumTracker {
     return this.changes.splice(0);
   }
 
-  /** Settles when all earlier changes have arrived: Corosync replies only once it has synchronised and sent them. */
+  /** Resolves when all earlier changes have arrived: Corosync replies only once it has synchronised and sent them. */
   async synchronise(): Promise<void> {
     check(await request(this.libraries.quorumIsQuorate, this.handle, [0]), 'quorum_getquorate');
   }
