@@ -287,9 +287,11 @@ t.test('a remote node that uses a template can be removed', async (t) => {
   t.notMatch(readFileSync(CIB, 'utf8'), 'delta');
 });
 
-t.test('the exported setup command quotes the cluster name', async (t) => {
+t.test('the exported setup command quotes names and values', async (t) => {
   const site = siteOf({ ...STOPPED, edit: ['web', 'R&D lab'] });
   t.match(await site.pcs('cluster config show --output-format=cmd'), { stdout: "setup 'R&D lab' " });
+  const odd = siteOf({ ...STOPPED, edit: ['web', 'web\nconsensus: 1;2'] });
+  t.match(await odd.pcs('cluster config show --output-format=cmd'), { stdout: "'consensus=1;2'" });
 });
 
 t.test('cluster edit checks --wait before it opens the editor', async (t) => {

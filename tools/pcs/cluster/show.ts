@@ -124,7 +124,7 @@ const group = (options: Options, keyword?: string): string[] =>
     ? []
     : indented([
         ...(keyword ? [keyword] : []),
-        ...indented(sorted(options).map(([name, value]) => `${name}=${value}`)),
+        ...indented(sorted(options).map(([name, value]) => shellWord(`${name}=${value}`))),
       ]);
 
 /** The lines of the setup command, without continuation backslashes. */
@@ -135,7 +135,7 @@ function commandOf(root: Section): string[] {
     `pcs cluster setup ${shellWord(optionOf(root, 'totem', 'cluster_name') ?? '')}`,
     ...indented(
       members.map(({ name, addresses }) =>
-        [name, ...[...addresses.values()].map((address) => `addr=${address}`)].join(' '),
+        [name, ...[...addresses.values()].map((address) => `addr=${address}`)].map(shellWord).join(' '),
       ),
     ),
     ...indented([
