@@ -157,7 +157,7 @@ interface View {
 
 function decide(state: TurnState, observation: Observation): Decision {
   const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = observation;
-  if (!cluster) return wait('a node that answers for the cluster');
+  if (!cluster) return wait('a node to report the cluster status');
   const node = cluster.nodes.find(({ name }) => name === state.node);
   if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };
   if (!host) return wait(state.lastAction === 'reboot' ? AWAITED.reboot : 'the node to answer by ssh');

@@ -87,7 +87,11 @@ function* checkDisks(
       const unread = written.filter((path) => !isRead(sender, path));
       const text = `${device.id} writes to ${written.join(', ') || 'no disk'}, but sbd ${reads}`;
       if (written.length === 0 || 2 * unread.length > written.length)
-        yield finding('sbd-wrong-disk', `${text}: fencing would fail, or succeed and reset nobody`, details);
+        yield finding(
+          'sbd-wrong-disk',
+          `${text}: fencing would fail, or report success without resetting the node`,
+          details,
+        );
       else if (unread.length > 0 || written.length !== setup.disks.length)
         yield finding('sbd-disks-differ', `${text}: fencing does not survive the loss of a disk`, details);
     }
