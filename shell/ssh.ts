@@ -3,7 +3,7 @@ import { splitLogins } from '../lib/editing/crm-conf.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import { sshRunner } from '../lib/hosts/ssh.js';
 import { insideLab } from '../lib/lab/reach.js';
-import { isCopy } from '../lib/os/lab.js';
+import { isLabCopy } from '../lib/os/lab.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { Session } from './session.js';
 
@@ -13,7 +13,7 @@ export const loginsIn = (preferences: Preferences): string[] => splitLogins(pref
 export const runnerFor = (session: Session, preferences: Preferences, login: Login = {}): Runner =>
   sshRunner({
     // A lab copy may have a node named after this host, which must not count as local.
-    self: isCopy(session.env) ? [session.host] : [session.host, hostname(), 'localhost'],
+    self: isLabCopy(session.env) ? [session.host] : [session.host, hostname(), 'localhost'],
     env: session.env,
     // `init` and `join` add entries while they run.
     get users() {

@@ -9,7 +9,7 @@ import type { ClientEnvironment, LiveClient } from '../lib/clients/cib/client.js
 import { openLive } from '../lib/clients/cib/live.js';
 import { connectFencer } from '../lib/clients/fencer/live.js';
 import { Lab } from '../lib/lab/lab.js';
-import { PAGE, takeKey } from '../lib/lab/page.js';
+import { consumeKey, PAGE } from '../lib/lab/page.js';
 import { systemAccounts } from '../lib/os/accounts.js';
 import { runDaemon, type Start } from '../lib/os/processes/lifetime.js';
 import { commandFor } from '../lib/os/processes/subdaemon.js';
@@ -101,7 +101,7 @@ const startLabPage: Start = async ({ log, port }) => {
   const lab = process.env['METRONOME_LAB'] ?? '';
   const server = await serveOnLoopback(port ?? 0, {
     host: systemHost(process.env, systemClock.now, log),
-    takeKey: (key) => takeKey(lab, key),
+    takeKey: (key) => consumeKey(lab, key),
     async start(node) {
       const nodes = new Lab(lab, process.env);
       if (node === undefined) nodes.up(undefined);

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
-import { isCopy } from '../os/lab.js';
+import { isLabCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { systemClock } from '../os/time/clock.js';
 import { readCached, writeCached } from './cache.js';
@@ -58,7 +58,7 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
   const saved = snapshotAgents(env);
   if (saved) {
     const metadata = saved.get(name) ?? saved.get(name.replace(/\.service$/, ''));
-    if (metadata === undefined && isCopy(env)) return standInMetadata(agent);
+    if (metadata === undefined && isLabCopy(env)) return standInMetadata(agent);
     if (metadata === undefined) throw new CibError('ENOENT', `${name}: no such agent in the snapshot`);
     return metadata;
   }

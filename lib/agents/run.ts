@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
-import { isCopy } from '../os/lab.js';
+import { isLabCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { execute, ocfVariables } from './execute.js';
 import { agentFile } from './list.js';
@@ -30,7 +30,7 @@ export async function runAgent(
     throw new CibError('ENOTSUP', `${name}: agents of this class cannot be executed directly`);
   }
   const operation = { action, parameters, instance, timeoutMs };
-  if (isCopy(env)) {
+  if (isLabCopy(env)) {
     const { exit, reason } = await execute(agent, operation, env);
     return { status: exit, lines: reason === undefined ? [] : [reason] };
   }

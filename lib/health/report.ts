@@ -12,7 +12,7 @@ import { adviceOn } from '../editing/checks/advice.js';
 import type { SetupContext } from '../hosts/context.js';
 import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
 import { clusterNodes } from '../hosts/members.js';
-import { isCopy, isLab } from '../os/lab.js';
+import { isLab, isLabCopy } from '../os/lab.js';
 import { asIfStarted } from '../prediction/start.js';
 import { membersOf } from '../protection/protection.js';
 import { assess } from './assess.js';
@@ -113,7 +113,7 @@ async function readCluster(context: SetupContext): Promise<Cluster> {
 }
 
 const isThisHost = ({ host, env }: SetupContext, node: string): boolean =>
-  node === host || (!isCopy(env) && node === hostname());
+  node === host || (!isLabCopy(env) && node === hostname());
 
 /** One node at a time: many fence devices accept only one session. */
 async function collect(context: SetupContext, cluster: Cluster, request: HealthRequest): Promise<NodeFacts[]> {

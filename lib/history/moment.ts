@@ -20,16 +20,16 @@ const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 export function parseMoment(text: string, now: Date): number {
   const [, count, unit] = /^-?(\d+)([YmdHMS])$/.exec(text) ?? [];
   if (count !== undefined && unit !== undefined) return now.getTime() - Number(count) * (UNITS[unit] as number);
-  const time = absolute(text, now);
+  const time = parseAbsoluteTime(text, now);
   if (time === undefined) throw new CibError('EINVAL', `parse_time ${text}: unknown string format`);
   return time;
 }
 
-function absolute(text: string, now: Date): number | undefined {
-  const { clock, offset, rest } = takeClock(text.replace(WEEKDAY, ' ').trim());
+function parseAbsoluteTime(text: string, now: Date): number | undefined {
+  const { clock, offset, rest } = extractTimeOfDay(text.replace(WEEKDAY, ' ').trim());
   const words = rest.replace(/[\sT_,]+$|^[\sT_,]+/g, '');
   if (!clock && words === '') return undefined;
-  const day = words === '' ? today(now) : dayOf(words, now);
+  const day = words === '' ? today(now) : parseDay(words, now);
   if (!day) return undefined;
   const [hour, minute, second] = clock ?? [0, 0, 0];
   const parts = [day.year, day.month, day.date, hour, minute, second] as const;
@@ -39,20 +39,20 @@ function absolute(text: string, now: Date): number | undefined {
 type Clock = readonly [hour: number, minute: number, second: number];
 
 const COLONS = /(?<!\d)(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([ap])\.?m\.?(?![a-z]))?/i;
-const HALVES = /(?<!\d)(\d{1,2})()()\s*([ap])\.?m\.?(?![a-z])/i;
+const AM_PM = /(?<!\d)(\d{1,2})()()\s*([ap])\.?m\.?(?![a-z])/i;
 const LETTERS = /(?<!\d)(\d{1,2})\s*h(?:\s*(\d{1,2})\s*m?(?:\s*(\d{1,2})\s*s?)?)?(?![a-z\d])/i;
 const COMPACT = /(?<=^\d{8}[T ]?)(\d\d)(\d\d)(\d\d)?(?=$|Z|[+-])/;
 const OFFSET = /^\s*(?:(Z|UTC|GMT)|([+-])(\d\d):?(\d\d)?)(?=\s|$)/i;
 
 /** Splits a text into the time of day and the rest. */
-function takeClock(text: string): { clock?: Clock; offset?: number; rest: string } {
-  const found = [COLONS, HALVES, LETTERS, COMPACT].map((form) => form.exec(text)).find((match) => match !== null);
+function extractTimeOfDay(text: string): { clock?: Clock; offset?: number; rest: string } {
+  const found = [COLONS, AM_PM, LETTERS, COMPACT].map((form) => form.exec(text)).find((match) => match !== null);
   if (!found) return { rest: text };
-  const [all, hours = '', minutes, seconds, half] = found;
+  const [all, hours = '', minutes, seconds, meridiem] = found;
   const given = Number(hours);
-  const hour = half ? (given % 12) + (half.toLowerCase() === 'p' ? 12 : 0) : given;
+  const hour = meridiem ? (given % 12) + (meridiem.toLowerCase() === 'p' ? 12 : 0) : given;
   const clock = [hour, Number(minutes || 0), Number(seconds || 0)] as const;
-  if (hour > 23 || clock[1] > 59 || clock[2] > 59 || (half && (given > 12 || given === 0))) return { rest: '?' };
+  if (hour > 23 || clock[1] > 59 || clock[2] > 59 || (meridiem && (given > 12 || given === 0))) return { rest: '?' };
   const after = text.slice(found.index + all.length);
   const zone = OFFSET.exec(after);
   const rest = `${text.slice(0, found.index)} ${after.slice(zone?.[0].length ?? 0)}`;
@@ -71,36 +71,36 @@ interface Day {
 
 const today = (now: Date): Day => ({ year: now.getFullYear(), month: now.getMonth(), date: now.getDate() });
 
-function dayOf(text: string, now: Date): Day | undefined {
+function parseDay(text: string, now: Date): Day | undefined {
   const [, y, m, d] = /^(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(text)?.toSpliced(2, 1) ?? [];
-  if (y !== undefined) return checked(Number(y), Number(m) - 1, Number(d));
+  if (y !== undefined) return validDay(Number(y), Number(m) - 1, Number(d));
   const [, first, second, year] = /^(\d{1,2})[-/.](\d{1,2})[-/.](\d{2}|\d{4})$/.exec(text) ?? [];
   if (year !== undefined) {
     // The month comes first, as in crmsh, unless there is no such month.
     const [month, date] = Number(first) > 12 || text.includes('.') ? [second, first] : [first, second];
-    return checked(fullYear(year), Number(month) - 1, Number(date));
+    return validDay(fullYear(year), Number(month) - 1, Number(date));
   }
   const separated = '[-\\s,]*';
   const name = '([A-Za-z]{3,9})\\.?';
   const number = '(\\d{1,2})(?:st|nd|rd|th|\\.)?';
   const leading = new RegExp(`^${name}${separated}${number}(?:[-\\s,]+(\\d{4}|\\d{2}))?$`).exec(text);
   const trailing = new RegExp(`^${number}${separated}${name}(?:${separated}(\\d{4}|\\d{2}))?$`).exec(text);
-  const [month, date, named] = leading
+  const [month, date, yearText] = leading
     ? [leading[1], leading[2], leading[3]]
     : trailing
       ? [trailing[2], trailing[1], trailing[3]]
       : [];
   const at = MONTHS.findIndex((each) => month?.toLowerCase().startsWith(each));
   if (at < 0) return undefined;
-  if (named !== undefined) return checked(fullYear(named), at, Number(date));
+  if (yearText !== undefined) return validDay(fullYear(yearText), at, Number(date));
   const thisYear = now.getFullYear();
   const isAhead = new Date(thisYear, at, Number(date)).getTime() > now.getTime();
-  return checked(isAhead ? thisYear - 1 : thisYear, at, Number(date));
+  return validDay(isAhead ? thisYear - 1 : thisYear, at, Number(date));
 }
 
 const fullYear = (text: string): number => (text.length === 2 ? 2000 + Number(text) : Number(text));
 
-function checked(year: number, month: number, date: number): Day | undefined {
+function validDay(year: number, month: number, date: number): Day | undefined {
   const day = new Date(year, month, date);
   return day.getMonth() === month && day.getDate() === date ? { year, month, date } : undefined;
 }

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 
 /**
- * The local corosync.conf from before a command first reads it. A command needs that file to know which nodes to lock,
- * so the driver compares it again under the lock: no plan can then rest on an outdated file.
+ * A snapshot of the local corosync.conf. A command reads that file before locking, to learn which nodes to lock,
+ * so the driver compares the file with the snapshot under the lock. This prevents planning from a stale file.
  */
 export class Baseline {
   private text: string;

@@ -21,7 +21,7 @@ interface Version {
 /**
  * Compares a local file with its copies on other nodes. If only other nodes are named, compares the first two.
  * @param nodes all cluster nodes if empty
- * @throws CibError `ENOENT` if a node does not have it, and those of Runner
+ * @throws CibError if a node lacks the file, or a Runner request fails
  */
 export async function compareFile(context: SetupContext, path: string, nodes: readonly string[], checksum: boolean) {
   const wanted = [...new Set(nodes.length > 0 ? nodes : await clusterNodes(context))];

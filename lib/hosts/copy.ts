@@ -4,21 +4,21 @@ import { isLab } from '../os/lab.js';
 import type { SetupContext } from './context.js';
 import { type NodeResult, onEach } from './fanout.js';
 import type { Host, Runner } from './runner.js';
-import { must } from './setup.js';
+import { runOrThrow } from './setup.js';
 
-/** As base64, since a command's output is text. */
+/** Prints the archive as base64, because the runner returns a command's output as text. */
 const PACK = 'set -e; file=$(mktemp); trap \'rm -f "$file"\' EXIT; tar -C "$1" -cf "$file" .; base64 "$file"';
 const MERGE = 'mkdir -p "$1" && base64 -d | tar -C "$1" -xpf -';
 const REPLACE = `set -e; rm -rf "$1.part"; mkdir -p -m 700 "$1.part"; base64 -d | tar -C "$1.part" -xpf -
 rm -rf "$1"; mv "$1.part" "$1"`;
 
-/** A directory's files, with their owners and permissions. */
+/** Archives a directory's files, with their owners and permissions. */
 export const packDirectory = (runner: Runner, host: Host, path: string): Promise<string> =>
-  must({ runner }, host, ['sh', '-c', PACK, 'pack', path]);
+  runOrThrow({ runner }, host, ['sh', '-c', PACK, 'pack', path]);
 
-/** Makes a directory hold exactly the files of an archive from `packDirectory`. */
+/** Replaces a directory's contents with an archive from `packDirectory`. */
 export async function replaceDirectory(runner: Runner, host: Host, path: string, archive: string): Promise<void> {
-  await must({ runner }, host, ['sh', '-c', REPLACE, 'unpack', path], archive);
+  await runOrThrow({ runner }, host, ['sh', '-c', REPLACE, 'unpack', path], archive);
 }
 
 /** Copies a local file or directory to the same absolute path on nodes. */
@@ -32,5 +32,5 @@ export async function pushFile(
   if (isLab(context.env))
     throw new CibError('ENOTSUP', `Cannot copy the directory ${path}: the nodes of this lab share it`);
   const archive = await packDirectory(runner, undefined, path);
-  return onEach(nodes, (node) => must({ runner }, node, ['sh', '-c', MERGE, 'unpack', path], archive));
+  return onEach(nodes, (node) => runOrThrow({ runner }, node, ['sh', '-c', MERGE, 'unpack', path], archive));
 }

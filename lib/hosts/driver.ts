@@ -17,7 +17,7 @@ export interface Step {
   readonly name?: string;
   /** For progress and --dry-run. */
   readonly title?: string;
-  /** Asks the hosts. A step without it must be safe to repeat. */
+  /** Checks on the hosts whether the step is already done. A step without this check must be idempotent. */
   isDone?(): Promise<boolean>;
   run?(): Promise<unknown>;
   /** What `run` does to the cluster's protection. It must change nothing if the step is already done. */
@@ -25,7 +25,7 @@ export interface Step {
   /** Polled after `run`, until it returns undefined. @returns what is still wrong */
   verify?(): Promise<string | undefined>;
   readonly timeoutMs?: number;
-  /** Reverts `run`, also one that failed halfway. */
+  /** Reverts `run`, even if it failed halfway. */
   undo?(): Promise<unknown>;
   /** Once this step has begun, the earlier ones are no longer rolled back. */
   readonly isIrreversible?: boolean;
@@ -44,7 +44,7 @@ export interface HostOperation {
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** New errors in the cluster's protection that this operation only warns of. */
   readonly tolerated?: readonly ProtectionCode[];
-  /** The plan is judged from an empty state, since it erases what the nodes have. */
+  /** Checks the plan against an empty initial state, because it erases the nodes' existing configuration. */
   readonly createsCluster?: boolean;
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
   advice?(): Promise<readonly string[]>;
@@ -54,7 +54,7 @@ export interface HostOperation {
 
 /** @throws CibError with the failed step and the outcome of the rollback */
 export async function runOperation(engine: HostEngine, operation: HostOperation): Promise<void> {
-  // The checks would read the copy, and it would get the edits that make the change of the hosts safe.
+  // With a shadow or file CIB, the checks would read that copy, and the safety edits would miss the live CIB.
   const copy = operation.nodes.length > 0 && (await copyInUse(engine.context.env, operation.name));
   if (copy)
     throw new CibError('ENOTSUP', `This command needs the live CIB, but ${copy} is in use`, {}, [
@@ -98,7 +98,7 @@ async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: C
   const steps = await operation.plan(lock);
   const effects = steps.flatMap(({ effect }) => effect ?? []);
   if (effects.length === 0) return steps;
-  // The rules load the scheduler, which other operations do not need.
+  // Imported lazily: the protection rules load the scheduler, which other operations do not need.
   const [{ guardProtection }, { readSetupToJudge }] = await Promise.all([
     import('./protection/guard.js'),
     import('./protection/read.js'),

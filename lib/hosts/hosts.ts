@@ -37,7 +37,7 @@ export interface Hosts extends SbdHosts {
   writeConfiguration(nodes: readonly string[], text: string): Promise<void>;
   /** Makes all members of the node's partition reload corosync.conf. */
   reload(node: string): Promise<void>;
-  /** From the daemon if it runs, otherwise from the disk; undefined if the cluster has never run. */
+  /** Reads the CIB from the daemon if it is running, otherwise from disk; undefined if the cluster has never run. */
   readCib(node: string, isRunning: boolean): Promise<Element | undefined>;
   /** The output of `corosync-quorumtool -p -s`. */
   quorumStatus(node: string): Promise<string>;

@@ -27,14 +27,14 @@ export class Interruption {
     if (this.state === 'interrupted') throw new CibError('ECANCELED', 'Interrupted');
   }
 
-  /** From now on, requests pass again. @returns whether there was an interruption */
+  /** Allows requests again, for the cleanup. @returns whether there was an interruption */
   beginCleanup(): boolean {
     const wasInterrupted = this.state === 'interrupted';
     this.state = 'cleaning up';
     return wasInterrupted;
   }
 
-  /** Ctrl-C also kills the running program, whose exit status must not be taken for an answer. */
+  /** Makes requests throw after Ctrl-C. The signal also kills the running program, so its exit status is invalid. */
   guard(runner: Runner): Runner {
     const guarded =
       <Args extends unknown[], Value>(request: (...args: Args) => Promise<Value>) =>

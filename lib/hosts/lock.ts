@@ -7,7 +7,7 @@ import type { HostEngine } from './hosts.js';
 import { viewsOf } from './quorum.js';
 
 const RETRY_INTERVAL_MS = 3000;
-/** A takeover fails only if another command wins it, which then is a running owner. */
+/** Few attempts are needed: a takeover fails only if another command wins the race and becomes the owner. */
 const TAKEOVER_ATTEMPTS = 5;
 
 export interface LockOwner {
@@ -17,7 +17,7 @@ export interface LockOwner {
   readonly startTime: string;
 }
 
-/** Admits one operation on the cluster's hosts at a time. It is a file on each node; a stale one is taken over. */
+/** Serializes operations on the cluster's hosts with a lock file on each node. A stale lock is taken over. */
 export class ClusterLock {
   private readonly self: string;
   private readonly held = new Set<string>();
@@ -33,15 +33,15 @@ export class ClusterLock {
 
   /**
    * Takes the lock on those nodes that can be reached, in a fixed order so that one of two callers wins.
-   * A reboot removes it, so it can be taken again.
+   * A reboot removes a node's lock file; call this method again to restore it.
    * @throws CibError `EBUSY`, or `ENOTCONN` if no node can be reached
    */
   async take(nodes: readonly string[]): Promise<void> {
     const errors: unknown[] = [];
     for (const node of nodes.toSorted()) {
-      // Before the request, which may take effect although it is interrupted.
+      // Record the node first: an interrupted request may still have acquired the lock.
       this.held.add(node);
-      await this.takeOn(node).catch((error) => {
+      await this.acquireOn(node).catch((error) => {
         if (!isUnreachable(error)) throw error;
         this.held.delete(node);
         errors.push(error);
@@ -82,7 +82,7 @@ export class ClusterLock {
     this.held.clear();
   }
 
-  private async takeOn(node: string): Promise<void> {
+  private async acquireOn(node: string): Promise<void> {
     const { engine, self } = this;
     const swap = (from: string): Promise<string> => engine.hosts.swapLock(node, from, self);
     for (let text = await swap(''), attempt = 1; text !== self; text = await swap(text), attempt++) {
@@ -105,7 +105,7 @@ export class ClusterLock {
 
   /** @param text of the node's lock @throws CibError `EBUSY` if it names another process that runs */
   private async checkOwner(node: string, text: string): Promise<void> {
-    // An earlier command of this shell may have been unable to release it.
+    // This process owns the lock: an earlier command in the same shell may have failed to release it.
     if (text.startsWith(`${this.host} ${process.pid} `)) return;
     const owner = await runningOwner(this.engine, node, text);
     if (owner)

@@ -11,7 +11,10 @@ export interface RawResult {
   readonly stderr: string;
 }
 
-/** csh expands `!` between single quotes, and fish `\`. csh cannot quote a newline like the others, so a word has none. */
+/**
+ * Quotes a word for any shell. Inside single quotes, csh still interprets `!` and fish interprets `\`. The word must
+ * not contain a newline, which csh quotes differently.
+ */
 const quoted = (word: string): string =>
   /^[\w-][\w=-]*$/.test(word) ? word : `'${word.replace(/['\\!]/g, "'\\$&'")}'`;
 
@@ -46,7 +49,7 @@ export function markedCommand(script: string, prefix: readonly string[]): string
 
 export const hasStarted = ({ stdout }: RawResult): boolean => stdout.includes(BEGIN);
 
-/** The script's own result, given that of ssh. Undefined if the script did not run to its end. */
+/** Extracts the script's result from the ssh result. Undefined if the script did not finish. */
 export function markedResult({ stdout, stderr }: RawResult): RawResult | undefined {
   const [begin, end] = [stdout.indexOf(BEGIN), stdout.lastIndexOf(END)];
   const status = /^(\d+);/.exec(stdout.toString('latin1', end + END.length))?.[1];

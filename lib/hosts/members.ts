@@ -9,8 +9,8 @@ import { labelsOf } from './corosync/nodes.js';
 import { withUnrecordedNodes } from './corosync/unrecorded.js';
 
 /**
- * The nodes that SSH reaches by name: those of the CIB, except remote nodes with a `server` parameter. Without a CIB,
- * those of corosync.conf.
+ * The nodes that SSH can reach by name: the CIB's nodes, except remote nodes with a `server` parameter.
+ * Falls back to corosync.conf if the CIB is unavailable.
  * @throws CibError `ENXIO` if there are none
  */
 export async function clusterNodes(context: SetupContext, includesRemote = true): Promise<string[]> {

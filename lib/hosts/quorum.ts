@@ -48,8 +48,8 @@ export async function viewsOf(engine: HostEngine, nodes: readonly string[]): Pro
   return views;
 }
 
-/** The members that have quorum now, and would run on without it after a change. */
-function losersOf(views: ReadonlyMap<string, QuorumView>, change: (tally: Tally) => Tally): string[] {
+/** The members that are quorate now, and would keep running without quorum after a change. */
+function nodesLosingQuorum(views: ReadonlyMap<string, QuorumView>, change: (tally: Tally) => Tally): string[] {
   const after = [...views.values()].filter(({ isQuorate }) => isQuorate).map(change);
   return after.find((tally) => tally.members.length > 0 && !hasQuorum(tally))?.members.map(({ name }) => name) ?? [];
 }
@@ -67,7 +67,7 @@ export async function lossByStopping(engine: HostEngine, nodes: readonly string[
   const ids = [...views.values()].map(({ self }) => self);
   return lossText(
     `Stopping ${nodes.join(', ')}`,
-    losersOf(views, (tally) => withoutNodes(tally, ids)),
+    nodesLosingQuorum(views, (tally) => withoutNodes(tally, ids)),
   );
 }
 
@@ -76,7 +76,7 @@ export const lossByChange = (
   views: ReadonlyMap<string, QuorumView>,
   action: string,
   change: (tally: Tally) => Tally,
-): string | undefined => lossText(action, losersOf(views, change));
+): string | undefined => lossText(action, nodesLosingQuorum(views, change));
 
 /** @throws CibError `EBUSY` if there is a loss, unless the operation is forced */
 export function refuseLoss(engine: Pick<HostEngine, 'isForced' | 'warn'>, loss: string | undefined): void {

@@ -46,7 +46,10 @@ export interface Login {
 export const SSH_OPTIONS = ['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10', '-o', 'RequestTTY=no'];
 export const BATCH_MODE = ['-o', 'BatchMode=yes'];
 
-/** The command by which one remote node runs a program on another. Its output may include a greeting. @param address `[user@]host` */
+/**
+ * The command that one remote node uses to run a program on another. Its output may include a login banner.
+ * @param address `[user@]host`
+ */
 export const sshCommand = (address: string, argv: readonly string[]): string[] => [
   'ssh',
   ...SSH_OPTIONS,

@@ -31,7 +31,7 @@ export interface Setup extends HostEngine {
 const QUOTED_LINES = 10;
 
 /** Runs a program and returns its output. @throws CibError `EIO` with its error output if it fails */
-export async function must(
+export async function runOrThrow(
   { runner }: Pick<Setup, 'runner'>,
   host: string | undefined,
   argv: readonly string[],
@@ -40,13 +40,13 @@ export async function must(
   const { status, stdout, stderr } = await runner.run(host, argv, input);
   if (status === 0) return stdout;
   const lines = (stderr.trim() || stdout.trim() || `exit status ${status}`).split('\n');
-  // A script's name follows its text.
+  // In `sh -c SCRIPT NAME`, the fourth word names the script.
   const program = argv[0] === 'sh' ? (argv[3] ?? 'sh') : argv[0];
   throw new HostError('EIO', host, `${program} failed: ${lines.at(-1)}`, lines.slice(-QUOTED_LINES, -1));
 }
 
-/** As `must`, for one of our tools, which runs in this process. */
-export async function mustRunTool(
+/** Like `runOrThrow`, for one of our tools, which runs in this process. */
+export async function runToolOrThrow(
   { context }: Pick<Setup, 'context'>,
   name: string,
   args: readonly string[],
@@ -56,7 +56,7 @@ export async function mustRunTool(
 }
 
 /** Whether a program is in the host's PATH. */
-export async function has(
+export async function hasProgram(
   { runner }: Pick<Setup, 'runner'>,
   host: string | undefined,
   program: string,

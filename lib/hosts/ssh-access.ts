@@ -1,7 +1,7 @@
 import { NODE_PATHS, type NodeAccess } from '../clients/node/access.js';
 import { configurationFile } from './corosync/file.js';
 import type { Host } from './runner.js';
-import { must, type Setup } from './setup.js';
+import { runOrThrow, type Setup } from './setup.js';
 
 /** Keeps a command line within the kernel's limit. */
 const PATHS_PER_COMMAND = 500;
@@ -9,21 +9,22 @@ const PATHS_PER_COMMAND = 500;
 /** `NodeAccess` through commands, which run locally or over SSH. In a lab, `list` and `remove` must not be used. */
 export function accessTo(setup: Pick<Setup, 'context' | 'runner' | 'services'>, host?: Host): NodeAccess {
   const { context, runner, services } = setup;
-  const at = (path: string): string => (path === NODE_PATHS.corosync ? configurationFile(context.env) : path);
-  const script: NodeAccess['script'] = (text, args, input) => must(setup, host, ['sh', '-ec', text, ...args], input);
+  const resolvePath = (path: string): string => (path === NODE_PATHS.corosync ? configurationFile(context.env) : path);
+  const script: NodeAccess['script'] = (text, args, input) =>
+    runOrThrow(setup, host, ['sh', '-ec', text, ...args], input);
   return {
     script,
-    read: (path) => runner.read(host, at(path)),
+    read: (path) => runner.read(host, resolvePath(path)),
     async write(path, content, mode, owner) {
-      await runner.write(host, at(path), content, mode);
-      if (owner) await must(setup, host, ['chown', `${owner}:haclient`, path]);
+      await runner.write(host, resolvePath(path), content, mode);
+      if (owner) await runOrThrow(setup, host, ['chown', `${owner}:haclient`, path]);
     },
     list: async (path) => (await script('[ ! -d "$1" ] || ls -Apq "$1"', ['list-directory', path])).match(/.+/g) ?? [],
     isPresent: async (path, kind) =>
       (await runner.run(host, ['test', kind === 'disk' ? '-b' : '-d', path])).status === 0,
     async remove(paths) {
       for (let from = 0; from < paths.length; from += PATHS_PER_COMMAND)
-        await must(setup, host, ['rm', '-rf', ...paths.slice(from, from + PATHS_PER_COMMAND).map(at)]);
+        await runOrThrow(setup, host, ['rm', '-rf', ...paths.slice(from, from + PATHS_PER_COMMAND).map(resolvePath)]);
     },
     run: (...argv) => runner.run(host, argv).then(({ status, stdout }) => (status === 0 ? stdout : undefined)),
     async state(unit) {

@@ -22,15 +22,15 @@ import type { Hosts } from './hosts.js';
 import type { LockOwner } from './lock.js';
 import { type Runner, sshCommand } from './runner.js';
 import { sshSbd } from './sbd/ssh.js';
-import { must } from './setup.js';
+import { runOrThrow } from './setup.js';
 import { accessTo } from './ssh-access.js';
 
 export const SETUP_DIRECTORY: string = NODE_PATHS.records;
 
 export function sshHosts(context: SetupContext, runner: Runner, services: Services): Hosts {
   const path = configurationFile(context.env);
-  const run = (node: string, argv: readonly string[]): Promise<string> => must({ runner }, node, argv);
-  const on = (node: string): NodeAccess => accessTo({ context, runner, services }, node);
+  const run = (node: string, argv: readonly string[]): Promise<string> => runOrThrow({ runner }, node, argv);
+  const accessFor = (node: string): NodeAccess => accessTo({ context, runner, services }, node);
   const read = async (node: string): Promise<string | undefined> => (await runner.read(node, path))?.toString('utf8');
   return {
     async readCib(node, isLive) {
@@ -44,7 +44,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
         throw new HostError('EIO', node, `cannot parse the CIB: ${(error as Error).message}`);
       }
     },
-    ...sshSbd(runner, services, on),
+    ...sshSbd(runner, services, accessFor),
     openCib: () => context.cib(),
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
@@ -56,11 +56,11 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       const { stdout, stderr } = await runner.run(node, ['corosync-quorumtool', '-p', '-s']);
       return stdout + stderr;
     },
-    state: (node, unit) => on(node).state(unit),
+    state: (node, unit) => accessFor(node).state(unit),
     async start(node) {
       const root = parseLeniently(await read(node));
       for (const directory of logDirectories(root)) await run(node, ['mkdir', '-p', directory]);
-      await skipStartDelay(on(node));
+      await skipStartDelay(accessFor(node));
       // Without systemd, starting a daemon twice fails.
       for (const unit of unitsToStart(root))
         if (!(await isActive(services, node, unit))) await services.start(node, unit);
@@ -73,10 +73,10 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     async wipe(node, reason) {
       for (const component of COMPONENTS) await this.stop(node, component);
       if (reason === 'leave') await closeFirewall({ runner }, node);
-      return wipe(on(node), reason, context.now().getTime());
+      return wipe(accessFor(node), reason, context.now().getTime());
     },
-    installFiles: (nodes, files) => everywhere(nodes, (node) => installSharedFiles(on(node), files)),
-    certificate: (host, ...request) => handleCertificate(on(host), ...request),
+    installFiles: (nodes, files) => everywhere(nodes, (node) => installSharedFiles(accessFor(node), files)),
+    certificate: (host, ...request) => handleCertificate(accessFor(host), ...request),
     swapLock: async (node, from, to) => (await run(node, swapCommand(from, to))).trim(),
     isRunning: (owner, via) => isRunning(runner, owner, via),
   };

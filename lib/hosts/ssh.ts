@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { systemAccounts } from '../os/accounts.js';
 import { writeDurably } from '../os/fs/write.js';
-import { isCopy, labRestriction, nodeFile } from '../os/lab.js';
+import { isLabCopy, labRestriction, nodeFile } from '../os/lab.js';
 import { HostError } from '../os/processes/host-error.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
@@ -79,7 +79,7 @@ function remoteShell(
     const { host, user: given } = parseAddress(address);
     const inside = settings.inside?.(host, line);
     if (inside) return execute(inside, env, input);
-    if (isCopy(env)) throw new HostError('ENOTCONN', host, 'a copy of a cluster connects to no other host');
+    if (isLabCopy(env)) throw new HostError('ENOTCONN', host, 'a copy of a cluster connects to no other host');
     if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
     if (host === '' || host.startsWith('-') || address.startsWith('-'))
       throw new CibError('EINVAL', `invalid node name '${address}'`);
@@ -126,8 +126,8 @@ export const isHostKeyChanged = (stderr: string): boolean => stderr.includes('RE
 
 function unreachableError(host: string, stderr: string): CibError {
   const reason = stderr.trim() === '' ? '' : `: ${lastLine(stderr)}`;
-  const forget = /^ +(ssh-keygen -f .*)/m.exec(stderr)?.[1] ?? shellLine(['ssh-keygen', '-R', host]);
-  const remedy = isHostKeyChanged(stderr) ? ` If ${host} was reinstalled, remove its old key: ${forget}` : '';
+  const removeKeyCommand = /^ +(ssh-keygen -f .*)/m.exec(stderr)?.[1] ?? shellLine(['ssh-keygen', '-R', host]);
+  const remedy = isHostKeyChanged(stderr) ? ` If ${host} was reinstalled, remove its old key: ${removeKeyCommand}` : '';
   return new HostError('ENOTCONN', host, `cannot be reached by ssh${reason}${remedy}`);
 }
 
@@ -141,11 +141,11 @@ function withOwnCommands(env: SshSettings['env']): SshSettings['env'] {
 export function sshRunner(settings: SshSettings): Runner {
   const isLocal = (host: Host): host is undefined => host === undefined || settings.self.includes(host);
   const remote = remoteShell(settings);
-  const at = (host: Host, path: string): string =>
+  const resolvePath = (host: Host, path: string): string =>
     host === undefined || isLocal(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
 
   async function write(host: Host, name: string, content: string | Uint8Array, mode = 0o644, original?: string) {
-    const path = at(host, name);
+    const path = resolvePath(host, name);
     if (isLocal(host)) return writeLocal(path, content, mode);
     const done = await remote(host, writeScript(path, mode, Buffer.byteLength(content), original), content);
     if (done.status !== 0) throw fileError(host, `cannot write ${path}`, done);
@@ -169,7 +169,7 @@ export function sshRunner(settings: SshSettings): Runner {
       await write(host, to, content, statSync(from).mode & 0o7777, from);
     },
     async read(host, name) {
-      const path = at(host, name);
+      const path = resolvePath(host, name);
       if (isLocal(host)) return readLocal(path);
       const done = await remote(host, `test -e ${shellLine([path])} || exit 66; ${shellLine(['cat', '--', path])}`);
       if (done.status === 66) return undefined;
@@ -203,7 +203,7 @@ function writeScript(path: string, mode: number, bytes: number, original: string
     `umask 0${directoryMask.toString(8)} && mkdir -p "$(dirname "$file")" && umask 077`,
     // A broken connection looks like the end of the input.
     `cat > "$part" && [ $(wc -c < "$part") = ${bytes} ] && sync "$part"`,
-    // This fails for a new file, and for a user who may not give files away.
+    // chown fails if the file is new, or if the user may not change ownership.
     ...(original === undefined ? [] : ['{ chown --reference="$file" "$part" 2>/dev/null || :; }']),
     `chmod ${mode.toString(8)} "$part" && mv -fT "$part" "$file"`,
   ].join(' && ');

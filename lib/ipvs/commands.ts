@@ -86,31 +86,31 @@ export function readOptions(words: readonly string[]): Args {
   }
 }
 
-/** @param given options with numeric addresses and ports @throws CibError `EINVAL` */
-export function changeOf(given: Args): TableChange {
-  const [kind, another] = CHANGES.filter((name) => given.has(name));
+/** @param args options with numeric addresses and ports @throws CibError `EINVAL` */
+export function changeOf(args: Args): TableChange {
+  const [kind, another] = CHANGES.filter((name) => args.has(name));
   if (!kind || another) throw invalid('exactly one of -A, -E, -D, -a, -e and -d is expected');
-  if (given.positional.length > 0) throw invalid(`unexpected argument ${given.positional[0]}`);
-  const service = serviceOf(given);
+  if (args.positional.length > 0) throw invalid(`unexpected argument ${args.positional[0]}`);
+  const service = serviceOf(args);
   if (!service) throw invalid('a service is expected: -t, -u or -f');
-  if (kind.endsWith('-service') && given.has('real-server'))
+  if (kind.endsWith('-service') && args.has('real-server'))
     throw invalid(`--${kind} does not take --real-server: use -a, -e or -d for a real server`);
   switch (kind) {
     case 'add-service':
     case 'edit-service':
-      return { kind, service: { ...service, ...readSettings(given), servers: [] } };
+      return { kind, service: { ...service, ...readSettings(args), servers: [] } };
     case 'delete-service':
       return { kind, service };
     case 'delete-server':
-      return { kind, service, server: readServerName(given, service) };
+      return { kind, service, server: readServerName(args, service) };
     default:
-      return { kind, service, server: readServer(given, service) };
+      return { kind, service, server: readServer(args, service) };
   }
 }
 
 /** The service that options name, if any. @throws CibError `EINVAL` */
-export function serviceOf(given: Args): ServiceId | undefined {
-  const option = given.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
+export function serviceOf(args: Args): ServiceId | undefined {
+  const option = args.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
   if (!option) return undefined;
   const [protocol, text] = [PROTOCOLS[option.name], option.value ?? ''];
   if (protocol !== 'fwm') {
@@ -118,41 +118,41 @@ export function serviceOf(given: Args): ServiceId | undefined {
     return { protocol, family: isIP(address) as 4 | 6, address, port };
   }
   if (!/^[1-9]\d*$/.test(text) || Number(text) >= 2 ** 32) throw invalid(`invalid fwmark value \`${text}' specified`);
-  return { protocol, family: given.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
+  return { protocol, family: args.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
 }
 
-function readSettings(given: Args): Omit<VirtualServer, keyof ServiceId | 'servers'> {
-  const [netmask, flags] = [given.value('netmask'), given.value('sched-flags')];
+function readSettings(args: Args): Omit<VirtualServer, keyof ServiceId | 'servers'> {
+  const [netmask, flags] = [args.value('netmask'), args.value('sched-flags')];
   return {
-    scheduler: given.value('scheduler') ?? DEFAULTS.scheduler,
-    ...(given.has('persistent') && { persistent: readNumber(given, 'persistent', DEFAULTS.persistent) }),
+    scheduler: args.value('scheduler') ?? DEFAULTS.scheduler,
+    ...(args.has('persistent') && { persistent: readNumber(args, 'persistent', DEFAULTS.persistent) }),
     ...(netmask !== undefined && !isWholeMask(netmask) && { netmask }),
     ...(flags !== undefined && { flags }),
-    ...(given.has('ops') && { onePacket: true }),
+    ...(args.has('ops') && { onePacket: true }),
   };
 }
 
-function readServerName(given: Args, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
-  const text = given.value('real-server');
+function readServerName(args: Args, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
+  const text = args.value('real-server');
   if (text === undefined) throw invalid("You need to supply the 'real-server' option");
   return { port: service.protocol === 'fwm' ? 0 : service.port, ...readEndpoint(text) };
 }
 
-function readServer(given: Args, service: ServiceId): RealServer {
-  const { address, port } = readServerName(given, service);
-  const forwarding = FORWARDING[given.last('gatewaying', 'masquerading', 'ipip')?.name ?? 'gatewaying'];
+function readServer(args: Args, service: ServiceId): RealServer {
+  const { address, port } = readServerName(args, service);
+  const forwarding = FORWARDING[args.last('gatewaying', 'masquerading', 'ipip')?.name ?? 'gatewaying'];
   return {
     address,
     port: portOf(service, forwarding, port),
     forwarding,
-    weight: readNumber(given, 'weight', DEFAULTS.weight),
-    upper: readNumber(given, 'u-threshold', 0),
-    lower: readNumber(given, 'l-threshold', 0),
+    weight: readNumber(args, 'weight', DEFAULTS.weight),
+    upper: readNumber(args, 'u-threshold', 0),
+    lower: readNumber(args, 'l-threshold', 0),
   };
 }
 
-function readNumber(given: Args, option: Option, otherwise: number): number {
-  const text = given.value(option) ?? String(otherwise);
+function readNumber(args: Args, option: Option, fallback: number): number {
+  const text = args.value(option) ?? String(fallback);
   if (!/^\d+$/.test(text)) throw invalid(`illegal value '${text}' of --${option}`);
   return Number(text);
 }

@@ -25,7 +25,7 @@ export interface Engine {
   readonly name: 'ipvs' | 'nftables';
   /** @throws CibError if the table cannot be read */
   read(): Promise<Table>;
-  /** @throws CibError if any of them fails; others may have been made */
+  /** @throws CibError if any change fails; the other changes may have been applied */
   apply(changes: readonly TableChange[]): Promise<void>;
   /** Warnings about settings that this engine ignores or approximates. */
   warnings(table: Table): readonly string[];

@@ -10,7 +10,7 @@ const COMMAND_TIMEOUT_MS = 10_000;
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
     const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
-    // The status of -R is that of its last line alone
+    // Check stderr too: the exit status of `ipvsadm -R` reflects only its last input line.
     if (end.kind === 'exited' && end.status === 0 && end.stderr === '') return end.stdout;
     throw new CibError('EIO', `${program} ${args.join(' ')}: ${reasonOf(end)}`);
   };

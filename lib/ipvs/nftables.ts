@@ -122,7 +122,7 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
       const rules = await filter.list(TABLE);
       const before = readRules(rules ?? '');
       const after = changes.reduce(changeTable, before);
-      // First, so that a failure leaves no rules behind.
+      // Enable forwarding first, so that a failure leaves no rules behind.
       allowForwarding(after, filter);
       await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
     },
@@ -131,17 +131,17 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
   };
 }
 
-/** IPVS works without forwarding, so guides do not enable it. */
+/** nftables needs IP forwarding. IPVS works without it, so a host set up for IPVS may have it disabled. */
 function allowForwarding(table: Table, filter: PacketFilter): void {
   for (const { family, servers } of table)
     if (servers.some(({ address }) => !filter.isLocal(address))) filter.allowForwarding(family);
 }
 
-/** Names of chains take letters, digits, dots, slashes and underscores. */
-const named = (text: string): string => text.replace(/[ :]+/g, (between) => (between === '::' ? '..' : '_'));
-const chainOf = (service: VirtualServer): string => named(serviceKey(service).replace(/[[\]]/g, ''));
+/** Chain names may contain letters, digits, dots, slashes and underscores. */
+const toChainName = (text: string): string => text.replace(/[ :]+/g, (between) => (between === '::' ? '..' : '_'));
+const chainOf = (service: VirtualServer): string => toChainName(serviceKey(service).replace(/[[\]]/g, ''));
 const serverChain = (service: VirtualServer, { address, port }: RealServer): string =>
-  `${chainOf(service)}/${named(`${address} ${port}`)}`;
+  `${chainOf(service)}/${toChainName(`${address} ${port}`)}`;
 
 const isServer = (chain: string): boolean => chain.includes('/');
 
@@ -153,11 +153,11 @@ function writeRules(
   isLocal: PacketFilter['isLocal'],
 ): string {
   const touched = new Set(changes.map(({ service }) => serviceKey(service)));
-  const among = (table: Table) => table.filter((service) => touched.has(serviceKey(service)));
-  const kept = new Set(among(after).flatMap((service) => chainsOf(service)));
+  const changedServices = (table: Table) => table.filter((service) => touched.has(serviceKey(service)));
+  const kept = new Set(changedServices(after).flatMap((service) => chainsOf(service)));
   const lines = [
-    ...among(after).flatMap((service) => serviceRules(service, isLocal)),
-    ...among(before).flatMap((service) => removal(service, kept)),
+    ...changedServices(after).flatMap((service) => serviceRules(service, isLocal)),
+    ...changedServices(before).flatMap((service) => removalCommands(service, kept)),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -187,7 +187,7 @@ function countersOf(service: VirtualServer, server: RealServer): { name: string;
   }));
 }
 
-function removal(service: VirtualServer, kept: ReadonlySet<string>): string[] {
+function removalCommands(service: VirtualServer, kept: ReadonlySet<string>): string[] {
   const gone = chainsOf(service).filter((chain) => !kept.has(chain));
   const counters = service.servers
     .filter((server) => !kept.has(serverChain(service, server)))
@@ -208,7 +208,7 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
   const chain = chainOf(service);
   const rule = `add rule ${TABLE} ${chain}`;
   const address = service.family === 6 ? 'ipv6_addr' : 'ipv4_addr';
-  const made = chainsOf(service).flatMap((name) => [
+  const declarations = chainsOf(service).flatMap((name) => [
     `add chain ${TABLE} ${name}`,
     `flush chain ${TABLE} ${name}`,
     `add counter ${TABLE} ${name}`,
@@ -218,7 +218,7 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
   const command = writeCommand({ kind: 'add-service', service }).join(' ');
   const returning = service.persistent === undefined ? [] : service.servers;
   return [
-    ...made,
+    ...declarations,
     ...service.servers.flatMap((server) => serverRules(service, server, isLocal)),
     ...service.servers
       .flatMap((server) => countersOf(service, server))
@@ -228,7 +228,7 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
       const target = serverChain(service, server);
       return `${rule} ${clientOf(service)} @${target} goto ${target}`;
     }),
-    `${rule} ${choiceOf(service)}`,
+    `${rule} ${selectionRule(service)}`,
     `add element ${elementOf(service)} : goto ${chain} }`,
   ];
 }
@@ -272,12 +272,12 @@ const HASHED: Readonly<Record<string, 'saddr' | 'daddr'>> = { sh: 'saddr', mh: '
 const MAX_CONSECUTIVE = 10;
 
 /** The last rule of a service's chain, which selects a server with a positive weight. */
-function choiceOf(service: VirtualServer): string {
+function selectionRule(service: VirtualServer): string {
   const { scheduler, family } = service;
   const ready = service.servers.filter(({ weight }) => weight > 0);
   if (ready.length === 0) return `ct label set ${REFUSED}`;
-  const most = Math.max(...ready.map(({ weight }) => weight));
-  const chosen = scheduler === 'fo' ? ready.filter(({ weight }) => weight === most).slice(0, 1) : ready;
+  const maxWeight = Math.max(...ready.map(({ weight }) => weight));
+  const chosen = scheduler === 'fo' ? ready.filter(({ weight }) => weight === maxWeight).slice(0, 1) : ready;
   const weights = chosen.map(({ weight }) => (scheduler === 'rr' ? 1 : weight));
   const divisor = weights.reduce(commonDivisor);
   const parts = weights.map((weight) => weight / divisor);

@@ -26,7 +26,7 @@ export const PROBE = { variable: 'METRONOME_IPVS_PROBE', status: 69 } as const;
 export async function findIpvs(env: Environment): Promise<string | undefined> {
   const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: COMMAND_TIMEOUT_MS };
   for (const program of findPrograms('ipvsadm', env)) {
-    // It also loads the module, if there is one
+    // Listing the table also loads the kernel module, if it is available.
     const end = await startProgram(program, ['-L', '-n'], options).ended;
     if (end.kind === 'exited' && end.status !== PROBE.status) return end.status === 0 ? program : undefined;
   }

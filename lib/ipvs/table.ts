@@ -8,7 +8,7 @@ export interface RealServer {
   readonly address: string;
   readonly port: number;
   readonly forwarding: Forwarding;
-  /** Its share of new connections. With 0, it only keeps existing ones. */
+  /** The server's share of new connections. With 0, it only keeps its existing connections. */
   readonly weight: number;
   /** Connection thresholds at which scheduling stops and resumes; 0 for no limit. */
   readonly upper: number;
@@ -21,7 +21,7 @@ export interface ServiceId {
   readonly family: 4 | 6;
   /** Empty for a firewall mark. */
   readonly address: string;
-  /** Or the firewall mark. */
+  /** The port, or the firewall mark if the protocol is `fwm`. */
   readonly port: number;
 }
 

@@ -55,16 +55,16 @@ export function readTraffic(
       const [into, out] = [counters.get(`${name}/in`) ?? NONE, counters.get(`${name}/out`) ?? NONE];
       // A local server replies from the virtual address
       const from = isLocal(server.address) ? service : server;
-      const now = connections.get([service.address, service.port, from.address, from.port].join(' '));
-      const seen: Traffic = {
+      const current = connections.get([service.address, service.port, from.address, from.port].join(' '));
+      const stats: Traffic = {
         connections: counters.get(name)?.packets ?? 0,
-        ...{ active: now?.active ?? 0, inactive: now?.inactive ?? 0 },
+        ...{ active: current?.active ?? 0, inactive: current?.inactive ?? 0 },
         ...{ inPackets: into.packets, inBytes: into.bytes, outPackets: out.packets, outBytes: out.bytes },
       };
-      traffic.set(trafficKey(service, server), seen);
-      return seen;
+      traffic.set(trafficKey(service, server), stats);
+      return stats;
     });
-    const sum = (of: (one: Traffic) => number) => servers.reduce((total, one) => total + of(one), 0);
+    const sum = (select: (one: Traffic) => number) => servers.reduce((total, one) => total + select(one), 0);
     traffic.set(trafficKey(service), {
       connections: counters.get(names(service))?.packets ?? 0,
       ...{ active: sum((one) => one.active), inactive: sum((one) => one.inactive) },

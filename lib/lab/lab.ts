@@ -37,7 +37,7 @@ const REMOTE_DAEMON = 'pacemaker-remoted';
 
 const POLL_INTERVAL_MS = 25;
 const FROZEN_TIMEOUT_MS = 1000;
-/** Only a frozen node should reach it: without the reload, a new node cannot join. */
+/** Generous, so that only a frozen node times out: without the reload, a new node cannot join. */
 const RELOAD_TIMEOUT_MS = 15_000;
 
 /** Loopback nodes share the host's name, so Bash's prompt gets the node's name as a prefix. */
@@ -64,7 +64,7 @@ export class Lab {
     return this.layout.settings.nodes;
   }
 
-  /** With the remote and guest nodes of a copy. */
+  /** The cluster nodes, plus the remote and guest nodes of a lab copy. */
   get allNodes(): readonly string[] {
     return this.layout.copy?.nodes ?? this.nodes;
   }
@@ -121,7 +121,7 @@ export class Lab {
   async start(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
     mkdirSync(directory, { recursive: true });
-    // A fence device and an operator may both find the node off.
+    // Locked, because a fence device and an operator may try to start the node at the same time.
     await withDirectoryLock(directory, () => this.startMissing(node, directory));
   }
 
@@ -214,13 +214,13 @@ export class Lab {
     return [...(usesNamespaces ? this.machines.enter(node) : []), 'env', '-i', ...assignments, ...program];
   }
 
-  /** The same for a shell command line; undefined if the host is not a node that this process can enter. */
+  /** Like `commandOn`, for a shell command line. Undefined if the host is not a node that this process can enter. */
   reach(host: string, line: string): readonly string[] | undefined {
     if (!this.allNodes.includes(host) || !this.seesAllNodes) return undefined;
     return this.commandOn(host, ['sh', '-c', line]);
   }
 
-  /** Splits the network. A single node is isolated; of several, the first stays with the unnamed nodes. */
+  /** Splits the network. A single named node is isolated. If several are named, all but the first are split off. */
   async cut(nodes: readonly string[]): Promise<{ readonly near: readonly string[]; readonly far: readonly string[] }> {
     const far = nodes.map((node) => this.check(node)).slice(nodes.length > 1 ? 1 : 0);
     const near = this.nodes.filter((node) => !far.includes(node));

@@ -35,13 +35,13 @@ export interface LabSettings extends LabKind {
   readonly nodes: readonly string[];
   /** The UDP port of loopback nodes, and the TCP port of the web UI. */
   readonly port: number;
-  /** It is a copy of a cluster, with stand-ins instead of agents. */
+  /** The lab is a copy of a cluster, and runs stand-ins instead of real agents. */
   readonly isCopy?: true;
 }
 
 const SYSTEM_OCF = '/usr/lib/ocf';
 /** Variables that would select another cluster or a CIB file. */
-const FOREIGN = [
+const CLUSTER_SELECTORS = [
   ...['CIB_file', 'CIB_shadow', 'CIB_shadow_dir', 'CIB_user', 'COROSYNC_MAIN_CONFIG_FILE', 'PCMK_cib_socket'],
   ...['METRONOME_ARGV0', 'METRONOME_DIR', 'METRONOME_ENGINE'],
 ];
@@ -52,7 +52,9 @@ const TOKEN_MS = 1000;
 const AUTHKEY_BYTES = 256;
 
 /** The files that all nodes share, besides `lab.json`. */
-const SHARED = 'authkey corosync.conf fence hosts ocf page remote-key secrets shadow ssh_key ssh_key.pub'.split(' ');
+const SHARED_FILES = 'authkey corosync.conf fence hosts ocf page remote-key secrets shadow ssh_key ssh_key.pub'.split(
+  ' ',
+);
 
 export const ON_LOOPBACK: LabKind = { netns: false, engine: 'embedded' };
 /** An extra host on the lab's network. */
@@ -70,7 +72,7 @@ export class LabLayout {
   /** Absolute: processes find their node, and recognise a copy, by this path. */
   readonly directory: string;
 
-  /** @throws CibError `EACCES` for a lab that others may change: they would decide what its nodes run */
+  /** @throws CibError `EACCES` if other users can modify the lab, and so control what its nodes execute */
   constructor(directory: string) {
     this.directory = resolve(directory);
     const foreign = existsSync(directory) ? untrustedReason(realpathSync(directory)) : undefined;
@@ -131,7 +133,7 @@ export class LabLayout {
   /** Deletes the lab's files, but no others in its directory. */
   remove(): void {
     const nodes = (this.copy?.nodes ?? this.settings.nodes).map((node) => basename(this.nodeDirectory(node)));
-    for (const name of [...nodes, CLIENT, ...SHARED, COPY_FILES, basename(this.file)])
+    for (const name of [...nodes, CLIENT, ...SHARED_FILES, COPY_FILES, basename(this.file)])
       rmSync(join(this.directory, name), { recursive: true, force: true });
     if (lstatSync(this.directory).isDirectory() && readdirSync(this.directory).length === 0) rmdirSync(this.directory);
   }
@@ -144,7 +146,7 @@ export class LabLayout {
     const links = [
       [join(ownAgents(), 'ocf', 'metronome'), join(resources, 'metronome')],
       ...['heartbeat', 'pacemaker'].map((name) => [join(SYSTEM_OCF, 'resource.d', name), join(resources, name)]),
-      // For a host without Pacemaker's agents: a remote node needs one of them.
+      // Fallback for a host without Pacemaker's agents: remote nodes need `ocf:pacemaker:remote`.
       [join(ownAgents(), 'pacemaker'), join(resources, 'pacemaker')],
       [join(SYSTEM_OCF, 'lib'), join(this.directory, 'ocf', 'lib')],
       [join(binDirectory(), FENCE_AGENT), join(fences, FENCE_AGENT)],
@@ -199,7 +201,7 @@ export class LabLayout {
     if (!copy) return {};
     return {
       PCMK_authkey_location: join(this.directory, 'remote-key'),
-      // It may be the log of the host's own cluster.
+      // An inherited value could point to the log of the host's own cluster.
       PCMK_logfile: undefined,
       PATH: `${join(copy.directory, 'bin')}:${this.commonEnvironment(env)['PATH']}`,
       // Below any fencing-watchdog-timeout: a node of a lab resets at once.
@@ -213,7 +215,7 @@ export class LabLayout {
   }
 
   private commonEnvironment(env: Environment): Environment {
-    const own = Object.fromEntries(Object.entries(env).filter(([name]) => !FOREIGN.includes(name)));
+    const own = Object.fromEntries(Object.entries(env).filter(([name]) => !CLUSTER_SELECTORS.includes(name)));
     return {
       ...own,
       METRONOME_LAB: this.directory,
@@ -225,7 +227,7 @@ export class LabLayout {
   }
 }
 
-/** Without nodes, and without a port. */
+/** The initial corosync.conf. The caller adds the nodes and the port. */
 export const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
     version: 2
     cluster_name: lab
@@ -247,7 +249,7 @@ logging {
 
 /** Whether this runs as JavaScript, and not as the executable. */
 const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
-/** `dist`, or where it was installed. */
+/** The `dist` directory, or the installation directory. */
 const distribution = (): string =>
   isScript() ? join(dirname(process.argv[1] ?? ''), '..') : dirname(process.execPath);
 const ownAgents = (): string => join(distribution(), 'agents');

@@ -3,7 +3,7 @@ import type { LabLayout } from './layout.js';
 
 const LINES = 8;
 
-/** The end of a node's logs, for the error of a lab that does not start: a script may delete the lab afterwards. */
+/** The last lines of a node's logs. Startup errors include them, because a script may delete the lab afterwards. */
 export function logTail(layout: LabLayout, node: string): string[] {
   return [layout.outputFile(node), layout.logFile(node)].filter(existsSync).flatMap((file) => {
     const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean).slice(-LINES);

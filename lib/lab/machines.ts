@@ -13,7 +13,7 @@ import { type Link, partitionCommands, SWITCH } from './switches.js';
 /** The required programs, with their packages. */
 const PROGRAMS = { ip: 'iproute2', unshare: 'util-linux', nsenter: 'util-linux', tar: 'tar' };
 /** Host directories that each node sees through its own overlay. */
-const LAYERED = ['/etc', '/var'];
+const OVERLAY_DIRECTORIES = ['/etc', '/var'];
 const COROSYNC = '/usr/sbin/corosync';
 const SSHD = '/usr/sbin/sshd';
 /** The variables that every program on a node needs, also under sshd or an init script. */
@@ -76,7 +76,7 @@ chmod 755 /etc/init.d/corosync
 # PID 1 has to reap orphans, which this shell does while it waits.
 exec unshare --pid --fork --mount-proc sh -c "$daemons sleep infinity & wait"`;
 
-/** The service `corosync` of a node: the host's script would start the host's engine, and not stop the lab's. */
+/** A node's init script for `corosync`. The host's script would start the wrong engine, and not stop the lab's. */
 const engineService = (engine: readonly string[]): string => `#!/bin/sh
 ### BEGIN INIT INFO
 # Provides: corosync
@@ -114,7 +114,7 @@ export class Machines {
     return this.client !== undefined;
   }
 
-  private needClient(): string {
+  private requireClient(): string {
     if (this.client !== undefined) return this.client;
     throw new CibError('ENXIO', "the lab network is down: run 'crm lab up' on the host, not on a node");
   }
@@ -143,7 +143,7 @@ export class Machines {
         throw new CibError('ENOENT', `${name} not found: install the package ${packaged}`);
     if (this.layout.settings.engine === 'corosync' && !existsSync(COROSYNC))
       throw new CibError('ENOENT', `${COROSYNC} not found: install the package corosync, or omit --engine`);
-    const part = LAYERED.find((directory) => this.layout.directory.startsWith(`${directory}/`));
+    const part = OVERLAY_DIRECTORIES.find((directory) => this.layout.directory.startsWith(`${directory}/`));
     if (part !== undefined)
       throw new CibError('EINVAL', `a --netns lab cannot be under ${part}: set METRONOME_LAB to another directory`);
   }
@@ -161,7 +161,7 @@ export class Machines {
     ];
     const daemons = programs.map((program) => `${shellLine(program)} &`).join(' ');
     const directory = layout.nodeDirectory(node);
-    const place = [directory, this.needClient(), node, `${layout.addressOf(node)}/24`, layout.directory];
+    const place = [directory, this.requireClient(), node, `${layout.addressOf(node)}/24`, layout.directory];
     const given = [...place, daemons, variables.join('\n'), engineService(engine)];
     spawn('unshare', ['--net', '--mount', '--uts', '--ipc', 'sh', '-c', NODE_SCRIPT, 'sh', ...given], {
       env: { ...environment, [NODE_MARK]: directory },
@@ -184,7 +184,7 @@ export class Machines {
 
   /** The beginning of a command line that runs a program on a node, or on the client. */
   enter(node: string): readonly string[] {
-    if (node === CLIENT) return ['nsenter', '--target', this.needClient(), '--net', '--uts'];
+    if (node === CLIENT) return ['nsenter', '--target', this.requireClient(), '--net', '--uts'];
     const [pid] = namespacedProcessesOf(this.layout.nodeDirectory(node));
     if (pid === undefined) throw new CibError('ENXIO', `${node} is down: 'crm lab start ${node}'`);
     return ['nsenter', '--target', String(pid), '--net', '--mount', '--uts', '--ipc', '--pid', '--wd=/'];

@@ -11,7 +11,7 @@ import { processesOf, signalNode } from './processes.js';
 
 /** A lab's web UI, served on loopback by its own process. Any user who can write the lab's files can log in. */
 
-/** The program that serves it. */
+/** The name of the web UI's server program. */
 export const PAGE = 'metronome-page';
 /** Older login links expire. */
 const MAX_KEYS = 8;
@@ -31,7 +31,7 @@ export async function openPage(layout: LabLayout, env: Environment): Promise<str
   const pageDirectory = directoryOf(directory);
   mkdirSync(keysOf(directory), { recursive: true, mode: 0o700 });
   if (!hasPage(directory)) {
-    // The link would reveal its key to that other server.
+    // If another server has the port, opening the login link would reveal the key to it.
     if (await isServed(port))
       throw new CibError('EBUSY', `port ${port} is in use: run 'crm lab down' and 'crm lab up' to select a free one`);
     const output = openSync(join(pageDirectory, 'output.log'), 'a', 0o640);
@@ -73,7 +73,7 @@ function newKey(directory: string): string {
 }
 
 /** Consumes a key. @returns whether it was valid */
-export function takeKey(directory: string, key: string): boolean {
+export function consumeKey(directory: string, key: string): boolean {
   if (!/^\w+-\w+$/.test(key)) return false;
   try {
     rmSync(join(keysOf(directory), key));

@@ -9,7 +9,10 @@ export type SwitchPower = (action: string, node: string) => Promise<void>;
 
 const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT), 'power');
 
-/** Serves nodes in namespaces, which cannot kill each other. A request is one line; the reply is empty or an error. */
+/**
+ * Runs power actions for namespaced nodes, which cannot kill each other directly. A request is one line; the reply is
+ * an empty line or an error.
+ */
 export async function servePower(layout: LabLayout, act: SwitchPower): Promise<never> {
   await listen(socketOf(layout), 0o600, (connection) => {
     connection.onData(async (line) => {

@@ -19,7 +19,7 @@ function pidNamespaceOf(pid: number | 'self'): string | undefined {
 
 const sleepOneMs = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
 
-/** Whether an environment has read as empty only because of execve(2), as in a daemon that is being respawned. */
+/** Whether /proc/PID/environ was empty only because the process was in execve(2), as during a daemon's respawn. */
 function wasInExec(pid: number): boolean {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   const { 20: size, 23: codeStart, 47: start, 48: end } = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -112,7 +112,7 @@ export function signalNode(directory: string, signal: NodeJS.Signals): number {
   return processes.length;
 }
 
-/** The nsenter of a command on a node stops when that command does, and then would never reap it. */
+/** The parent nsenter processes. nsenter stops when its child stops, and needs SIGCONT before it can reap the child. */
 const nsenterParentsOf = (processes: readonly number[]): number[] =>
   processes.map((pid) => statusField(pid, 'PPid')).filter((pid) => isProgram(pid, ['nsenter']));
 
@@ -131,14 +131,14 @@ export function killNode(directory: string): void {
   killAll(() => processesOf(directory));
 }
 
-/** The same for several nodes on loopback, so that none sees another fail. */
+/** Kills several loopback nodes at once, so that none of them observes another's failure. */
 export function killNodes(directories: readonly string[]): void {
   const marks = new Set(directories.map((directory) => `${NODE_MARK}=${directory}`));
   killAll(() => allProcesses().filter((pid) => environmentOf(pid).some((variable) => marks.has(variable))));
 }
 
 function killAll(find: () => readonly number[]): void {
-  // The next pass finds the processes that were spawned meanwhile, as by the launcher.
+  // Repeat, because the launcher may have spawned new processes during the previous pass.
   for (let found = find(); found.length > 0; found = find()) {
     const waiting = nsenterParentsOf(found);
     send(found, 'SIGKILL');

@@ -1,4 +1,4 @@
-/** A network link, as `ip -json link show` has it. */
+/** A network link in the output of `ip -json link show`. */
 export interface Link {
   readonly ifname: string;
   /** The bridge that it is attached to. */
@@ -14,20 +14,20 @@ export const SWITCH = 'lan';
  * @returns lines for `ip -batch`
  */
 export function partitionCommands(links: readonly Link[], far: readonly string[] | 'together'): string {
-  const plugged = links.filter(({ master }) => master?.startsWith(SWITCH));
+  const attached = links.filter(({ master }) => master?.startsWith(SWITCH));
   const switches = links.filter(({ ifname, master }) => master === undefined && ifname.startsWith(SWITCH));
   if (far === 'together') {
-    const back = plugged.map(({ ifname }) => `link set ${ifname} master ${SWITCH}\n`);
+    const reattach = attached.map(({ ifname }) => `link set ${ifname} master ${SWITCH}\n`);
     const spare = switches.filter(({ ifname }) => ifname !== SWITCH);
-    return [...back, ...spare.map(({ ifname }) => `link del ${ifname}\n`)].join('');
+    return [...reattach, ...spare.map(({ ifname }) => `link del ${ifname}\n`)].join('');
   }
   const lines: string[] = [];
-  const behind = new Map<string, string>();
-  for (const { ifname, master = SWITCH } of plugged.filter(({ ifname }) => far.includes(ifname))) {
-    let next = behind.get(master);
+  const newBridges = new Map<string, string>();
+  for (const { ifname, master = SWITCH } of attached.filter(({ ifname }) => far.includes(ifname))) {
+    let next = newBridges.get(master);
     if (next === undefined) {
-      next = `${SWITCH}${switches.length + behind.size}`;
-      behind.set(master, next);
+      next = `${SWITCH}${switches.length + newBridges.size}`;
+      newBridges.set(master, next);
       lines.push(`link add ${next} type bridge\n`, `link set ${next} up\n`);
     }
     lines.push(`link set ${ifname} master ${next}\n`);

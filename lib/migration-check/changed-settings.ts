@@ -9,7 +9,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Finding } from './findings.js';
 
-/** @param cib one that our scheduler accepts */
+/** @param cib a CIB that our scheduler accepts */
 export async function changedSettings(cib: Element, now: number): Promise<Finding[]> {
   if (!isOlder(dcVersionOf(cib) ?? '2', '3')) return [];
   const { root, log } = await upgradeConfigured(cib, { forOurDaemons: true });
@@ -31,6 +31,6 @@ function* changesOf(resource: Resource): Iterable<string> {
     yield `the address resource ${id.replaceAll(':', '.')} of a bundle is named ${id} by metronome: stop the bundle for the migration`;
 }
 
-/** `meta` would not show this, because unpacking adds the default to it. */
+/** Whether `globally-unique` is set explicitly. `meta` cannot show that, because unpacking adds the default. */
 const configuresUnique = ({ cluster, xml }: Resource): boolean =>
   [xml, cluster.resourceDefaults].some((owner) => pairsOf(cluster, owner, 'meta_attributes').has('globally-unique'));

@@ -13,10 +13,10 @@ import type { SavedInput, Source } from './sources.js';
 export const VERDICTS = ['ready', 'review', 'unsupported'] as const;
 
 export interface MigrationCheck {
-  /** Versions of the Pacemaker that was compared with, and of the one that ran the cluster. */
+  /** The Pacemaker version used for the comparison, and the version that ran the cluster. */
   readonly installed?: string;
   readonly cluster?: string;
-  /** `total` counts the current CIB, and `omitted` the saved inputs beyond the limit. */
+  /** `total` includes the current CIB. `omitted` counts the saved inputs beyond the limit. */
   readonly inputs: Readonly<Record<'total' | 'agree' | 'differ' | 'skipped' | 'omitted', number>>;
   /** Newest first. */
   readonly differences: readonly ({ readonly input: string; readonly time: string } & Disagreement)[];

@@ -29,7 +29,7 @@ export const unchecked = (text: string): Finding => ({ level: 'warning', code: '
 const REMOTE_PORTS = ['remote-tls-port', 'remote-clear-port'];
 const NO_ONLINE_MIGRATION = "needs metronome's pacemaker-remoted, and cannot be migrated online";
 
-/** @param cib as the cluster has it: a schema upgrade would remove what is unsupported */
+/** @param cib the CIB before any schema upgrade, which would remove the unsupported features */
 export function configurationFindings(cib: Element): Finding[] {
   const unsupported = new Unsupported(cib);
   const resources = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
@@ -70,7 +70,7 @@ function bundleFindings(bundle: Element, unsupported: Unsupported): Finding[] {
   return bundle.child('primitive') ? error(`has a primitive, so its image ${NO_ONLINE_MIGRATION}`) : [];
 }
 
-/** Prints the programs that run with one of Pacemaker's client libraries, or are installed and name one. */
+/** Prints running programs that have loaded a Pacemaker client library, and installed programs that refer to one. */
 const LIST_CLIENTS = `libraries='lib(cib|crmcluster|lrmd|pacemaker|stonithd)\\.so'
 for maps in $(grep -lsE "$libraries" /proc/[0-9]*/maps); do readlink "\${maps%maps}exe"; done
 find /usr/sbin /usr/local/sbin /usr/local/bin -maxdepth 1 -type f -size -8M -exec grep -lsE "$libraries" {} + 2>/dev/null

@@ -70,7 +70,7 @@ export function withNameService(local: Accounts, lookUp: NameService): Accounts 
 
 let current: { readonly passwd: string; readonly group: string; readonly accounts: Accounts } | undefined;
 
-/** Call it for each decision: accounts change while a daemon runs. Local accounts are found without NSS. */
+/** Do not cache the result: accounts can change while a daemon runs. Local accounts are found without NSS. */
 export function systemAccounts(): Accounts {
   const [passwd, group] = [readFileSync('/etc/passwd', 'utf8'), readFileSync('/etc/group', 'utf8')];
   if (current?.passwd !== passwd || current.group !== group)

@@ -3,7 +3,7 @@ import { writeAll } from './stdio.js';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** True under nohup, which a listener would override. SIGHUP is the lowest bit of the mask. */
+/** Whether SIGHUP is ignored, as under nohup. Adding a listener would undo that. SIGHUP is the mask's lowest bit. */
 function ignoresHangup(): boolean {
   try {
     return /^SigIgn:.*[13579bdf]$/m.test(readFileSync('/proc/self/status', 'utf8'));
@@ -18,9 +18,9 @@ function ignoresHangup(): boolean {
  */
 export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
   const stopListening = (): void => {
-    for (const signal of SIGNALS) process.off(signal, received);
+    for (const signal of SIGNALS) process.off(signal, onSignal);
   };
-  const received = (signal: NodeJS.Signals): void => {
+  const onSignal = (signal: NodeJS.Signals): void => {
     stopListening();
     const isHandled = process.listenerCount(signal) > 0;
     const resume = (): void => {
@@ -30,7 +30,7 @@ export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
       .catch((error: unknown) => writeAll(2, `${error instanceof Error ? error.message : error}\n`))
       .then(resume, resume);
   };
-  for (const signal of SIGNALS) if (signal !== 'SIGHUP' || !ignoresHangup()) process.on(signal, received);
+  for (const signal of SIGNALS) if (signal !== 'SIGHUP' || !ignoresHangup()) process.on(signal, onSignal);
   return stopListening;
 }
 

@@ -5,7 +5,10 @@ export const LOCK_FILE = '/run/cluster-upgrade';
 /** crmsh and release 0.4.0 create this directory for a join. It names no owner. */
 export const JOIN_LOCK = '/run/.crmsh_lock_directory';
 
-/** A lab's node has its own /run. The join lock is ours if it holds our marker. It is created and removed atomically. */
+/**
+ * Compare-and-swap of the lock file. METRONOME_DIR gives each lab node its own /run. The script also creates and
+ * removes the join lock atomically; a `metronome` subdirectory marks that lock as ours.
+ */
 const SWAP = `set -e
 file=$METRONOME_DIR${LOCK_FILE} join=$METRONOME_DIR${JOIN_LOCK}
 exec 9>>"$file"
@@ -40,5 +43,5 @@ export const processCommand = (pid: string, startTime: string): string[] => [
   startTime,
 ];
 
-/** @param status of `processCommand`, of which only 1 and 2 mean that the process has ended */
+/** @param status the exit status of `processCommand`; only 1 and 2 mean that the process has exited */
 export const mayBeRunning = (status: number): boolean => status !== 1 && status !== 2;

@@ -14,18 +14,21 @@ export const NODE_MARK = 'METRONOME_MACHINE';
 /** In a lab that is a copy of a cluster: the directory of the stand-ins' files. */
 export const COPY_FILES = 'stand-ins';
 
-/** Numbered, because a node's name may not fit into a socket's path. @param kind cluster node, or remote node */
+/**
+ * A node's directory in a lab copy. It is numbered because a node name could make socket paths too long.
+ * @param kind `n` for a cluster node, `r` for a remote node
+ */
 export const copyNodeDirectory = (lab: string, kind: 'n' | 'r', number: number): string =>
   join(lab, `@${kind}${number}`);
 
 /**
- * The lab's directory, if this process belongs to a copy of a cluster. The variable that leads to a copy's CIB also
- * selects the stand-ins, so a process cannot have one without the other.
+ * The lab's directory, if this process belongs to a lab copy. METRONOME_DIR selects both the copy's CIB and its
+ * stand-in agents, so a process cannot run real agents against a copied CIB.
  */
-export const copyOf = ({ METRONOME_DIR: own }: Environment): string | undefined =>
+export const labCopyDirectory = ({ METRONOME_DIR: own }: Environment): string | undefined =>
   /^([^:]*)\/@[nr]\d+\/*(?::|$)/.exec(own ?? '')?.[1];
 
-export const isCopy = (env: Environment): boolean => copyOf(env) !== undefined;
+export const isLabCopy = (env: Environment): boolean => labCopyDirectory(env) !== undefined;
 
 const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 const PER_NODE_PATH = /^\/(?:etc|var\/lib)\//;

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 /** Looks a key up through NSS. @returns the line that getent(1) prints; empty if there is no such entry */
 export type NameService = (database: 'passwd' | 'group' | 'initgroups', key: string) => string;
 
-/** Lookups do not pass through Corosync, so this need not follow the cluster's timing. */
+/** A fixed timeout is enough, because lookups do not depend on Corosync's timing. */
 const LOOKUP_TIMEOUT_MS = 2000;
 /** A change in a directory service takes effect within this time. */
 const CACHE_LIFETIME_MS = 5000;

@@ -12,7 +12,7 @@ import { scheduleConfigured } from '../editing/impact/predict.js';
 import { namesInConfiguration } from '../hosts/members.js';
 import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';
-import { must, type Setup } from '../hosts/setup.js';
+import { runOrThrow, type Setup } from '../hosts/setup.js';
 import { membersOf } from './nodes.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 
@@ -42,7 +42,7 @@ export class ClusterAccess {
   async read(): Promise<Cluster | undefined> {
     let best: { host: Host; cib: Element } | undefined;
     for (const host of new Set([this.contactNode, ...this.members])) {
-      const cib = await attempt(must(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
+      const cib = await attempt(runOrThrow(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
       if (!cib?.get('dc-uuid')) continue;
       const isQuorate = ['1', 'true'].includes(cib.get('have-quorum') ?? '');
       if (isQuorate || !best) best = { host, cib };
@@ -73,17 +73,29 @@ export class ClusterAccess {
 
   async save(record: PatchRecord): Promise<void> {
     const xml = serialize(new Element('crm_config', {}, [recordXml(record)]));
-    await must(this.setup, this.contactNode, ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'], xml);
+    await runOrThrow(
+      this.setup,
+      this.contactNode,
+      ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'],
+      xml,
+    );
   }
 
   async removeRecord(): Promise<void> {
     const xml = serialize(new Element('cluster_property_set', { id: RECORD }));
-    await must(this.setup, this.contactNode, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
+    await runOrThrow(this.setup, this.contactNode, [
+      'cibadmin',
+      '--delete',
+      '--scope',
+      'crm_config',
+      '--xml-text',
+      xml,
+    ]);
   }
 
   async changeConstraints(change: '--create' | '--delete', constraints: readonly Element[]): Promise<void> {
     for (const constraint of constraints)
-      await must(
+      await runOrThrow(
         this.setup,
         this.contactNode,
         ['cibadmin', change, '--scope', 'constraints', '--xml-pipe'],
@@ -94,7 +106,11 @@ export class ClusterAccess {
   /** @param value null deletes the attribute */
   async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
     const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];
-    await must(this.setup, this.contactNode, ['crm_attribute', ...attribute, value ? `--update=${value}` : '--delete']);
+    await runOrThrow(this.setup, this.contactNode, [
+      'crm_attribute',
+      ...attribute,
+      value ? `--update=${value}` : '--delete',
+    ]);
   }
 
   /** @param role null deletes the meta attribute */
@@ -103,7 +119,7 @@ export class ClusterAccess {
       ? ['--set-parameter=target-role', `--parameter-value=${role}`]
       : ['--delete-parameter=target-role'];
     // --force keeps it from changing the group that the resource may be in.
-    await must(this.setup, this.contactNode, [
+    await runOrThrow(this.setup, this.contactNode, [
       'crm_resource',
       `--resource=${resource}`,
       '--meta',

@@ -4,7 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { parseLeniently } from '../corosync/document.js';
 import { COMPONENTS, unitsToStart } from '../corosync/stack.js';
 import type { SetupContext } from '../hosts/context.js';
-import { must, type Setup } from '../hosts/setup.js';
+import { runOrThrow, type Setup } from '../hosts/setup.js';
 import { isLab } from '../os/lab.js';
 import { HostError } from '../os/processes/host-error.js';
 import { isStopped } from '../os/processes/services.js';
@@ -54,8 +54,9 @@ export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void
 /** Returns once the reboot is requested. */
 export async function reboot(setup: Setup, node: Node): Promise<void> {
   try {
-    if (runsInLab(setup.context)) await must(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`]);
-    else await must(setup, addressOf(node), ['sh', '-c', REBOOT]);
+    if (runsInLab(setup.context))
+      await runOrThrow(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`]);
+    else await runOrThrow(setup, addressOf(node), ['sh', '-c', REBOOT]);
   } catch (error) {
     // The node may close the connection before it answers.
     if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;

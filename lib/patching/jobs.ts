@@ -2,7 +2,7 @@
  * Programs that run detached on a node, with their output and exit status in files. Neither Ctrl-C nor the loss of
  * the driving node kills a package manager halfway, and a resumed run finds the result.
  */
-import { must, type Setup } from '../hosts/setup.js';
+import { runOrThrow, type Setup } from '../hosts/setup.js';
 import type { JobState } from './machine.js';
 
 /** `command` is the operator's; `driver` is a `crm cluster patch` that has taken over from another node. */
@@ -54,13 +54,13 @@ export class Job {
   ) {}
 
   async start(argv: readonly string[]): Promise<void> {
-    await must(this.setup, this.host, ['sh', '-c', START, 'sh', this.name, this.id, ...argv]);
+    await runOrThrow(this.setup, this.host, ['sh', '-c', START, 'sh', this.name, this.id, ...argv]);
     this.line = 1;
   }
 
   /** @returns the job's state, and its output since the last call @throws CibError */
   async inspect(): Promise<{ state: JobState; isSameBoot: boolean; isShutdownScheduled: boolean; output: string[] }> {
-    const text = await must(this.setup, this.host, ['sh', '-c', INSPECT, 'sh', this.name, String(this.line)]);
+    const text = await runOrThrow(this.setup, this.host, ['sh', '-c', INSPECT, 'sh', this.name, String(this.line)]);
     const [locked, result = '', unmarked, unscheduled, ...output] = text.split('\n');
     const isRunning = locked !== '0';
     // The last line may be incomplete.

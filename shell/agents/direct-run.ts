@@ -7,7 +7,7 @@ import { ocfDirectory, unitName } from '../../lib/agents/list.js';
 import { agentOf } from '../../lib/editing/checks/agents.js';
 import { topmost } from '../../lib/editing/objects.js';
 import type { Ran, Runner } from '../../lib/hosts/runner.js';
-import { isCopy } from '../../lib/os/lab.js';
+import { isLabCopy } from '../../lib/os/lab.js';
 import type { Environment } from '../session.js';
 import { DEFAULT_TIMEOUT } from './definition.js';
 
@@ -87,7 +87,7 @@ export async function runDirectly(
   const standard = STANDARDS[resource.get('class') ?? ''];
   if (!standard || !canRunDirectly(resource))
     throw new CibError('ENOTSUP', `Calling '${action}' for resource not supported`);
-  if (isCopy(env)) {
+  if (isLabCopy(env)) {
     const parameters = agentParameters(resource, action);
     const operation = { action, parameters, instance: resource.id ?? '', timeoutMs: timeoutOf(resource) };
     if (standard === STONITH) return { status: 0, stdout: '', stderr: '', state: 'ok' };

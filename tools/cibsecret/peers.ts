@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { packDirectory, replaceDirectory } from '../../lib/hosts/copy.js';
 import { everywhere, nodeError, onEach } from '../../lib/hosts/fanout.js';
 import type { Runner } from '../../lib/hosts/runner.js';
-import { must } from '../../lib/hosts/setup.js';
+import { runOrThrow } from '../../lib/hosts/setup.js';
 import { SSH_NOT_FOUND } from '../../lib/hosts/ssh.js';
 
 export interface Peer {
@@ -24,7 +24,7 @@ export class Peers {
   /** Must precede a change. @throws CibError if an online node cannot be reached: its resources would fail to start */
   async check(): Promise<void> {
     const names = this.peers.map(({ name }) => name);
-    const results = await onEach(names, (node) => must({ runner: this.runner }, node, ['true']));
+    const results = await onEach(names, (node) => runOrThrow({ runner: this.runner }, node, ['true']));
     for (const [at, result] of results.entries()) {
       if (result.ok) continue;
       const { node, error } = result;
@@ -44,7 +44,7 @@ export class Peers {
     if (reachable.length === 0) return;
     this.note(`${isDeleted ? `Deleting ${files[0]} from` : `Syncing ${files[0]} to`} ${reachable.join(' ')} ...`);
     await everywhere(reachable, async (node) => {
-      if (isDeleted) await must({ runner }, node, ['rm', '-f', ...files]);
+      if (isDeleted) await runOrThrow({ runner }, node, ['rm', '-f', ...files]);
       else for (const file of files) await runner.copy(node, file, file);
     });
   }

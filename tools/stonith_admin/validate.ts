@@ -3,7 +3,7 @@ import { runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { isCopy } from '../../lib/os/lab.js';
+import { isLabCopy } from '../../lib/os/lab.js';
 
 /** The result of a fence agent's `validate-all`. */
 export interface Validation {
@@ -28,7 +28,7 @@ export async function validate(
   env: Environment,
 ): Promise<Validation> {
   const identity = { agent, ...(device === undefined ? {} : { device }) };
-  if (isCopy(env)) return { ...identity, verdict: 'valid', stdout: '', stderr: '' };
+  if (isLabCopy(env)) return { ...identity, verdict: 'valid', stdout: '', stderr: '' };
   const file = agentFile({ standard: 'stonith', type: agent }, env);
   if (file === undefined || !agent.startsWith('fence_')) {
     return { ...identity, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Environment } from '../../os/environment.js';
 import { withDirectoryLock } from '../../os/fs/directory-lock.js';
 import { readIfPresent } from '../../os/fs/read.js';
-import { COPY_FILES, copyNodeDirectory, copyOf } from '../../os/lab.js';
+import { COPY_FILES, copyNodeDirectory, labCopyDirectory } from '../../os/lab.js';
 import type { Conditions, CopiedCluster, InstanceRole, StandInRecord } from './model.js';
 
 const WATCH_INTERVAL_MS = 100;
@@ -24,7 +24,7 @@ export class CopyStore {
 
   /** Undefined outside a lab copy. */
   static of(env: Environment): CopyStore | undefined {
-    const lab = copyOf(env);
+    const lab = labCopyDirectory(env);
     return lab === undefined ? undefined : new CopyStore(lab);
   }
 

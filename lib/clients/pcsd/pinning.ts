@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isIP } from 'node:net';
 import { connect, type TLSSocket } from 'node:tls';
-import { isCopy } from '../../os/lab.js';
+import { isLabCopy } from '../../os/lab.js';
 
 /** pcsd's certificates are self-signed, so a host is recognised by the certificate it had at `pcs host auth`. */
 
@@ -32,7 +32,7 @@ export function connectPinned(
   signal: AbortSignal,
 ): Promise<{ readonly socket: TLSSocket; readonly fingerprint: string }> {
   return new Promise((resolve, reject) => {
-    if (isCopy(process.env)) throw new Error('a copy of a cluster connects to no other host');
+    if (isLabCopy(process.env)) throw new Error('a copy of a cluster connects to no other host');
     const serverName = isIP(addr) === 0 ? { servername: addr } : {};
     const socket = connect({ host: addr, port: Number(port), rejectUnauthorized: false, ...serverName });
     const abort = () => socket.destroy(signal.reason);

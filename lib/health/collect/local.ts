@@ -23,7 +23,7 @@ import type { Runner } from '../../hosts/runner.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { fencingDisks } from '../../hosts/steps/cib.js';
 import { logFile } from '../../os/fs/directories.js';
-import { isCopy, isLab } from '../../os/lab.js';
+import { isLab, isLabCopy } from '../../os/lab.js';
 import { EVENTS_FILE } from '../../os/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../os/processes/panic.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
@@ -171,7 +171,7 @@ async function agentFacts(context: SetupContext, cluster: Cluster): Promise<Agen
 }
 
 async function inspectAgent(context: SetupContext, agent: Primitive['agent']): Promise<Omit<AgentFacts, 'agent'>> {
-  if (isCopy(context.env)) return { state: 'installed' };
+  if (isLabCopy(context.env)) return { state: 'installed' };
   const { class: standard, provider, type } = agent;
   const runner = await context.runner();
   if (['systemd', 'service', 'lsb'].includes(standard)) {

@@ -41,7 +41,7 @@ export async function detectionMs(
   return alive === undefined ? undefined : start - alive;
 }
 
-/** The first of the failures that `max-fail-ignore` hid directly before this one. */
+/** The first of the consecutive failures that `max-fail-ignore` suppressed directly before `onset`. */
 function firstIgnoredBefore({ facts }: Evidence, onset: Operation): FactOf<'ignored'> | undefined {
   const ignored = ofKind(facts, 'ignored').filter(
     ({ resource, node, interval, at }) =>

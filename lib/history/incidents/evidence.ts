@@ -5,9 +5,9 @@ import type { Input } from '../../simulation/causes/difference.js';
 export type Fact = EventRecord & {
   /** Milliseconds since 1970, corrected for the clock of the node. */
   readonly at: number;
-  /** It comes from a CIB's operation history instead of a log, so its time is exact only to a second. */
+  /** Read from a CIB's operation history instead of a log, so the time has a resolution of one second. */
   readonly isCoarse?: boolean;
-  /** Its node logged it while cut off from the cluster. */
+  /** Logged by a node that was cut off from the cluster. */
   readonly isIsolated?: boolean;
 };
 
@@ -42,7 +42,7 @@ export interface ErasedInstance {
 /** The scheduler's inputs, read on demand. They are undefined if they are missing or unreadable. */
 export interface SavedInputs {
   of(transition: Transition): Promise<Input | undefined>;
-  /** The latest one from before the first logged transition. */
+  /** The latest input saved before the first logged transition. */
   beforeLogs(): Promise<Input | undefined>;
 }
 

@@ -28,7 +28,7 @@ export function changeText({ change, from, to }: Interruption): string {
 
 const causeText = ({ kind, text }: Cause): string => (kind === 'unknown' ? 'cause unknown' : text);
 
-/** The cause, with what a commit changed and with fencing that the cause does not imply. */
+/** The title gives the cause, a commit's first change, and any fencing that the cause does not imply. */
 export function incidentTitle({ cause, interruptions, steps }: Incident): string {
   const change = cause.kind === 'commit' ? (interruptions[0]?.chain.slice(0, 1) ?? []) : [];
   const implied = cause.kind === 'node-lost' || cause.kind === 'fencing' ? cause.node : undefined;

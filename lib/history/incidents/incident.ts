@@ -30,11 +30,11 @@ export interface Cause {
 }
 
 export interface OtherCause extends Cause {
-  /** It would have caused the interruption without the first cause. Otherwise both were necessary. */
+  /** True if this cause alone would have led to the interruption; false if the first cause was also necessary. */
   readonly sufficient: boolean;
 }
 
-/** `recovery`: a monitor found it running again, although the cluster had not started it. */
+/** `recovery`: a monitor found the resource running again, although the cluster had not started it. */
 export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery'] as const;
 
 /** One resource ceased to run, or to be promoted, on a node. */
@@ -50,15 +50,15 @@ export interface Interruption {
   readonly partial: boolean;
   /** The resource, or its promoted role, was removed from the configuration, so it is not waiting to come back. */
   readonly deleted: boolean;
-  /** It was deleted by a rename to this id. */
+  /** The new id, if the deletion was part of a rename. */
   readonly renamedTo?: string | undefined;
   readonly cause: Cause;
   readonly otherCauses: readonly OtherCause[];
-  /** From the cause to this resource. */
+  /** The chain of events from the cause to this interruption. */
   readonly chain: readonly string[];
   /** Why `to` was chosen. */
   readonly placement: readonly string[];
-  /** Absent until it has ended, and if the service was not interrupted. */
+  /** Absent while the interruption is ongoing, or if the service stayed available. */
   readonly downtime?: Downtime | undefined;
   /** Descriptions of missing evidence. */
   readonly gaps: readonly string[];
@@ -99,7 +99,7 @@ export interface Incident {
   /** Absent while a resource is still down. */
   readonly end?: string | undefined;
   readonly cause: Cause;
-  /** It followed an operator's action or the configuration, and nothing failed. */
+  /** The incident resulted from an operator's action or the configuration, and nothing failed. */
   readonly planned: boolean;
   readonly interruptions: readonly Interruption[];
   readonly steps: readonly Step[];

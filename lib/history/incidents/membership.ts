@@ -19,7 +19,7 @@ export function survivorsView(facts: readonly Fact[]): Fact[] {
     return at === fact.at ? [fact] : [{ ...fact, at }];
   });
   const members = new Members();
-  return retimed.sort((a, b) => a.at - b.at).flatMap((fact) => members.follow(fact) ?? []);
+  return retimed.sort((a, b) => a.at - b.at).flatMap((fact) => members.apply(fact) ?? []);
 }
 
 const endsService = (fact: Fact): boolean => fact.kind === 'action' && ['stop', 'demote'].includes(fact.action);
@@ -28,7 +28,7 @@ class Members {
   private readonly states = new Map<string, 'starting' | 'member' | 'stopping' | 'left' | 'lost'>();
 
   /** @returns the fact, unless it changes nothing or is a lost node's view */
-  follow(fact: Fact): Fact | undefined {
+  apply(fact: Fact): Fact | undefined {
     const { states } = this;
     if (fact.kind === 'started') states.set(fact.node, 'starting');
     if (states.get(fact.node) === 'lost') return endsService(fact) ? { ...fact, isIsolated: true } : undefined;
@@ -37,9 +37,10 @@ class Members {
     const before = states.get(fact.target);
     // Pacemaker also logs a clean shutdown as a loss.
     const kind = fact.kind === 'lost' && (before === 'stopping' || before === 'left') ? 'left' : fact.kind;
-    // A node that joins logs every member, also those that were there before the logs begin.
-    const wasThere = kind === 'member' && (before === 'stopping' || (before === undefined && states.has(fact.node)));
-    if (before === kind || wasThere) return undefined;
+    // A joining node logs every member, including members that joined before the logs begin.
+    const wasAlreadyMember =
+      kind === 'member' && (before === 'stopping' || (before === undefined && states.has(fact.node)));
+    if (before === kind || wasAlreadyMember) return undefined;
     states.set(fact.target, kind);
     return { ...fact, kind };
   }

@@ -15,7 +15,7 @@ export type Onset = Operation | FactOf<'lost'> | FactOf<'fenced'> | FactOf<'star
 
 export interface Outage {
   readonly resource: string;
-  /** The role that it lost. */
+  /** The role that the resource lost. */
   readonly role: Role;
   readonly node: string;
   readonly start: number;
@@ -31,7 +31,7 @@ export interface Outage {
 interface Instance {
   readonly role: Role;
   readonly lastSeen: Operation | undefined;
-  /** The monitor that found it in a role that the cluster had not given it. */
+  /** The monitor that found the instance in a role that the cluster had not assigned. */
   readonly discovery?: Operation | undefined;
 }
 
@@ -109,18 +109,18 @@ class Tracker {
     const isFirst = !this.instances.has(resource);
     const instances = this.instancesOf(resource);
     const hasFailedMonitor = action === 'monitor' && operation.interval > 0 && failed;
-    // It was started before the evidence begins.
+    // The resource was started before the logs begin.
     if (isFirst && !isCoarse && (isScheduledStop(operation) || hasFailedMonitor)) {
       instances.set(target, { role: action === 'demote' ? 'Promoted' : 'Started', lastSeen: undefined });
     }
     this.resolveTentative(operation);
     if (action === 'demote') this.demote(operation, beginOf(operation));
-    else if (STOPPING.has(action)) this.down(resource, target, operation, beginOf(operation));
+    else if (STOPPING.has(action)) this.markDown(resource, target, operation, beginOf(operation));
     else if (hasFailedMonitor) {
-      const outage = this.down(resource, target, operation, operation.at);
+      const outage = this.markDown(resource, target, operation, operation.at);
       if (outage && !foundStopped(operation)) this.tentativesOn(target).set(resource, { outage, state: 'error' });
     } else if (action === 'monitor') this.applyMonitor(operation);
-    else if (!failed && ROLE_AFTER[action]) this.up(operation, ROLE_AFTER[action]);
+    else if (!failed && ROLE_AFTER[action]) this.markUp(operation, ROLE_AFTER[action]);
   }
 
   /** No agent has found the instance down, so no outage begins. */
@@ -136,7 +136,7 @@ class Tracker {
   markUnreachable(node: string, onset: Onset, start: number): void {
     this.confirmSurvival(node);
     for (const resource of this.instances.keys()) {
-      const outage = this.down(resource, node, onset, start);
+      const outage = this.markDown(resource, node, onset, start);
       if (outage) this.tentativesOn(node).set(resource, { outage, state: 'away' });
     }
   }
@@ -157,7 +157,7 @@ class Tracker {
   }
 
   fenced(fact: FactOf<'fenced'>): void {
-    for (const resource of this.instances.keys()) this.down(resource, fact.target, fact, fact.at);
+    for (const resource of this.instances.keys()) this.markDown(resource, fact.target, fact, fact.at);
     this.tentatives.delete(fact.target);
   }
 
@@ -198,8 +198,8 @@ class Tracker {
     const { resource, target, at } = monitor;
     const role = roleFound(monitor);
     if (role === 'Started' && this.instancesOf(resource).get(target)?.role === 'Promoted') this.demote(monitor, at);
-    if (role) this.up(monitor, role);
-    else if (foundStopped(monitor)) this.down(resource, target, monitor, at);
+    if (role) this.markUp(monitor, role);
+    else if (foundStopped(monitor)) this.markDown(resource, target, monitor, at);
   }
 
   private demote(operation: Operation, start: number): void {
@@ -207,14 +207,14 @@ class Tracker {
     const instances = this.instancesOf(resource);
     const instance = instances.get(target);
     if (instance || isCoarse) instances.set(target, { role: 'Started', lastSeen: operation });
-    if (instance?.role === 'Promoted') this.begin(resource, target, instance, operation, start);
+    if (instance?.role === 'Promoted') this.beginOutage(resource, target, instance, operation, start);
   }
 
-  private down(resource: string, node: string, onset: Onset, start: number): Outage | undefined {
+  private markDown(resource: string, node: string, onset: Onset, start: number): Outage | undefined {
     const instance = this.instancesOf(resource).get(node);
     if (!instance) return undefined;
     this.instancesOf(resource).delete(node);
-    const outage = this.begin(resource, node, instance, onset, start);
+    const outage = this.beginOutage(resource, node, instance, onset, start);
     for (const [name, host] of this.hosts) {
       if (host.resource !== resource) continue;
       // A remote connection can move without stopping the node's resources, but a guest's resources stop with it.
@@ -224,7 +224,13 @@ class Tracker {
     return outage;
   }
 
-  private begin(resource: string, node: string, { role, lastSeen }: Instance, onset: Onset, start: number): Outage {
+  private beginOutage(
+    resource: string,
+    node: string,
+    { role, lastSeen }: Instance,
+    onset: Onset,
+    start: number,
+  ): Outage {
     const others = [...this.instancesOf(resource).values()].filter(
       (other) => role === 'Started' || other.role === role,
     );
@@ -249,7 +255,7 @@ class Tracker {
     return outage;
   }
 
-  private up(operation: Operation, role: Role): void {
+  private markUp(operation: Operation, role: Role): void {
     const { resource, target } = operation;
     const instances = this.instancesOf(resource);
     const instance = instances.get(target);

@@ -4,7 +4,7 @@ import { type Evidence, type Fact, type FactOf, ofKind } from './evidence.js';
 export interface Restart {
   /** The start of the first node. */
   readonly started: FactOf<'started'>;
-  /** The time of the last log entry before; undefined if the logs begin later. */
+  /** The time of the last log entry before the restart; undefined if there is none. */
   readonly lastEntry: number | undefined;
   /** The last running nodes were shutting down cleanly. */
   readonly wasShutDown: boolean;
@@ -12,14 +12,17 @@ export interface Restart {
 
 const PRESENCE: readonly Fact['kind'][] = ['member', 'lost', 'left'];
 
-/** The embedded engine and CIBs do not show that a node's daemons were running. */
+/** Facts from the embedded engine or from a CIB do not prove that a node's daemons were running. */
 const provesNodeUp = ({ program }: Fact): boolean => program !== 'corosync' && program !== 'cib';
 
 /** The last log entry of a node before a time. */
 export const lastEntryOf = (facts: readonly Fact[], node: string, time: number): Fact | undefined =>
   facts.findLast((fact) => fact.node === node && fact.at < time && provesNodeUp(fact));
 
-/** A node that is running logs the return of another. So all were down if each one's next entry is its own start. */
+/**
+ * Finds cluster-wide restarts. A running node logs a peer's return, so the whole cluster was down if, after one node
+ * starts, the next entry of every other node is its own start.
+ */
 export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
   const logged = facts.filter(provesNodeUp);
   const nodes = [...new Set([...logged.map(({ node }) => node), ...nodesWithoutLog])];
@@ -29,7 +32,7 @@ export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
     const wasDown = (node: string): boolean => {
       const next = later.find((fact) => fact.node === node);
       if (next) return next.kind === 'started';
-      // Its log may merely end here.
+      // The node's log may be truncated, so require evidence from its peers that it was down.
       const known = earlier.findLast(
         (fact) => 'target' in fact && fact.target === node && PRESENCE.includes(fact.kind),
       );

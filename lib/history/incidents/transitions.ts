@@ -46,7 +46,7 @@ export class Transitions {
     return own?.coordinator === transition.coordinator ? own : last;
   }
 
-  /** When its DC lost quorum, if it had none. */
+  /** The time at which the transition's DC lost quorum; undefined if the DC was quorate. */
   private quorumLoss({ node, at }: Transition): number | undefined {
     const change = this.quorum.findLast((fact) => fact.node === node && fact.at <= at);
     return change?.quorate === false ? change.at : undefined;

@@ -10,7 +10,7 @@ import { configurationFile, readConfiguration } from '../../hosts/corosync/file.
 import type { Runner } from '../../hosts/runner.js';
 import { BUILD } from '../../os/build.js';
 import { logFile, nodeDirectories } from '../../os/fs/directories.js';
-import { isCopy, isLab } from '../../os/lab.js';
+import { isLab, isLabCopy } from '../../os/lab.js';
 import { EVENTS_FILE } from '../../os/logging/events.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
 import { readStoredCib } from '../../store/stored.js';
@@ -54,22 +54,22 @@ export async function gather(
 ): Promise<Files> {
   const files: Files = new Map();
   const runner = await context.runner();
-  for (const part of COLLECTORS) {
-    if (isLab(context.env) && HOST_COLLECTORS.has(part)) continue;
+  for (const collector of COLLECTORS) {
+    if (isLab(context.env) && HOST_COLLECTORS.has(collector)) continue;
     try {
-      await part({ context, runner, request, files, warn });
+      await collector({ context, runner, request, files, warn });
     } catch (error) {
       const system = (error as NodeJS.ErrnoException).code !== undefined;
       if (!(error instanceof CibError) && !system) throw error;
       warn((error as Error).message);
     }
   }
-  const excluded = request.without.map((name) => new RegExp(`^${name.split('*').map(literal).join('.*')}$`));
+  const excluded = request.without.map((name) => new RegExp(`^${name.split('*').map(escapeRegExp).join('.*')}$`));
   for (const path of [...files.keys()]) if (excluded.some((rule) => rule.test(basename(path)))) files.delete(path);
   return files;
 }
 
-const literal = (text: string): string => text.replace(/[.+?^${}()|[\]\\]/g, '\\$&');
+const escapeRegExp = (text: string): string => text.replace(/[.+?^${}()|[\]\\]/g, '\\$&');
 
 const put = ({ files }: Collection, path: string, text: string | Buffer): void => {
   files.set(path, Buffer.from(text));
@@ -116,8 +116,8 @@ const OLD_LOG = '/var/log/pacemaker.log';
 const LAB_OUTPUT = 'output.log';
 
 async function mainLog({ context: { env }, runner, request }: Collection): Promise<string | undefined> {
-  const ofHost = async () => env['PCMK_logfile'] ?? (await configuredLog(runner));
-  const named = request.log ?? (isLab(env) ? undefined : await ofHost());
+  const hostLogFile = async () => env['PCMK_logfile'] ?? (await configuredLog(runner));
+  const named = request.log ?? (isLab(env) ? undefined : await hostLogFile());
   return named ?? [logFile(env), OLD_LOG].find((file) => existsSync(file));
 }
 
@@ -126,11 +126,11 @@ async function logs(collection: Collection): Promise<void> {
   const { context, runner, request } = collection;
   const { env } = context;
   const main = await mainLog(collection);
-  const membership = existsSync(configurationFile(env)) ? valuesAt(readConfiguration(env), 'logging.logfile') : [];
+  const corosyncLogs = existsSync(configurationFile(env)) ? valuesAt(readConfiguration(env), 'logging.logfile') : [];
   const extra = request.extra.map((file) => file.replace(/^~(?=\/)/, env['HOME'] ?? homedir()));
   const collected = new Set<string>();
-  const printed = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
-  for (const file of [main, ...membership, ...printed, systemFile(env), userFile(env), ...extra]) {
+  const labOutputFiles = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
+  for (const file of [main, ...corosyncLogs, ...labOutputFiles, systemFile(env), userFile(env), ...extra]) {
     if (file === undefined || collected.has(file)) continue;
     // Configuration files are collected whole. A log may exist only as rotated files.
     const isLog = !/\.(conf|ya?ml|xml|cfg)$/.test(file);
@@ -140,7 +140,7 @@ async function logs(collection: Collection): Promise<void> {
     const read = extra.includes(file) ? readExtraFile : readLog;
     const text = isLog ? await read(runner, file, request, context.now(), collection.warn) : readFileSync(file);
     // Corosync creates its log file even with `to_logfile: no`.
-    if (text.length === 0 && membership.includes(file)) continue;
+    if (text.length === 0 && corosyncLogs.includes(file)) continue;
     put(collection, collection.files.has(name) ? file.slice(1) : name, text);
   }
 }
@@ -202,7 +202,7 @@ async function configurations(collection: Collection): Promise<void> {
 /** With more inputs than this, no graphs are generated. */
 const MAX_GRAPHS = 20;
 
-/** The saved inputs of the time range, and the last one before it, with which the first is compared. */
+/** Collects the scheduler inputs in the time range, plus the preceding input as a baseline for comparison. */
 async function inputs(collection: Collection): Promise<void> {
   const { context, request } = collection;
   const directory = context.inputDirectory;
@@ -230,7 +230,7 @@ async function inputs(collection: Collection): Promise<void> {
 }
 
 async function traces({ context, request, files }: Collection): Promise<void> {
-  if (isCopy(context.env)) return;
+  if (isLabCopy(context.env)) return;
   // After `untrace`, only the journal knows the directory.
   const changes = files.has('RUNNING') ? await changesSince(await context.cib(), '0.0.0') : [];
   const sources = [String(files.get('cib.xml') ?? ''), ...changes.flatMap(({ patch, undo = '' }) => [patch, undo])];

@@ -9,7 +9,7 @@ import type { Span } from './request.js';
 export const MAIN_LOG = 'ha-log.txt';
 
 /** Decompressors by file extension. */
-const UNPACK: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz': 'xz', '.zst': 'zstd' };
+const DECOMPRESSORS: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz': 'xz', '.zst': 'zstd' };
 
 /** The suffix of a rotated log: a number or date, a compression extension, or both. */
 const ROTATED = /^(?:[-._]\d+)*(?:\.(?:gz|bz2|xz|zst))?$/;
@@ -76,7 +76,7 @@ export async function readLog(
 }
 
 async function readPart(runner: Runner, path: string): Promise<Part> {
-  const program = UNPACK[path.slice(path.lastIndexOf('.'))];
+  const program = DECOMPRESSORS[path.slice(path.lastIndexOf('.'))];
   if (program !== undefined) {
     const { status, stdout: text, stderr } = await runner.run(undefined, [program, '-dc', path]);
     return status === 0 ? { text } : { text, problem: stderr.trim().split('\n')[0] || `${program} failed` };
@@ -104,7 +104,10 @@ export async function readExtraFile(
   return isStamped ? readLog(runner, path, span, now, warn, { text }) : content;
 }
 
-/** Undefined for an unreadable file, which `readLog` reports, and a compressed one, whose secrets could not be masked. */
+/**
+ * Returns undefined if the file is unreadable (`readLog` reports that) or compressed (secrets cannot be masked in
+ * compressed data).
+ */
 function plainContent(path: string): Buffer | undefined {
   if (/\.(gz|bz2|xz|zst)$/.test(path)) return undefined;
   try {

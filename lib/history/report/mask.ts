@@ -1,4 +1,4 @@
-/** Applies the rule for secrets to the files of a report. */
+/** Masks secrets in the files of a report. */
 import { HIDDEN, maskedCopy, secretFields, secretNamesWith, secretsOf } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -16,7 +16,7 @@ export interface Mask {
   /** The CIB has secrets. */
   readonly needed: boolean;
   hide(text: string): string;
-  /** Also adjusts the digests, so that a replay does not take a mask for a changed parameter. */
+  /** Also updates the digests, so that a replay does not treat a masked value as a parameter change. */
   hideInCib(text: string, now: number): Promise<string>;
 }
 
@@ -36,7 +36,7 @@ function maskedMarkup(markup: string, secret: RegExp): string {
   return masked.children[0] ? serialize(masked.children[0]) : openTag(masked);
 }
 
-/** Matches these secrets as plain text, crm syntax, XML and JSON have them. */
+/** Matches the secrets verbatim, or escaped for crm syntax, XML or JSON. */
 function patternOf(secrets: readonly string[]): RegExp {
   const forms = new Set(
     secrets.flatMap((text) => [
@@ -71,8 +71,8 @@ export function maskFor(rules: readonly string[], cib: string, isAllRaw = false)
   const found = [...new Set(cib.split(MARKUP).filter((_, at) => at % 2 === 1))]
     .flatMap((markup) => secretFields(parseMarkup(markup), secret))
     .flatMap(({ name, value }) => secretsOf(name, value, secret));
-  const textsOf = (holds: (label: string) => boolean) =>
-    found.filter(({ label }) => holds(label)).map(({ text }) => text);
+  const textsOf = (predicate: (label: string) => boolean) =>
+    found.filter(({ label }) => predicate(label)).map(({ text }) => text);
   const raw = textsOf((label) => isAllRaw || rawNames.some((names) => names.test(label)));
   const everywhere = raw.length > 0 ? patternOf(raw) : undefined;
   const labelled = [...new Set(found.map(({ label }) => label))].map(

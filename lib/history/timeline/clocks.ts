@@ -1,6 +1,6 @@
 import type { EventRecord } from '../../os/logging/events.js';
 
-/** A record with the node whose log has it, and its time there in milliseconds since 1970. */
+/** An event, the node that logged it, and its time by that node's clock in milliseconds since 1970. */
 export interface LoggedEvent {
   readonly node: string;
   readonly at: number;

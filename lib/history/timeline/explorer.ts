@@ -160,7 +160,8 @@ export class Explorer {
   /** Runs a query with the time range limited to a transition. */
   async during<T>({ start, end }: Transition, query: () => T | Promise<T>): Promise<T> {
     const { from, to } = this;
-    // Both are whole seconds. In reports, crmsh omits the last second unless it is the only one.
+    // `start` and `end` are whole seconds. For a saved report, crmsh omits the transition's last second unless the
+    // transition also began in that second.
     const isWhole = end !== undefined && (this.live !== undefined || end === start);
     [this.from, this.to] = [start, isWhole ? end + WITHIN_SECOND : end];
     try {

@@ -95,7 +95,7 @@ const PATTERNS: Readonly<Record<EventKind, Patterns>> = {
 };
 
 /** Treats a name as a regular expression, or as a literal if it is not a valid one. */
-function nameOf(text: string): string {
+function toPatternSource(text: string): string {
   try {
     return new RegExp(text).source;
   } catch {
@@ -110,11 +110,11 @@ function nameOf(text: string): string {
 export function expressions(kind: EventKind, names: readonly string[], detail: number): RegExp[] {
   const [basic, detailed] = PATTERNS[kind];
   // Do not match the suffix of a longer name.
-  const name = names.length === 0 ? '' : `(?<![\\w.-])(${names.map(nameOf).join('|')})`;
+  const name = names.length === 0 ? '' : `(?<![\\w.-])(${names.map(toPatternSource).join('|')})`;
   return [...basic, ...(detail > 0 ? detailed : [])].map(
     (source) => new RegExp(source.replaceAll('NAME', name).replaceAll('ANY', name || '.*')),
   );
 }
 
 /** A whole name, or one of the instances of a clone. */
-export const namePattern = (text: string): RegExp => new RegExp(`^(?:${nameOf(text)})(?::\\d+)?$`);
+export const namePattern = (text: string): RegExp => new RegExp(`^(?:${toPatternSource(text)})(?::\\d+)?$`);

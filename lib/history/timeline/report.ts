@@ -36,8 +36,9 @@ export interface Log {
 }
 
 /**
- * `crm_report` may put Corosync's log into cluster-log.txt, so its extract of Pacemaker's goes first. The journal goes
- * last: it lacks the details after `|`, such as transition keys.
+ * Log file names in order of preference. `crm_report` may put Corosync's log into cluster-log.txt, so its Pacemaker
+ * extract comes earlier.
+ * The journal comes last because it lacks the details after `|`, such as transition keys.
  */
 const LOGS = [
   ...['ha-log.txt', 'messages', 'ha-log', 'pacemaker.log.extract.txt'],

@@ -20,7 +20,7 @@ export function stampOf(line: string, now: Date): Stamp | undefined {
     const [, y, month, day, hour, minute, second, fraction, sign, hours, minutes, node] = exact as unknown as string[];
     const local = new Date(Number(y), Number(month) - 1, Number(day), Number(hour), Number(minute), Number(second));
     const offset = (Number(hours) * 3600 + Number(minutes) * 60) * (sign === '-' ? -1 : 1);
-    // crmsh adds the offset to the local time. That is kept only for logs from another time zone.
+    // crmsh adds the UTC offset to the local time. We do the same only for logs from another time zone.
     const shift = offset === -60 * local.getTimezoneOffset() ? 0 : offset;
     return { time: local.getTime() / 1000 + shift + Number(`0.${fraction ?? 0}`), node };
   }
@@ -46,16 +46,16 @@ function stamp(text: string, node: string | undefined): Stamp | undefined {
   return Number.isNaN(milliseconds) ? undefined : { time: milliseconds / 1000, node };
 }
 
-const two = (value: number): string => String(value).padStart(2, '0');
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** `2019-03-22`, local. */
 export function dateText(seconds: number): string {
   const date = new Date(seconds * 1000);
-  return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
+  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
 }
 
 /** `15:07:37`, local. */
 export function clockText(seconds: number): string {
   const date = new Date(seconds * 1000);
-  return [date.getHours(), date.getMinutes(), date.getSeconds()].map(two).join(':');
+  return [date.getHours(), date.getMinutes(), date.getSeconds()].map(twoDigits).join(':');
 }

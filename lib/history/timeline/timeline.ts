@@ -66,7 +66,7 @@ function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
   return true;
 }
 
-/** Only the delegate knows how long fencing took. */
+/** Ignores fields that differ between nodes, including `took`, which only the fencing delegate records. */
 const mergeKey = (event: EventRecord): string =>
   JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });
 

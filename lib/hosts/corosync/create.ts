@@ -12,10 +12,10 @@ export interface NewCluster {
   readonly multicast?: readonly string[];
 }
 
-/** Corosync's defaults, which for eight links are the ports that the firewall opens. `udp` also uses the port below. */
+/** Corosync's default port for a link. The firewall rules cover eight knet links. `udp` also uses `port - 1`. */
 const portOf = (link: number, transport: string): number => 5405 + (transport === 'knet' ? link : 2 * link);
 
-/** Undefined for encrypted knet. */
+/** The deprecation warning for the configured transport; undefined for encrypted knet. */
 export function transportWarning(root: Section): string | undefined {
   const [transport = 'knet'] = valuesAt(root, 'totem.transport');
   const [cipher = 'none'] = valuesAt(root, 'totem.crypto_cipher');

@@ -1,5 +1,5 @@
 /**
- * Edits of corosync.conf, for crm and pcs; validation and defaults stay with them. A section may occur several
+ * Edits corosync.conf for crm and pcs, which handle validation and defaults. A section may occur several
  * times and the last value counts, so a value is set in the last one and removed from the others.
  */
 import {
@@ -16,14 +16,14 @@ import {
 /** Names and values, in the order to write them. An empty or undefined value removes the name. */
 export type Values = Iterable<readonly [name: string, value: string | undefined]>;
 
-/** The sections of a name; one is created if there is none. */
-export function ensured(parent: Section, name: string): [Section, ...Section[]] {
+/** Returns the subsections with this name, creating one if there is none. */
+export function ensureSections(parent: Section, name: string): [Section, ...Section[]] {
   const found = sectionsIn(parent, name);
   return (found.length > 0 ? found : [addSection(parent, name)]) as [Section, ...Section[]];
 }
 
 const appendTo = (root: Section, parent: string, name: string): Section =>
-  addSection(ensured(root, parent).at(-1) as Section, name);
+  addSection(ensureSections(root, parent).at(-1) as Section, name);
 
 function deleteFrom(root: Section, parent: string, sections: readonly Section[]): void {
   for (const holder of sectionsIn(root, parent)) {
@@ -69,13 +69,13 @@ export function insertNode(root: Section, name: string | undefined, addresses: r
 
 export const deleteNodes = (root: Section, nodes: readonly Section[]): void => deleteFrom(root, 'nodelist', nodes);
 
-/** An interface section without a number is that of link 0. */
+/** An interface section without a link number belongs to link 0. */
 export const interfacesOf = (root: Section, link: number | string): Section[] =>
   sectionsAt(root, ['totem', 'interface']).filter(
     (section) => (valueIn(section, 'linknumber') ?? valueIn(section, 'ringnumber') ?? '0') === String(link),
   );
 
-/** Sets the options of a link. Its section exists only while it has some. */
+/** Sets a link's options, and removes its interface section if no option remains. */
 export function setLinkOptions(root: Section, link: number | string, options: Values): void {
   const sections = interfacesOf(root, link);
   const values = new Map(options);

@@ -2,7 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { type Section, valueIn } from '../../corosync/document.js';
 import { nodeSections } from './edit.js';
 
-/** The CIB's names of the nodes that corosync.conf lists without one, by their addresses. */
+/** Maps the address of each unnamed node in corosync.conf to its name in the CIB. */
 export function namesByAddress(root: Section, cib: Element | undefined): Map<string, string> {
   const recorded = cib?.child('configuration')?.child('nodes')?.elements('node') ?? [];
   const names = new Map<string, string>();

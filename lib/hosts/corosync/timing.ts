@@ -1,4 +1,4 @@
-/** How long a membership change takes, by corosync.conf. */
+/** Calculates the duration of a membership change from the timeouts in corosync.conf. */
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, valuesAt } from '../../corosync/document.js';
@@ -26,7 +26,7 @@ export const deviceSyncSeconds = (document: Section): number =>
     ? numberAt(document, 'quorum.device.sync_timeout') / 1000 || DEVICE_SYNC
     : 0;
 
-/** For how long this host's cluster may deliver nothing after the loss of a node; 0 without a readable configuration. */
+/** The longest pause in message delivery after a node is lost; 0 if corosync.conf is unreadable. */
 export function longestStallMs(env: NodeJS.ProcessEnv): number {
   try {
     const document = readConfiguration(env);

@@ -1,4 +1,4 @@
-/** The DC records the nodes in the configuration, which it cannot change until a new cluster first has quorum. */
+/** A new cluster's CIB lists no nodes until it first has quorum, because the DC cannot edit it before then. */
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sectionsAt, valueIn } from '../../corosync/document.js';
@@ -16,7 +16,10 @@ function configuredNodes(env: NodeJS.ProcessEnv): NodeEntry[] {
   }
 }
 
-/** For display: the live CIB of such a cluster, with the nodes of its status and of corosync.conf. */
+/**
+ * For display only: if the CIB lists no nodes yet, returns a copy with the nodes from its status section and from
+ * corosync.conf.
+ */
 export function withUnrecordedNodes(cib: Element, env: NodeJS.ProcessEnv): Element {
   if (cib.get('have-quorum') !== '0' || cib.child('configuration')?.child('nodes')?.elements().length !== 0) return cib;
   const copy = cib.clone();

@@ -6,7 +6,7 @@ import type { SetupContext } from '../context.js';
 import type { Host, Runner } from '../runner.js';
 import { configurationFile } from './file.js';
 
-/** Beside the real file, where the embedded engine looks for its key. */
+/** Tests a temporary copy in the directory of the real file, where the embedded engine looks for its key. */
 const TEST = `file=$(mktemp "$1.XXXXXX") || exit 127
 cat >"$file" && corosync -t -c "$file"; status=$?; rm -f "$file"; exit $status`;
 const CANNOT_TEST = 127;

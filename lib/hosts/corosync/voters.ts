@@ -4,7 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, sectionsIn, valuesAt } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';
 import { quorumOption, votersIn } from '../../corosync/votes.js';
-import { ensured, setValues } from './edit.js';
+import { ensureSections, setValues } from './edit.js';
 
 /** crm writes every derived option. pcs omits those that Corosync derives correctly itself. */
 export type OptionStyle = 'explicit' | 'minimal';
@@ -12,7 +12,7 @@ export type OptionStyle = 'explicit' | 'minimal';
 const isOn = (root: Section, name: string): boolean => Number(quorumOption(root, name) ?? 0) !== 0;
 
 function setOption(root: Section, name: string, value: string | undefined): void {
-  const sections = value ? ensured(root, 'quorum') : sectionsIn(root, 'quorum');
+  const sections = value ? ensureSections(root, 'quorum') : sectionsIn(root, 'quorum');
   if (sections.length > 0) setValues(sections, [[name, value]]);
 }
 
@@ -26,13 +26,13 @@ export function updateTwoNode(root: Section, style: OptionStyle): void {
   else setOption(root, 'two_node', style === 'explicit' ? '0' : undefined);
 }
 
-/** After a change of the nodes or the quorum device. @throws CibError as `checkQuorumSection` */
+/** Recalculates the votes after the nodes or the quorum device change. @throws CibError as `checkQuorumSection` */
 export function updateVotes(root: Section, style: OptionStyle = 'explicit'): void {
   checkQuorumSection(root);
   updateTwoNode(root, style);
   const [nodes, total] = [votersIn(root), totalVotes(root)];
   if (nodes.length === 0) return;
-  // The next node to join would inherit a removed node's id, and with it the preference.
+  // Drop removed nodes from the tie breaker list: a new node could reuse the id and become the tie breaker.
   const preferred = quorumOption(root, 'auto_tie_breaker_node')?.match(/\d+/g);
   const remaining = preferred?.filter((each) => nodes.some(({ id }) => id === Number(each)));
   if (remaining) setOption(root, 'auto_tie_breaker_node', remaining.join(' '));
@@ -45,12 +45,12 @@ export function updateVotes(root: Section, style: OptionStyle = 'explicit'): voi
 function updateDeviceVotes(root: Section, isExplicit: boolean): void {
   const [total, given] = [totalVotes(root), quorumOption(root, 'device.votes')];
   if (!isExplicit && given === undefined && total === votersIn(root).length) return;
-  const ofNet = quorumOption(root, 'device.net.algorithm') === 'lms' ? total - 1 : 1;
-  const votes = quorumOption(root, 'device.model') === 'net' ? ofNet : Number(given ?? 1);
+  const netModelVotes = quorumOption(root, 'device.net.algorithm') === 'lms' ? total - 1 : 1;
+  const votes = quorumOption(root, 'device.model') === 'net' ? netModelVotes : Number(given ?? 1);
   setValues(sectionsAt(root, ['quorum', 'device']), [['votes', String(votes)]]);
   // Corosync's own total omits votes that the file gives to the device.
   const allowsTwoQuorums = total + votes >= 2 * (Math.floor(total / 2) + 1);
-  // It rejects `expected_votes` with a device and a single node vote.
+  // Corosync rejects `expected_votes` if there is a device and the nodes have only one vote in total.
   if (isExplicit || allowsTwoQuorums) setOption(root, 'expected_votes', total < 2 ? undefined : String(total + votes));
 }
 
@@ -85,7 +85,7 @@ function chosenOptionsError(root: Section): QuorumError | undefined {
   return { text, remedy: 'set it while the cluster is stopped' };
 }
 
-/** For a file with a quorum device. */
+/** Checks the options that `updateVotes` derives, in a file with a quorum device. */
 function derivedOptionsError(root: Section): QuorumError | undefined {
   if (isOn(root, 'two_node'))
     return { text: 'A quorum device cannot be combined with two_node', remedy: 'set quorum.two_node to 0' };

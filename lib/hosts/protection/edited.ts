@@ -1,10 +1,10 @@
-/** Judges a corosync.conf that was edited by hand. The driver's guard would take that file for the present state. */
+/** Checks a manually edited corosync.conf. The driver's guard cannot: it treats that file as the current state. */
 
 import { CibError } from '../../../cib/result/error.js';
 import { addSection, parseLeniently, setAt, valuesAt, writeDocument } from '../../corosync/document.js';
 import type { QuorumView } from '../../corosync/tally.js';
 import { quorumOption, votersIn, votesIn } from '../../corosync/votes.js';
-import { deleteDevice, deleteNodes, ensured, nodeSections, setValues } from '../corosync/edit.js';
+import { deleteDevice, deleteNodes, ensureSections, nodeSections, setValues } from '../corosync/edit.js';
 import { quorumSectionError } from '../corosync/voters.js';
 import { ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -16,7 +16,7 @@ import { UNFENCED, writesConfiguration } from './effects.js';
 import { findingLines, guardProtection, newFindings } from './guard.js';
 import { readSetupToJudge } from './read.js';
 
-/** The file with the votes that Corosync runs with. */
+/** Rewrites the corosync.conf text to match the votes of the running Corosync. */
 function withRunningVotes(text: string, view: QuorumView): string {
   const root = parseLeniently(text);
   const [listed, { expected }] = [votersIn(root), votesIn(root)];
@@ -32,18 +32,21 @@ function withRunningVotes(text: string, view: QuorumView): string {
   deleteNodes(root, nodeSections(root));
   for (const { id, name, votes } of nodes) {
     const values = { [addresses.has(id) ? 'ring0_addr' : 'name']: name, nodeid: `${id}`, quorum_votes: `${votes}` };
-    setValues([addSection(ensured(root, 'nodelist')[0], 'node')], Object.entries(values));
+    setValues([addSection(ensureSections(root, 'nodelist')[0], 'node')], Object.entries(values));
   }
   if (view.deviceVotes === 0 && nodes.length > 1) deleteDevice(root);
   else setAt(root, 'quorum.device.votes', `${view.deviceVotes}`);
   if (view.deviceVotes > 0) setAt(root, 'quorum.device.model', 'net');
   const options = { expected_votes: `${view.expected}`, two_node: view.isTwoNode ? '1' : '0' };
   const tieBreaker = { auto_tie_breaker: view.tieBreaker === undefined ? '0' : '1', auto_tie_breaker_node: '' };
-  setValues(ensured(root, 'quorum'), Object.entries({ ...options, ...tieBreaker }));
+  setValues(ensureSections(root, 'quorum'), Object.entries({ ...options, ...tieBreaker }));
   return writeDocument(root);
 }
 
-/** Before the file is copied or reloaded: compares it with the running votes, or else with a node's other file. */
+/**
+ * Checks an edited file before it is copied or reloaded. The baseline is the running votes or, if Corosync is stopped,
+ * a node's differing copy of the file.
+ */
 export async function guardEditedFile(engine: HostEngine, nodes: readonly string[], text: string): Promise<void> {
   const problem = quorumSectionError(parseLeniently(text));
   if (problem) refuseUnlessForced(engine, `Corosync would not start. ${problem.text}`, problem.remedy);
@@ -62,7 +65,10 @@ export async function guardEditedFile(engine: HostEngine, nodes: readonly string
     );
 }
 
-/** For an edit of the local file alone. It contacts no other node, and assumes that all have this node's SBD. */
+/**
+ * Warns about an unsafe edit of the local file. Contacts no other node, and assumes that all nodes have the local SBD
+ * settings.
+ */
 export async function warnOfEdit({ hosts, context, warn }: HostEngine, before: string, after: string): Promise<void> {
   const [former, root] = [parseLeniently(before), parseLeniently(after)];
   try {

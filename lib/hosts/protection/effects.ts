@@ -11,10 +11,10 @@ import type { ClusterSetup } from './setup.js';
 
 export type Effect = (setup: ClusterSetup) => ClusterSetup;
 
-/** A node's fence device is usually configured after the node, so operations that add one only warn of these. */
+/** Only warnings when a node is added, because its fence device is usually configured afterwards. */
 export const UNFENCED: readonly ProtectionCode[] = ['fencing-impossible', 'fencing-heuristics-alone'];
-/** A cluster grows one node at a time, and so passes through two. */
-export const WHILE_GROWING: readonly ProtectionCode[] = [...UNFENCED, 'sbd-two-node'];
+/** Nodes join one at a time, so every larger cluster temporarily has two nodes. */
+export const TOLERATED_DURING_BOOTSTRAP: readonly ProtectionCode[] = [...UNFENCED, 'sbd-two-node'];
 
 const NO_SBD: NodeSbd = { configured: undefined, running: undefined, headers: [] };
 

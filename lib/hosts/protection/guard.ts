@@ -1,18 +1,18 @@
-/** Judges each state that a plan passes through, by the rules of the health check. */
+/** Applies the health check's rules to each intermediate state of a plan. */
 
 import { CibError } from '../../../cib/result/error.js';
 import type { ProtectionCode, ProtectionFinding } from '../../protection/findings.js';
 import { judge } from '../../protection/judge.js';
 import type { HostEngine } from '../hosts.js';
-import { fitRace } from '../steps/race.js';
+import { updateRaceDelays } from '../steps/race.js';
 import { type Effect, editsCib } from './effects.js';
 import { type ClusterSetup, protectionOf } from './setup.js';
 
-/** These two are one fault, on a running and on a stopped node. */
+/** `sbd-inactive` and `sbd-disabled` share a key: they are the same fault on a running and a stopped node. */
 const keyOf = ({ code, node, resource }: ProtectionFinding): string =>
   `${code === 'sbd-disabled' ? 'sbd-inactive' : code} ${node} ${resource}`;
 
-/** The findings that the present state lacks: errors in any state, and warnings in the last. */
+/** The findings that the effects introduce: errors in any intermediate state, and warnings in the final state. */
 export async function newFindings(
   present: ClusterSetup,
   effects: readonly Effect[],
@@ -20,7 +20,7 @@ export async function newFindings(
 ): Promise<ProtectionFinding[]> {
   const former = judge(await protectionOf(present, now));
   const known = new Set(former.map(keyOf));
-  // A timeout that is too short already must not hide another value that is too short.
+  // An existing timeout finding must not hide a change to a different value that is also too short.
   const hasNewValue = ({ check, text }: ProtectionFinding): boolean =>
     check === 'timeouts' && !former.some((each) => each.text === text);
   const found = new Map<string, ProtectionFinding>();
@@ -46,9 +46,9 @@ export function findingLines(findings: readonly ProtectionFinding[]): string[] {
 
 const isRace = ({ code }: ProtectionFinding): boolean => code === 'fencing-race';
 
-/** Whether a race arises only because the plan cannot set the default delays. Otherwise it is the operator's choice. */
+/** Whether the default delays would prevent the fencing race. If not, the operator's own settings cause it. */
 async function delaysWouldHelp(present: ClusterSetup, effects: readonly Effect[], now: number): Promise<boolean> {
-  const addDelays: Effect = (setup) => editsCib((cib) => fitRace(cib, setup.configuration, now))(setup);
+  const addDelays: Effect = (setup) => editsCib((cib) => updateRaceDelays(cib, setup.configuration, now))(setup);
   return !(await newFindings(present, [...effects, addDelays], now)).some(isRace);
 }
 

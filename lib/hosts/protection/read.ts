@@ -13,7 +13,7 @@ import { currentCib } from '../running.js';
 import { fencingDisks } from '../steps/cib.js';
 import type { ClusterSetup } from './setup.js';
 
-/** @param candidates nodes of the cluster; the first that has a corosync.conf says which others there are */
+/** @param candidates cluster nodes; the first one with a corosync.conf supplies the full node list */
 export async function readSetup(engine: HostEngine, candidates: readonly string[]): Promise<ClusterSetup> {
   const { hosts } = engine;
   let configuration = '';
@@ -31,7 +31,7 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
   const reachable = namesIn(root).filter((node) => sbd.has(node));
   const views = await viewsOf(engine, reachable);
   const { cib, isLive, source = '' } = await currentCib(engine, [...views.keys()], reachable[0]);
-  // This host may have another name than its node.
+  // The local host name may differ from the node name.
   const isEditable = isLive && (source === engine.context.host || !sbd.has(engine.context.host));
   const ids = views.get(source)?.members.map(({ id }) => id) ?? [];
   const written = fencingDisks(cib);
@@ -49,7 +49,10 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
   };
 }
 
-/** The change may be the repair of what cannot be read. @returns undefined if a forced operation goes on unchecked */
+/**
+ * Like `readSetup`, but a forced operation only warns about a read error, which the change may be meant to fix. Returns
+ * undefined in that case.
+ */
 export async function readSetupToJudge(
   engine: HostEngine,
   nodes: readonly string[],

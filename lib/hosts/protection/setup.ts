@@ -1,4 +1,4 @@
-/** What host commands change, as plain data, and the protection that results from it. */
+/** Models the cluster state that host commands change, and derives its fencing and quorum protection. */
 
 import { emptyCib } from '../../../cib/document/empty.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
@@ -21,7 +21,7 @@ export interface ClusterSetup {
   readonly sbd: ReadonlyMap<string, NodeSbd>;
   /** The nodes that run Corosync. */
   readonly running: ReadonlySet<string>;
-  /** Whether they started with `auto_tie_breaker`, which a reload does not change. */
+  /** Whether the running nodes started with `auto_tie_breaker`, which a reload does not change. */
   readonly runsTieBreaker: boolean;
   /** The nodes that an edit of the CIB on this host reaches. Undefined if Pacemaker does not run here. */
   readonly partition?: readonly string[] | undefined;

@@ -17,9 +17,9 @@ import { changesSbd, editsCib } from '../protection/effects.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { applyEdit, type CibEdit, editCib } from '../steps/cib.js';
-import { fitRace } from '../steps/race.js';
+import { updateRaceDelays } from '../steps/race.js';
 import type { Fanout } from '../steps/stack.js';
-import { fitCib } from './cib.js';
+import { updateSbdFencing } from './cib.js';
 import {
   checkDiskList,
   checkSameDisks,
@@ -48,7 +48,7 @@ export interface SbdChange {
   readonly fencesWithCrashdump?: boolean;
   /** Recalculates `stonith-watchdog-timeout`, which otherwise only grows. */
   readonly setsWait?: boolean;
-  /** Offline nodes keep their disks, so the fence device must keep its own. */
+  /** Offline nodes are skipped. They keep their old disks, so the fence device's disk list must not change. */
   readonly skipsNodes?: boolean;
 }
 
@@ -76,7 +76,7 @@ async function planNode({ hosts }: HostEngine, node: string, change: SbdChange):
   const settings = { ...change.settings };
   const enables = change.service === 'enable';
   const { name } = setupIn(former);
-  // Fencing writes to the slot of the node's name, but sbd defaults to the host's.
+  // Fencing addresses a slot by node name, but sbd defaults to the host name.
   const needsName = enables && !name && hostName && hostName !== node.toLowerCase() && !isIP(node);
   if ('SBD_OPTS' in settings) settings['SBD_OPTS'] = withNodeName(settings['SBD_OPTS'], name);
   else if (needsName) settings['SBD_OPTS'] = withNodeName(settingOf({ text: former }, 'SBD_OPTS'), node);
@@ -147,7 +147,7 @@ function diskSteps(
   const { hosts } = engine;
   const { before, added } = local;
   const nodes = plans.map(({ node }) => node);
-  // Fencing would succeed on a slot that no daemon reads.
+  // Allocate slots only for nodes with disk-based SBD: fencing would falsely succeed on a slot that no daemon reads.
   const slots = plans.flatMap(({ node, before: { configured, hostName } }) =>
     configured?.disks.length ? (configured.name ?? hostName ?? node) : [],
   );
@@ -179,11 +179,11 @@ function diskSteps(
     }
   }
   // With `SBD_DELAY_START=yes`, a write derives systemd's start timeout from the new headers.
-  const fitStartTimeouts = async (): Promise<void> => {
+  const updateStartTimeouts = async (): Promise<void> => {
     for (const { node, text } of plans)
       if (booleanValue(settingOf({ text }, 'SBD_DELAY_START'))) await hosts.writeSbd(node, text);
   };
-  if (used.length > 0) used.push({ name: 'sbd', run: fitStartTimeouts, effect: writesHeaders(nodes, rewritten) });
+  if (used.length > 0) used.push({ name: 'sbd', run: updateStartTimeouts, effect: writesHeaders(nodes, rewritten) });
   const unwatched = plans.find((plan) => booleanValue(settingOf(plan.before, 'SBD_PACEMAKER')) === false);
   if (used.length > 0 && running > 0 && !restarts && unwatched)
     throw new CibError(
@@ -223,8 +223,8 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
   const stepsFor = (reports: readonly SbdReport[]): Step[] => {
     const former = reports.flatMap(({ running, configured }) => [running ?? [], configured ?? []].flat());
     const edit: CibEdit = (each) => {
-      fitCib(each, change, { ...fit, former });
-      if (configuration) fitRace(each, configuration, fit.now);
+      updateSbdFencing(each, change, { ...fit, former });
+      if (configuration) updateRaceDelays(each, configuration, fit.now);
     };
     if (cib ? !applyEdit(cib, edit) : !change.setsWait) return [];
     const title = 'Updating SBD fencing in the CIB';
@@ -248,7 +248,7 @@ function nodeSteps(
       return { ...sbd, headers, configured: (isEnabled ?? sbd.configured) ? setupIn(text, headers) : undefined };
     });
   const steps: Step[] = [];
-  // Also before a header changes: the write saves the timeout that each sbd runs with.
+  // Write the settings even if only disk headers change: the write records each running sbd's timeout.
   if (settings || files || disks)
     steps.push({
       name: 'sbd',

@@ -1,4 +1,4 @@
-/** Makes the fence devices and properties fit the nodes' SBD. */
+/** Updates the fence devices and cluster properties to match the nodes' SBD settings. */
 
 import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogOption } from '../../../cib/options/self-fencing.js';
@@ -55,7 +55,7 @@ function disksToWrite({ target, former, readable }: SbdFit): readonly string[] |
   );
 }
 
-/** Remote nodes keep their settings, so a device that lists only them must keep its own. */
+/** Remote nodes keep their SBD settings, so a device that targets only remote nodes must not be changed. */
 function targetsAny(device: Element, nodes: readonly string[]): boolean {
   const values = (name: string): string[] => parametersOf(device, name).flatMap((pair) => pair.get('value') ?? []);
   const mapped = values('pcmk_host_map').flatMap((map) => [...readAliases(map)].flat());
@@ -63,7 +63,7 @@ function targetsAny(device: Element, nodes: readonly string[]): boolean {
   return listed.length === 0 || nodes.some((node) => includesName(listed, node));
 }
 
-function fitDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
+function updateDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
   const agent = agentOf(device);
   for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
   if (crashdump === undefined) return;
@@ -74,11 +74,12 @@ function fitDevice(device: Element, disks: readonly string[] | undefined, crashd
   });
 }
 
-export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
+export function updateSbdFencing(cib: Element, change: SbdChange, fit: SbdFit): void {
   const { target, former, msgwait, dumpSeconds, now } = fit;
   const set = (name: string, value: string): unknown => put(cib, clusterOptions({ [`stonith-${name}`]: value }));
   const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
-  for (const device of devices) if (targetsAny(device, fit.nodes)) fitDevice(device, disks, change.fencesWithCrashdump);
+  for (const device of devices)
+    if (targetsAny(device, fit.nodes)) updateDevice(device, disks, change.fencesWithCrashdump);
   if (change.fences === false) {
     remove(
       new ConfigurationEditor(cib),
@@ -95,14 +96,14 @@ export function fitCib(cib: Element, change: SbdChange, fit: SbdFit): void {
   const present = fencingWatchdogSeconds(watchdogOption(cib, now), longest(former));
   const needed = selfFencingTime(longest([...former, ...target])) + dumpSeconds;
   const isDiskless = target.length > 0 && target.every((setup) => setup.disks.length === 0);
-  const isOutgrown = former.length > 0 && longest(target) > longest(former) && needed > (present ?? needed);
+  const needsLongerWait = former.length > 0 && longest(target) > longest(former) && needed > (present ?? needed);
   // With a negative value, a restarted node would wait for its peers by its own, shorter timeout.
-  const isUndercut = watchdogOption(cib, now).trim().startsWith('-') && longest(target) < longest(former);
-  const waits = isDiskless && (change.setsWait || isOutgrown || isUndercut);
-  if (waits && needed !== watchdogSeconds(watchdogOption(cib, now))) set('watchdog-timeout', `${needed}s`);
+  const needsExplicitWait = watchdogOption(cib, now).trim().startsWith('-') && longest(target) < longest(former);
+  const updatesWait = isDiskless && (change.setsWait || needsLongerWait || needsExplicitWait);
+  if (updatesWait && needed !== watchdogSeconds(watchdogOption(cib, now))) set('watchdog-timeout', `${needed}s`);
   else if (!isDiskless && (present || change.fences === false)) set('watchdog-timeout', '0');
   const options = configuredOptions(cib, now);
   const timeout = watchdogSeconds(options.get('fencing-timeout') ?? options.get('stonith-timeout'));
-  const wait = waits ? needed : msgwait && msgwait + DELAY_ALLOWANCE_SECONDS;
+  const wait = updatesWait ? needed : msgwait && msgwait + DELAY_ALLOWANCE_SECONDS;
   if ((timeout ?? fencingTimeoutFor(0)) < withMargin(wait)) set('timeout', `${fencingTimeoutFor(wait)}s`);
 }

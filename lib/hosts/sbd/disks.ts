@@ -60,7 +60,7 @@ export const writesHeaders = (nodes: readonly string[], written: readonly SbdDis
     return { ...rest, headers, configured: configured && { ...configured, watchdog: (first ?? configured).watchdog } };
   });
 
-/** A message needs a slot, which a node allocates itself only once it runs with the disk. */
+/** Fencing needs a slot for each node, but a node allocates its own only after sbd starts with the disk. */
 export const slotsStep = ({ hosts }: Pick<HostEngine, 'hosts'>, slots: readonly string[], disk: string): Step => ({
   name: 'sbd',
   title: `Allocating the nodes' slots on ${disk}`,

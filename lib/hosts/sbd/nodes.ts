@@ -24,7 +24,7 @@ export const withNodeName = (options: string | undefined, name: string | undefin
   `${options?.replace(/(?:^|\s)-n\s*\S+/g, '') ?? ''} ${name ? `-n ${name}` : ''}`.trim();
 
 /**
- * Checks that a new node can run SBD as the members do. The steps belong before the members learn of the node.
+ * Checks that a new node can run SBD like the members. Run the returned steps before adding it to corosync.conf.
  * @param own the node's devices; by default the paths that a member uses
  */
 export async function newNodeSbdSteps(
@@ -35,32 +35,32 @@ export async function newNodeSbdSteps(
 ): Promise<Step[]> {
   const { hosts, context } = engine;
   const reports = await Promise.all(members.map((member) => ifReachable(hosts.readSbd(member))));
-  const model = reports.find((report) => report?.configured);
-  if (!model?.configured) {
+  const reference = reports.find((report) => report?.configured);
+  if (!reference?.configured) {
     if (!own?.watchdog && !own?.disks.length) return [];
     throw new CibError('EINVAL', `Cannot set a watchdog or device for node '${node}': the cluster does not use SBD`);
   }
-  const isDiskless = model.configured.disks.length === 0;
-  const { disks } = own ?? model.configured;
+  const isDiskless = reference.configured.disks.length === 0;
+  const { disks } = own ?? reference.configured;
   if (!isDiskless && disks.length === 0) throw new CibError('EINVAL', `No SBD device specified for node '${node}'`);
   if (isDiskless && disks.length > 0)
     throw new CibError('EINVAL', `Cannot set a device for node '${node}': the cluster uses diskless SBD`);
-  const watchdog = (own ? own.watchdog : settingOf(model, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
+  const watchdog = (own ? own.watchdog : settingOf(reference, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
   await hosts.checkSbd(node, { watchdog, disks, isDiskless });
   const active = members.find((_, at) => reports[at]?.running);
-  const source = active ?? (members[reports.indexOf(model)] as string);
+  const source = active ?? (members[reports.indexOf(reference)] as string);
   const written = isDiskless ? [] : fencingDisks((await currentCib({ hosts, context }, [source])).cib);
   const found = await hosts.readSbd(node, [...disks, ...written]);
-  checkSameDisks(node, headersOf(found, disks), headersOf(model, model.configured.disks));
-  await checkRemovedDisks(engine, members[reports.indexOf(model)] as string, written, node);
+  checkSameDisks(node, headersOf(found, disks), headersOf(reference, reference.configured.disks));
+  await checkRemovedDisks(engine, members[reports.indexOf(reference)] as string, written, node);
   // Fencing may still write to a removed disk, on which the node would never allocate its slot.
   const unread = headersOf(found, written)?.filter(({ path }) => !disks.includes(path)) ?? [];
   const slots = unread.map(({ path }) => slotsStep({ hosts }, [node], path));
   // sbd defaults to the host name.
   const isHostName = node === context.host && includesName([node], found.hostName ?? node);
-  const name = model.configured.name || !isHostName ? node : undefined;
-  const text = withSbdSettings(model.text, {
-    SBD_OPTS: withNodeName(settingOf(model, 'SBD_OPTS'), name),
+  const name = reference.configured.name || !isHostName ? node : undefined;
+  const text = withSbdSettings(reference.text, {
+    SBD_OPTS: withNodeName(settingOf(reference, 'SBD_OPTS'), name),
     SBD_WATCHDOG_DEV: watchdog,
     ...(own && { SBD_DEVICE: disks.join(';') }),
   });
@@ -90,7 +90,7 @@ async function checkRemovedDisks(
   refuseUnlessForced(engine, problem, 'finish the removal of the disk first');
 }
 
-/** An SBD device that lists all members gets the new node, too. */
+/** Adds the new node to the `pcmk_host_list` of each SBD device that lists all current members. */
 function hostListStep(
   { hosts }: Pick<HostEngine, 'hosts'>,
   via: string,

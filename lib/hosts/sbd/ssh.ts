@@ -6,29 +6,29 @@ import { HostError } from '../../os/processes/host-error.js';
 import type { Services } from '../../os/processes/services.js';
 import type { SbdHosts } from '../hosts.js';
 import type { Runner } from '../runner.js';
-import { has, must } from '../setup.js';
+import { hasProgram, runOrThrow } from '../setup.js';
 
-/** The schema of the CIB that sbd's Pacemaker watcher is given, and validates. */
+/** The schema against which sbd's Pacemaker watcher validates the CIB. */
 const SCHEMA = '/usr/share/pacemaker/pacemaker-3.0.rng';
 
-export const sshSbd = (runner: Runner, services: Services, on: (node: string) => NodeAccess): SbdHosts => ({
-  readSbd: (node, disks) => readSbd(on(node), disks),
-  writeSbd: (node, text) => writeSbd(on(node), text),
+export const sshSbd = (runner: Runner, services: Services, accessFor: (node: string) => NodeAccess): SbdHosts => ({
+  readSbd: (node, disks) => readSbd(accessFor(node), disks),
+  writeSbd: (node, text) => writeSbd(accessFor(node), text),
   controlSbd: (node, verb) => services[verb](node, 'sbd'),
-  runSbd: (args) => must({ runner }, undefined, ['sbd', ...args]),
-  modifyCib: (node, xml) => must({ runner }, node, ['cibadmin', '--modify', '--xml-text', xml]),
+  runSbd: (args) => runOrThrow({ runner }, undefined, ['sbd', ...args]),
+  modifyCib: (node, xml) => runOrThrow({ runner }, node, ['cibadmin', '--modify', '--xml-text', xml]),
   async checkSbd(node, { watchdog, disks, isDiskless }) {
-    const need = async (flag: string, path: string, code: HostError['code'], problem: string): Promise<void> => {
+    const requirePath = async (flag: string, path: string, code: HostError['code'], problem: string): Promise<void> => {
       if ((await runner.run(node, ['test', flag, path])).status !== 0) throw new HostError(code, node, problem);
     };
-    if (!(await has({ runner }, node, 'sbd'))) throw new HostError('ENOENT', node, 'sbd is not installed');
+    if (!(await hasProgram({ runner }, node, 'sbd'))) throw new HostError('ENOENT', node, 'sbd is not installed');
     if (isDiskless) {
-      await need('-d', '/run/systemd/system', 'ENOTSUP', 'diskless SBD requires systemd');
+      await requirePath('-d', '/run/systemd/system', 'ENOTSUP', 'diskless SBD requires systemd');
       const remedy = 'install pacemaker-common (rpm: pacemaker-schemas)';
-      await need('-r', SCHEMA, 'ENOENT', `diskless SBD requires ${SCHEMA}: ${remedy}`);
+      await requirePath('-r', SCHEMA, 'ENOENT', `diskless SBD requires ${SCHEMA}: ${remedy}`);
     }
-    for (const disk of disks) await need('-b', disk, 'ENXIO', `${disk} is not a block device`);
+    for (const disk of disks) await requirePath('-b', disk, 'ENXIO', `${disk} is not a block device`);
     const remedy = 'load a driver first (softdog as a last resort)';
-    if (watchdog) await need('-c', watchdog, 'ENXIO', `${watchdog} is not a watchdog device: ${remedy}`);
+    if (watchdog) await requirePath('-c', watchdog, 'ENXIO', `${watchdog} is not a watchdog device: ${remedy}`);
   },
 });

@@ -6,7 +6,7 @@ import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { Hosts } from '../hosts.js';
 
-/** @param exported by a member; empty if it has none */
+/** @param exported the certificate export from a member; empty if the member has no certificate */
 export async function installCertificate({ certificate }: Hosts, node: string, exported: string): Promise<void> {
   const [authority, bundle] = exported.split(',');
   await certificate(node, bundle ? 'initialize' : 'delete', authority);

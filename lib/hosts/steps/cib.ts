@@ -1,4 +1,4 @@
-/** Edits of the CIB's fencing, as pure functions that serve both a step and its effect. */
+/** Edits of the CIB's fencing configuration. They do no I/O, so a step's `run` and `effect` can share them. */
 
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -15,7 +15,7 @@ export type CibEdit = (cib: Element) => void;
 
 export const agentOf = (device: Element): string => (templateOf(device) ?? device).get('type') ?? '';
 
-/** Includes their templates, which can hold parameters too. */
+/** The fence devices and their templates, which can hold parameters too. */
 export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
   [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
     (each) => (templateOf(each) ?? each).get('class') === 'stonith' && (agents?.includes(agentOf(each)) ?? true),

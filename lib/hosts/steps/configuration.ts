@@ -10,7 +10,7 @@ import { writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
 import { nodesRunning } from '../running.js';
 
-/** Describes the harm of a reload: a partition loses quorum, or gains it beside another. */
+/** Describes why a reload is unsafe, if it is: a partition would lose quorum, or two partitions would be quorate. */
 export function lossByLoading(views: ReadonlyMap<string, QuorumView>, text: string): string | undefined {
   const root = parseLeniently(text);
   const quorate = [...views.values()].filter((view) => hasQuorum(withConfiguration(view, root)));
@@ -21,7 +21,7 @@ export function lossByLoading(views: ReadonlyMap<string, QuorumView>, text: stri
   return lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, root));
 }
 
-/** For a plan: refuses before the first change what the step would refuse later. */
+/** Runs the quorum check of `configurationStep` during planning, before anything has changed. */
 export async function checkVotes(engine: HostEngine, nodes: readonly string[], text: string): Promise<void> {
   if (!engine.isForced) refuseLoss(engine, lossByLoading(await viewsOf(engine, nodes), text));
 }
@@ -64,7 +64,7 @@ export const isInAnyFile = async (
   test: (root: Section) => boolean,
 ): Promise<boolean> => (await filesOf(engine, nodes)).some((text) => test(parseLeniently(text)));
 
-/** For a reload of the files as they are. Each member loads its own, and the highest expected votes apply to all. */
+/** Checks a reload of the current files. Each member loads its own, and the highest expected votes apply to all. */
 export async function checkReload(engine: HostEngine, views: ReadonlyMap<string, QuorumView>): Promise<void> {
   const members = [...views].flatMap(([node, view]) =>
     view.members.map(({ id, name }) => (id === view.self ? node : name)),
@@ -76,7 +76,7 @@ export async function checkReload(engine: HostEngine, views: ReadonlyMap<string,
   for (const text of files) await checkEditedFile(engine, [...views.keys()], text);
 }
 
-/** The missing nodes keep the old votes, so they may have quorum, too. */
+/** Refuses a reload that gains quorum: the absent nodes keep the old votes, so they may be quorate too. */
 function refuseGain({ isForced, warn }: HostEngine, view: QuorumView, files: readonly string[]): void {
   if (view.isQuorate || hasQuorum(view)) return;
   if (!files.some((text) => hasQuorum(withConfiguration(view, parseLeniently(text))))) return;
@@ -86,7 +86,7 @@ function refuseGain({ isForced, warn }: HostEngine, view: QuorumView, files: rea
   warn(problem);
 }
 
-/** The rules load the scheduler, which most users of this file do not need. */
+/** Imports the protection rules lazily, because they load the scheduler. */
 export const checkEditedFile = async (engine: HostEngine, nodes: readonly string[], text: string): Promise<void> =>
   (await import('../protection/edited.js')).guardEditedFile(engine, nodes, text);
 
@@ -96,7 +96,7 @@ export async function reloadSteps(engine: HostEngine, node: string): Promise<Ste
   return [{ name: 'reload', title: 'Reloading corosync.conf', run: () => engine.hosts.reload(node) }];
 }
 
-/** @param reloads false for a change that Corosync takes only when it starts */
+/** @param reloads false for a change that Corosync applies only at startup */
 export function configurationStep(engine: HostEngine, nodes: readonly string[], text: string, reloads = true): Step {
   const { hosts } = engine;
   const before = new Map<string, string>();

@@ -28,7 +28,10 @@ export interface DeviceChange {
   readonly keepsBootState?: boolean;
 }
 
-/** corosync-qdevice reads its settings when it starts, and qnetd refuses nodes that differ in theirs: all stop first. */
+/**
+ * Stops corosync-qdevice on all nodes first: it reads its settings only at startup, and qnetd rejects nodes whose
+ * settings differ.
+ */
 export async function deviceSteps(given: HostEngine, change: DeviceChange): Promise<Step[]> {
   const { nodes, preparation = [], configuration } = change;
   const root = parseDocument(configuration);
@@ -67,7 +70,7 @@ const lossByDeviceChange = async (
 ): Promise<string | undefined> =>
   (await lossByStoppingDevice(engine, nodes)) ?? lossByLoading(await viewsOf(engine, nodes), text);
 
-/** With sbd and this policy, a node resets as soon as it loses quorum, even in maintenance mode. */
+/** With sbd and a fencing `no-quorum-policy`, a node resets as soon as it loses quorum, even in maintenance mode. */
 async function checkQuorumPolicy(engine: HostEngine, node: string, configuration: string): Promise<void> {
   if (!(await engine.hosts.state(node, 'sbd')).running) return;
   const { cib, isLive } = await currentCib(engine, [node]);

@@ -21,7 +21,7 @@ export interface NodeJoin {
   readonly source: NodeAccess;
   placeOf?(path: string): string;
   readonly sbd: readonly Step[];
-  /** How far an earlier run has got. A configured node keeps its CIB, and a running one all its files. */
+  /** The progress of an earlier run. A configured node keeps its CIB; a running node keeps all its files. */
   readonly progress: 'none' | 'configured' | 'running';
   /** An earlier step's undo restores the node's files. */
   readonly hasSnapshot?: boolean;
@@ -44,7 +44,7 @@ function needsKeyFile(root: Section): boolean {
   return isEncrypted && values('key', 'keyfile').length === 0;
 }
 
-/** Everything that can fail on the node comes before the members expect its vote. */
+/** All steps that can fail on the new node run before the members' expected votes increase. */
 export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Step[]> {
   const { node, members, configuration, source, progress } = join;
   await checkVotes(engine, members, configuration);

@@ -1,6 +1,6 @@
 /**
- * After a split, two nodes without a third vote fence each other. Random delays can collide and priorities can be equal,
- * so the node with more resources wins, and otherwise the first node.
+ * After a split, two nodes without a quorum device race to fence each other. Random delays and priorities can tie,
+ * so we add delays that favour the node with more resources or, in a tie, the first node.
  */
 
 import { configuredOptions } from '../../../cib/options/read.js';
@@ -23,21 +23,21 @@ const PRIORITY_DELAY = 'priority-fencing-delay';
 const DELAYS = ['pcmk_delay_base', 'pcmk_delay_max', 'delay'];
 const PREFIX = 'two-node-race-';
 
-/** The id ends with the value, so a pair that the operator has changed is no longer ours. */
+/** A generated nvpair's id ends with its value. If the operator edits the value, it no longer counts as generated. */
 const suffixOf = (name = '', value = ''): string => `-${name}-${value}`.replace(/[^\w.-]/g, '_');
-const isOurs = (pair: Element): boolean =>
+const isGenerated = (pair: Element): boolean =>
   Boolean(pair.id?.startsWith(PREFIX) && pair.id.endsWith(suffixOf(pair.get('name'), pair.get('value'))));
 
 const operatorValues = (owner: Element, names: readonly string[]): string[] =>
   [...owner.walk()].flatMap(
-    (pair) => (names.includes(pair.get('name') ?? '') && !isOurs(pair) ? pair.get('value') : undefined) ?? [],
+    (pair) => (names.includes(pair.get('name') ?? '') && !isGenerated(pair) ? pair.get('value') : undefined) ?? [],
   );
 
 const deviceValues = (device: Element, names: readonly string[]): string[] =>
   [device, templateOf(device)].flatMap((owner) => (owner ? operatorValues(owner, names) : []));
 
 /** A changed parameter of an unfencing device would restart resources. */
-const takesDelay = (device: Element): boolean =>
+const supportsDelay = (device: Element): boolean =>
   device.name === 'primitive' &&
   !/^fence_(watchdog|kdump|heuristics_)/.test(agentOf(device)) &&
   !deviceValues(device, ['provides']).includes('unfencing');
@@ -54,23 +54,26 @@ type Wanted = readonly [owner: Element, kind: string, name: string, value: strin
 function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
   const configuration = cib.child('configuration') as Element;
   const options = configuration.child('crm_config') as Element;
-  const devices = fenceDevices(cib).filter(takesDelay);
+  const devices = fenceDevices(cib).filter(supportsDelay);
   if (devices.length === 0) return [];
   // The delays of a topology level's devices add up.
   const levels = configuration.child('fencing-topology')?.elements() ?? [];
   const count = Math.max(1, ...levels.map((level) => (level.get('devices') ?? '').split(',').length));
-  const given = fenceDevices(cib).flatMap((device) => operatorValues(device, DELAYS));
+  const operatorDelays = fenceDevices(cib).flatMap((device) => operatorValues(device, DELAYS));
   const hasPriorityDelay = operatorValues(options, [PRIORITY_DELAY]).length > 0;
   const limit = (hasPriorityDelay && watchdogSeconds(configuredOptions(cib, now).get(PRIORITY_DELAY))) || Infinity;
-  const delay = given.length > 0 ? longestDelay(given) : Math.min(RACE_DELAY_SECONDS, Math.floor(limit / 2 / count));
+  const delay =
+    operatorDelays.length > 0
+      ? longestDelay(operatorDelays)
+      : Math.min(RACE_DELAY_SECONDS, Math.floor(limit / 2 / count));
   const delays = devices.map((each): Wanted => [each, 'instance_attributes', 'pcmk_delay_base', `${winner}:${delay}s`]);
   // With a fixed delay, the operator has chosen the winner.
   const isRandom = devices.every((each) => deviceValues(each, ['pcmk_delay_base', 'delay']).length === 0);
   if (delay === 0 || !isRandom) return [];
-  if (hasPriorityDelay) return given.length > 0 ? [] : delays;
+  if (hasPriorityDelay) return operatorDelays.length > 0 ? [] : delays;
   const defaults = configuration.child('rsc_defaults') ?? configuration.append(new Element('rsc_defaults'));
   return [
-    ...(given.length > 0 ? [] : delays),
+    ...(operatorDelays.length > 0 ? [] : delays),
     [options, 'cluster_property_set', PRIORITY_DELAY, `${2 * count * delay}s`],
     [defaults, 'meta_attributes', 'priority', '1'],
     // Otherwise a node that runs only a fence device would count as serving.
@@ -78,17 +81,17 @@ function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
   ];
 }
 
-function winnerIn(configuration: string | undefined, cib?: Element): string | undefined {
+function preferredWinner(configuration: string | undefined, cib?: Element): string | undefined {
   const root = parseLeniently(configuration);
   const { nodes, twoNode, tieBreaker } = votesIn(root);
   const first = nodes.length === 2 && twoNode && !tieBreaker ? nodes[0]?.name : undefined;
   return first && (namesByAddress(root, cib).get(first) ?? first);
 }
 
-/** Adds the delays that corosync.conf calls for, and removes those that it no longer does. */
-export function fitRace(cib: Element, configuration: string | undefined, now: number): void {
-  const winner = winnerIn(configuration, cib);
-  const stale = new Map([...cib.walk()].filter(isOurs).map((pair) => [pair.id, pair]));
+/** Adds the fencing delays that corosync.conf requires, and removes generated delays that are obsolete. */
+export function updateRaceDelays(cib: Element, configuration: string | undefined, now: number): void {
+  const winner = preferredWinner(configuration, cib);
+  const stale = new Map([...cib.walk()].filter(isGenerated).map((pair) => [pair.id, pair]));
   for (const [owner, kind, name, value] of winner === undefined ? [] : wantedPairs(cib, winner, now)) {
     const stem = `${PREFIX}${owner.id ?? owner.name}`;
     const id = stem + suffixOf(name, value);
@@ -103,7 +106,8 @@ export function fitRace(cib: Element, configuration: string | undefined, now: nu
 }
 
 /**
- * Adds the delays before the steps create a pair, or removes them afterwards. If this host cannot, the guard refuses.
+ * Adds the delays before steps that result in a two-node cluster; otherwise removes them after the steps. If this host
+ * cannot add them, the protection guard refuses the plan.
  * @param configuration corosync.conf after the steps
  * @param startsHost an earlier step starts the cluster on this host
  */
@@ -114,12 +118,12 @@ export function withRaceDelays(
   startsHost = false,
 ): Step[] {
   const { hosts, context } = engine;
-  const fitting = (text: string | undefined) => (cib: Element) => fitRace(cib, text, context.now().getTime());
-  const isPair = winnerIn(configuration) !== undefined;
+  const editFor = (text: string | undefined) => (cib: Element) => updateRaceDelays(cib, text, context.now().getTime());
+  const isTwoNode = preferredWinner(configuration) !== undefined;
   let isDeferred = false;
   const apply = async (text: string | undefined, mayDefer = false): Promise<boolean> => {
     try {
-      return await editCib(engine, fitting(text));
+      return await editCib(engine, editFor(text));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       if (error.code === 'no_quorum' && mayDefer) isDeferred = true;
@@ -134,15 +138,15 @@ export function withRaceDelays(
       const { partition, running } = setup;
       const { nodes } = votesIn(parseLeniently(configuration));
       const reachesAll = partition && nodes.every(({ name }) => partition.includes(name) || !running.has(name));
-      return startsHost || reachesAll ? editsCib(fitting(configuration))(setup) : setup;
+      return startsHost || reachesAll ? editsCib(editFor(configuration))(setup) : setup;
     },
     async run() {
-      hasChanged = await apply(configuration, isPair && !isDeferred);
+      hasChanged = await apply(configuration, isTwoNode && !isDeferred);
       if (hasChanged) engine.note('Adjusted the two-node fencing delays');
     },
     undo: async () => hasChanged && apply(await hosts.readConfiguration(context.host)),
   };
   // The CIB refuses edits without quorum, which the steps may restore.
   const retry: Step = { name: 'fencing', run: async () => isDeferred && step.run?.() };
-  return isPair ? [step, ...steps, retry] : [...steps, step];
+  return isTwoNode ? [step, ...steps, retry] : [...steps, step];
 }

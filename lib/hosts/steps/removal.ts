@@ -73,7 +73,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
   ];
 }
 
-/** @throws CibError if such a node is still a member: it would go on with the old votes */
+/** @throws CibError if an unreachable node is still a member, because it would keep running with the old votes */
 async function unreachableNodes(
   engine: HostEngine,
   { leaving, remaining, onUnreachable }: NodeRemoval,
@@ -126,6 +126,6 @@ async function checkSameCluster({ hosts }: HostEngine, node: string, configurati
     ]);
 }
 
-/** The nodes that the local Corosync has loaded, which after an interrupted removal are more than its file lists. */
+/** The node names that the local Corosync has loaded. After an interrupted removal, its file may list fewer. */
 export const loadedNames = (cmap: string): string[] =>
   [...cmap.matchAll(/^nodelist\.node\.\d+\.name \(str\) = (.+)$/gm)].map(([, name]) => name as string);

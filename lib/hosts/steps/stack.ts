@@ -49,7 +49,7 @@ export const stopStep = (
 export const stopSteps = (engine: HostEngine, nodes: readonly string[], fanout?: Fanout): Step[] =>
   COMPONENTS.map((component) => stopStep(engine, nodes, component, fanout));
 
-/** Stops nodes that the others must outlive. The votes are counted again after the resources have moved. */
+/** Stops nodes while the rest of the cluster keeps running. Quorum is checked again after the resources have moved. */
 export const leaveSteps = (engine: HostEngine, nodes: readonly string[]): Step[] =>
   COMPONENTS.map((component) => {
     const step = stopStep(engine, nodes, component);

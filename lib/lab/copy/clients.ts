@@ -22,7 +22,7 @@ export async function withDaemon<Client extends { close(): unknown }, Result>(
 export const callCib = (lab: Lab, node: string, request: Request): Promise<Element | undefined> =>
   withDaemon(lab, node, openLive, async (client) => (await client.call(request)).output);
 
-/** @param attributes transient ones, by node */
+/** @param attributes transient attributes, by node */
 export async function setAttributes(
   lab: Lab,
   via: string,

@@ -1,4 +1,4 @@
-/** Makes the stand-ins of a copy fail. */
+/** Injects faults into the stand-in agents of a lab copy. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
@@ -9,7 +9,7 @@ import type { CopyStore } from '../../agents/stand-ins/store.js';
 import { systemClock } from '../../os/time/clock.js';
 import type { Lab } from '../lab.js';
 
-/** A bundle stands for the primitive in it, or else for its containers. */
+/** A resource's primitives. For a bundle, this is the bundled primitive or, if there is none, the containers. */
 const partsOf = (resource: Resource): Primitive[] =>
   [...within(resource)].filter(isPrimitive).filter((part) => part === resource || serviceOf(part) !== undefined);
 
@@ -20,7 +20,7 @@ export const resourcesNamed = ({ resources }: Cluster, id: string): Resource[] =
 export const primitivesNamed = (cluster: Cluster, id: string): Primitive[] =>
   resourcesNamed(cluster, id).flatMap(partsOf);
 
-/** The instances that a failure hits: those of a group's first member, or of any other resource. */
+/** The instances to fail for a resource id. For a group, only the first member fails. */
 export function failureTargets(cluster: Cluster, id: string): Primitive[] {
   const all = primitivesNamed(cluster, id);
   return all.filter((each) => all[0] && serviceOf(each) === serviceOf(all[0]));
@@ -31,7 +31,7 @@ function recordCrash(store: CopyStore, node: string, resource: string): void {
   store.setRole(node, resource, 'stopped');
 }
 
-/** The container of a guest ends with it. */
+/** Powering off a guest node also crashes its container resource. */
 export function recordPowerOff(store: CopyStore, node: string): void {
   const host = store.hostOf(node);
   const container = store.cluster.remotes.find(({ name }) => name === node)?.container;
@@ -39,7 +39,7 @@ export function recordPowerOff(store: CopyStore, node: string): void {
   store.record({ kind: 'power-off', node }, systemClock.now());
 }
 
-/** An instance stops without the cluster's knowledge, and all monitors run. */
+/** Stops an instance without the cluster's knowledge, then triggers all monitors. */
 export async function crash(lab: Lab, store: CopyStore, node: string, resource: string): Promise<void> {
   const guest = store.cluster.remotes.find(({ container }) => container === resource);
   if (guest && store.isPowered(guest.name)) lab.kill(guest.name);
@@ -50,7 +50,10 @@ export async function crash(lab: Lab, store: CopyStore, node: string, resource: 
 export const addFaults = (store: CopyStore, added: readonly Fault[]): Promise<void> =>
   store.change(({ faults }) => ({ faults: [...faults, ...added] }));
 
-/** @param resources with everything inside them; all if absent @param kept faults that stay in any case */
+/**
+ * @param resources the resources whose faults are removed, including their children; all if omitted
+ * @param kept faults to retain regardless
+ */
 export function removeFaults(
   store: CopyStore,
   resources?: readonly Resource[],

@@ -1,4 +1,4 @@
-/** Writes the files of a new copy. */
+/** Writes the files of a new lab copy. */
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { freePort } from '../ports.js';
 import type { CopyPlan } from './plan.js';
 
 const REMOTE_KEY_BYTES = 256;
-/** The nodes share one host, so more of them need no longer timeout. */
+/** All nodes run on one host, so the token timeout does not need to grow with their number. */
 const TOKEN_MS = 1500;
 const NO_SSH = '#!/bin/sh\necho "a copy of a cluster connects to no other host: use crm lab sh NODE" >&2\nexit 255\n';
 
@@ -88,7 +88,7 @@ function probingCib({ cib: original, outdated }: CopyPlan): Element {
   const cib = emptyCib(original.get('validate-with'), 1).cloneShallow();
   cib.append(configuration);
   for (const element of configuration.walk()) element.unset('resource-discovery');
-  // The probes of these record other parameters than the real configuration has.
+  // Alter the outdated resources, so that their probes record digests that differ from the real configuration.
   for (const element of [...configuration.walk()].filter(({ id = '' }) => outdated.includes(id))) {
     const id = `${element.id}-lab-outdated`;
     const pair = new Element('nvpair', { id: `${id}-value`, name: 'outdated', value: 'true' });

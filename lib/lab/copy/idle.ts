@@ -1,4 +1,4 @@
-/** Waits until a copy has finished reacting, in every partition. */
+/** Waits until every partition of a lab copy is idle. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
@@ -23,9 +23,12 @@ export interface Partition {
 
 const ROUND_INTERVAL_MS = 40;
 const BUSY_INTERVAL_MS = 120;
-/** Each round passes through every daemon, so a message in flight advances by a daemon, however slow the host is. */
+/**
+ * Consecutive unchanged polling rounds that count as idle. Each round makes a round trip through the daemons, so an
+ * in-flight message advances one hop per round, however slow the host is.
+ */
 const QUIET_ROUNDS = 4;
-/** Without any new record. Longer than usual fencing delays. */
+/** The maximum wait for a new stand-in record. It exceeds typical fencing delays. */
 const PROGRESS_TIMEOUT_MS = 180_000;
 const MAX_REPEATS = 50;
 
@@ -42,7 +45,7 @@ export async function untilIdle(
   accepts = (state: string): boolean => state === 'S_IDLE',
 ): Promise<readonly Partition[]> {
   const first = store.records.length;
-  let [last, quiet, count, progressAt, obstacle] = ['', 0, first, clock.monotonic(), 'the CIB keeps changing'];
+  let [last, quiet, count, progressAt, busyReason] = ['', 0, first, clock.monotonic(), 'the CIB keeps changing'];
   while (clock.monotonic() - progressAt < PROGRESS_TIMEOUT_MS) {
     const { records } = store;
     if (records.length > count) [count, progressAt] = [records.length, clock.monotonic()];
@@ -60,11 +63,11 @@ export async function untilIdle(
     } catch (error) {
       // A socket vanishes when its node loses power.
       if (!(error instanceof CibError) && (error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      [quiet, obstacle] = [0, (error as Error).message];
+      [quiet, busyReason] = [0, (error as Error).message];
     }
     await sleep(quiet > 0 ? ROUND_INTERVAL_MS : BUSY_INTERVAL_MS);
   }
-  throw new CibError('ETIME', `the cluster did not become idle: ${obstacle}`);
+  throw new CibError('ETIME', `the cluster did not become idle: ${busyReason}`);
 }
 
 function checkRepeats(records: readonly StandInRecord[]): void {
@@ -79,7 +82,7 @@ function checkRepeats(records: readonly StandInRecord[]): void {
   }
 }
 
-/** Undefined if the cluster does not run there. */
+/** The status of a node's controller; undefined if the node is not running the cluster. */
 async function controllerOn(lab: Lab, node: string) {
   try {
     return await withDaemon(lab, node, connectController, async (client) => ({
@@ -131,10 +134,10 @@ async function flush(lab: Lab, dc: string, members: readonly string[]): Promise<
 }
 
 /**
- * Makes several changes take effect in one transition. Inside, `untilJoined` replaces `untilIdle`.
+ * Makes several changes take effect in one transition. `change` must wait with `untilJoined`, not `untilIdle`.
  * @param inspect runs just before that transition
  */
-export async function atOnce(
+export async function inOneTransition(
   lab: Lab,
   store: CopyStore,
   change: () => Promise<void>,

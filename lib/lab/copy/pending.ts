@@ -1,4 +1,7 @@
-/** A copy's history begins with probes, so the scheduler may plan other actions for it than for the original. */
+/**
+ * Compares the pending actions of a lab copy and its original. They can differ because the copy's operation history
+ * begins with probes.
+ */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { type Fault, matchesOperation } from '../../agents/stand-ins/model.js';
@@ -21,7 +24,7 @@ function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string>
   return new Set(operations.map(({ resource, action, node }) => `${action} of ${resource} on ${node}`));
 }
 
-/** Both clusters are scheduled. @returns the first difference, worded like `CopyPlan.lostState` */
+/** Both clusters must already be scheduled. @returns the first difference, worded like `CopyPlan.lostState` */
 export function pendingDifference(original: Cluster, copy: Cluster, faults: readonly Fault[]): string | undefined {
   const [expected, actual] = [pendingActions(original, faults), pendingActions(copy, faults)];
   const missing = [...expected].find((action) => !actual.has(action));

@@ -32,7 +32,7 @@ import {
 } from './status.js';
 
 export interface CopyPlan {
-  /** As given, but with the node ids of `members`. */
+  /** The original CIB, with the node ids from `members`. */
   readonly cib: Element;
   readonly cluster: Cluster;
   readonly members: readonly { readonly name: string; readonly id: number }[];
@@ -40,10 +40,10 @@ export interface CopyPlan {
   readonly standIns: CopiedCluster;
   readonly agents: ReadonlyMap<string, string>;
   readonly instances: readonly CopiedInstance[];
-  /** Primitives and bundles whose changed definition is about to restart them. */
+  /** Primitives and bundles with a pending restart because their definition has changed. */
   readonly outdated: readonly string[];
   readonly attributes: Conditions['attributes'];
-  /** The names of those that stand-ins maintain. */
+  /** The names of the node attributes that stand-in agents maintain. */
   readonly agentAttributes: readonly string[];
   readonly faults: readonly Fault[];
   /** Nodes that have shut down, that are shutting down, and that are to be fenced. */
@@ -60,24 +60,27 @@ export interface CopyPlan {
   readonly notes: readonly string[];
 }
 
-/** Names go into corosync.conf and the shell's prompt. */
+/** Node names are restricted because they are written to corosync.conf and the shell prompt. */
 const NODE_NAME = /^\w[\w.-]*$/;
 const MAX_REMOTE_NODES = 64;
 const MAX_NODE_ID = 0xffff_ffff;
-/** @param votes by default those of a snapshot, or one for each node @throws CibError `EINVAL` if no lab can run it */
+/**
+ * @param votes defaults to the votes saved in a snapshot, or else one vote per node
+ * @throws CibError `EINVAL` if a lab cannot run this cluster
+ */
 export async function planCopy(given: Element, now: number, votes = savedVotes(given)): Promise<CopyPlan> {
   const cluster = schedule((await upgradeConfigured(given.clone())).root, { now });
   const hosts = cluster.nodes.filter(({ kind }) => kind === 'cluster').sort((a, b) => a.serial - b.serial);
   const remotes = cluster.nodes.filter(({ kind, remote }) => kind !== 'cluster' && remote && !remote.removed);
   checkNodes(hosts, remotes);
-  const members = numbered(hosts);
+  const members = assignNodeIds(hosts);
   const cib = given.clone();
   for (const node of cib.child('configuration')?.child('nodes')?.elements('node') ?? []) {
     const member = members.find(({ name }) => name === node.get('uname'));
     if (member) node.set('id', String(member.id));
   }
   const nodes = hosts.some(({ online }) => online) ? [...hosts, ...remotes] : [];
-  const named = (holds: (node: Node) => boolean): string[] => nodes.filter(holds).map(({ name }) => name);
+  const namesOf = (test: (node: Node) => boolean): string[] => nodes.filter(test).map(({ name }) => name);
   const active = primitivesOf(cluster)
     .flatMap(instancesWithin)
     .filter(({ primitive, place }) => !primitive.removed && nodes.includes(place));
@@ -92,7 +95,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     cluster.quorate !==
       hasQuorum(
         known,
-        named(({ online }) => online),
+        namesOf(({ online }) => online),
       );
   const notes = [
     !votes && 'The votes are unknown: each node has one, and two nodes have two_node',
@@ -119,11 +122,11 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
       (each) => maintainedAttribute(each.agent, recordedId(each), parameters(each).get('name')) ?? [],
     ),
     faults: hardErrors(cluster),
-    offline: named(({ kind, online, pending, unclean }) => kind === 'cluster' && (!online || pending) && !unclean),
-    leaving: named(({ online, shutdown, unclean }) => online && shutdown && !unclean).filter(
+    offline: namesOf(({ kind, online, pending, unclean }) => kind === 'cluster' && (!online || pending) && !unclean),
+    leaving: namesOf(({ online, shutdown, unclean }) => online && shutdown && !unclean).filter(
       (name) => (findNode(cluster, name)?.attributes.get('shutdown') ?? '0') !== '0',
     ),
-    unclean: named(({ unclean, online, remoteFenced }) => unclean || (remoteFenced && !online)),
+    unclean: namesOf(({ unclean, online, remoteFenced }) => unclean || (remoteFenced && !online)),
     hasDisklessSbd: hasTimeout && fencingEnabled,
     selfFences:
       (hasTimeout && fencingEnabled) ||
@@ -152,7 +155,7 @@ function checkNodes(hosts: readonly Node[], remotes: readonly Node[]): void {
   }
 }
 
-function numbered(hosts: readonly Node[]): CopyPlan['members'] {
+function assignNodeIds(hosts: readonly Node[]): CopyPlan['members'] {
   let free = 0;
   return hosts.map(({ name, id }) => {
     if (/^[1-9]\d*$/.test(id) && Number(id) <= MAX_NODE_ID) return { name, id: Number(id) };
@@ -180,7 +183,7 @@ function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<str
     ([name, { agent, parameters }]) => [name, standInMetadata(agent, parameters)] as const,
   );
   const agents = new Map([...generated, ...(snapshotIn(cluster.cib)?.agents ?? [])]);
-  // Otherwise the pending restart would become a reload.
+  // Remove the reload action from the metadata, or the pending restart would become a reload.
   for (const { agent } of outdated.map(({ primitive }) => primitive)) {
     const name = agentText(agentName(agent.class, agent.provider, agent.type));
     agents.set(name, (agents.get(name) ?? '').replace(/<action\s[^>]*name=["']reload[^>]*\/>/g, ''));

@@ -7,7 +7,7 @@ import type { Conditions } from '../../agents/stand-ins/model.js';
 import type { CopyStore } from '../../agents/stand-ins/store.js';
 import { openLive } from '../../clients/cib/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
-import { copyNodeDirectory, copyOf } from '../../os/lab.js';
+import { copyNodeDirectory, labCopyDirectory } from '../../os/lab.js';
 import { MAX_SOCKET_PATH_BYTES } from '../../os/net/sockets.js';
 import { systemClock } from '../../os/time/clock.js';
 import { schedule } from '../../scheduler/schedule.js';
@@ -16,7 +16,7 @@ import { MAX_NODES } from '../layout.js';
 import { runsProgram, signalNode } from '../processes.js';
 import { callCib, setAttributes, withDaemon } from './clients.js';
 import { writeCopy } from './files.js';
-import { atOnce, untilIdle } from './idle.js';
+import { inOneTransition, untilIdle } from './idle.js';
 import { pendingDifference } from './pending.js';
 import type { CopyPlan } from './plan.js';
 import { copyStateOrder } from './state-order.js';
@@ -36,7 +36,7 @@ export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Co
   if (exists) throw new CibError('EEXIST', `there is already a lab in ${directory}: run 'crm lab down --delete' first`);
   if (Buffer.byteLength(`${copyNodeDirectory(directory, 'n', MAX_NODES)}/run/membership`) > MAX_SOCKET_PATH_BYTES)
     throw new CibError('EINVAL', `the path ${directory} is too long for the sockets of a lab`);
-  if (copyOf({ METRONOME_DIR: copyNodeDirectory(directory, 'n', 1) }) !== directory)
+  if (labCopyDirectory({ METRONOME_DIR: copyNodeDirectory(directory, 'n', 1) }) !== directory)
     throw new CibError('EINVAL', `invalid lab directory ${directory}: expected a path below / without ':'`);
   const store = writeCopy(lab.layout, plan);
   await store.change(() => conditions);
@@ -59,7 +59,7 @@ export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Co
     for (const node of plan.leaving) await requestShutdown(lab, node);
   };
   const lostState = [...plan.lostState];
-  await atOnce(lab, store, restoreAll, async ([partition]) => {
+  await inOneTransition(lab, store, restoreAll, async ([partition]) => {
     if (!partition || !plan.cluster.nodes.some(({ kind, online }) => kind === 'cluster' && online)) return;
     const { root } = await upgradeConfigured((await callCib(lab, partition.dc, { operation: 'query' })) as Element);
     const difference = pendingDifference(plan.cluster, schedule(root, { now: plan.cluster.run.now }), plan.faults);
@@ -68,7 +68,7 @@ export async function startCopy(lab: Lab, plan: CopyPlan, conditions: Partial<Co
   return { store, lostState };
 }
 
-/** The cluster would start an instance again that it has not found. */
+/** Checks that every copied instance was probed. The cluster would start an unprobed instance a second time. */
 function checkProbes({ records }: CopyStore, { instances, unclean }: CopyPlan): void {
   const probed = new Set(records.flatMap((each) => (each.kind === 'end' ? `${each.resource} ${each.node}` : [])));
   const missed = instances.find(({ resource, node }) => !unclean.includes(node) && !probed.has(`${resource} ${node}`));
@@ -93,7 +93,7 @@ export async function requestShutdown(lab: Lab, node: string): Promise<void> {
   else signalNode(lab.layout.nodeDirectory(node), 'SIGTERM');
 }
 
-/** Powers off those of the nodes whose shutdown is complete. @returns whether there was any */
+/** Powers off the nodes that have finished shutting down. @returns whether any node was powered off */
 export async function completeShutdowns(lab: Lab, store: CopyStore, nodes: readonly string[]): Promise<boolean> {
   const runsCluster = (node: string): boolean =>
     lab.nodes.includes(node) ? runsProgram(lab.layout.nodeDirectory(node), 'pacemakerd') : lab.runs(node);

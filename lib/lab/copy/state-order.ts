@@ -1,4 +1,7 @@
-/** The order of the node states numbers a clone's instances, and so breaks ties between promotion scores. */
+/**
+ * Copies the order of the `node_state` elements. It determines clone instance numbers, which break ties between
+ * promotion scores.
+ */
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';

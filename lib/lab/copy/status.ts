@@ -1,4 +1,4 @@
-/** What a copy takes from the original's status, and what it loses. */
+/** Extracts the state that a lab copy inherits from the original's status, and lists the state that it cannot copy. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -18,17 +18,18 @@ export interface CopiedInstance {
 
 /** OCF results that a retry on the same node does not cure, such as "not installed". */
 const HARD_ERRORS = ['2', '3', '4', '5', '6'];
-/** It keeps a resource from every node. */
+/** OCF_ERR_CONFIGURED, which bans a resource from all nodes. */
 const NOT_CONFIGURED = '6';
 
 /** The name of an instance in the stand-ins' records. */
 export const recordedId = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));
 
-/** Without those that the daemons derive from a node's own state. */
+/** A node's transient attributes, except those that the daemons derive from the node's own state. */
 export function transientAttributes({ cib, resourcesById }: Cluster, { id, name }: Node): Record<string, string> {
   const states = cib.child('status')?.elements('node_state') ?? [];
   const state = states.find((each) => each.id === id) ?? states.find((each) => each.get('uname') === name);
-  // Old releases number the scores of anonymous instances, which get other numbers in the copy.
+  // Old releases put instance numbers in the promotion scores of anonymous clones. Strip them, because the lab copy
+  // numbers its instances differently.
   const current = (key: string): string =>
     key.startsWith('master-') && !resourcesById.get(key.slice('master-'.length))?.unique ? withoutInstance(key) : key;
   const pairs = (state?.child('transient_attributes')?.elements('instance_attributes') ?? [])
@@ -45,7 +46,7 @@ export const copiedInstance = ({ primitive, place, state, isPromoted }: Instance
   role: state === 'failed' && !place.unclean ? 'failed' : isPromoted ? 'promoted' : 'started',
 });
 
-/** Its parameters or its agent have changed since it started. */
+/** Whether an instance's parameters or agent have changed since it started. */
 export function isOutdated({ primitive, place }: Instance): boolean {
   const entry = primitive.cluster.history.get(place.name)?.get(historyIdOn(primitive, place));
   return (

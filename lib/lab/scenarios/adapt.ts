@@ -24,7 +24,10 @@ function leadingExpectations(steps: readonly ScenarioStep[]) {
   return steps.slice(0, end < 0 ? undefined : end).flatMap((step) => ('expectation' in step ? step.expectation : []));
 }
 
-/** Stand-ins take no time, so only an operation that is held shows whether another waits for it. */
+/**
+ * The operations to block for order expectations. Stand-ins finish instantly, so only blocking the first operation
+ * shows whether the second waits for it.
+ */
 export function operationsToHold({ cluster }: CopyPlan, following: readonly ScenarioStep[]): OperationFilter[] {
   const firsts = leadingExpectations(following).flatMap((each) => (each.kind === 'order' ? each.first : []));
   return firsts.flatMap(({ task: action, resource: { id } }) =>
@@ -65,7 +68,8 @@ export function adaptPlan(plan: CopyPlan, { steps }: Scenario): CopyPlan {
   if (plan.votes.lastManStanding && events.filter(changesMembers).length > 1)
     throw new NotCopied('a lab does not wait for the window of last_man_standing between events');
   const votes = votesFor(plan.votes, events);
-  // The device's stand-in votes only after a new membership has formed, and such a node panics at once.
+  // The quorum device's stand-in votes only after a new membership has formed. With SBD and a fencing no-quorum-policy,
+  // a node would panic before that vote.
   const panics =
     plan.standIns.hasWatchdog && /fence|suicide/i.test(plan.cluster.options.text.get('no-quorum-policy') ?? '');
   if (panics && votes.device > 0 && (events.some(changesMembers) || plan.unclean.length > 0))
@@ -92,13 +96,16 @@ function votesFor(votes: QuorumVotes, events: readonly ScenarioEvent[]): QuorumV
   return { nodes, device, expected: totalVotes(nodes) + device, twoNode: false, waitForAll: false };
 }
 
-/** Shortens the waits that decide nothing. Fencing delays decide a race, and a change of them causes unfencing. */
+/**
+ * Shortens the delays that do not affect the outcome. Fencing delays are kept if they can decide a race, or if changing
+ * them would trigger unfencing.
+ */
 function withoutWaits({ cib: original, cluster, hasDisklessSbd }: CopyPlan, mayRace: boolean): Element {
   const cib = original.clone();
   const names = [...OPERATION_DELAYS, ...(mayRace || cluster.enableUnfencing ? [] : FENCING_DELAYS)];
   for (const element of cib.child('configuration')?.walk() ?? []) {
     if (element.name === 'op') for (const name of OPERATION_DELAYS) element.unset(name);
-    // Renamed, since an id-ref may refer to it.
+    // Rename the nvpair instead of removing it, because an id-ref may refer to it.
     if (element.name === 'nvpair' && names.includes(element.get('name') ?? ''))
       element.set('name', `${element.get('name')}-unused`);
   }

@@ -1,4 +1,4 @@
-/** Makes a scenario's events happen on a copy. */
+/** Applies a scenario's events to a lab copy. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
 import type { OperationFilter } from '../../agents/stand-ins/model.js';
@@ -6,7 +6,7 @@ import { systemClock } from '../../os/time/clock.js';
 import { type OperatorEvent, referenceText, type ScenarioEvent } from '../../scenarios/scenario.js';
 import { setAttributes } from '../copy/clients.js';
 import { addFaults, crash, failureTargets, primitivesNamed, removeFaults, resourcesNamed } from '../copy/faults.js';
-import { atOnce } from '../copy/idle.js';
+import { inOneTransition } from '../copy/idle.js';
 import {
   failNodes,
   returnNodes,
@@ -45,10 +45,10 @@ export async function perform(rehearsal: Rehearsal, event: ScenarioEvent): Promi
     case 'heal':
       return setNetwork(rehearsal, []);
     case 'quorum-device':
-      // A declared device has been there from the start.
+      // A quorum device that the scenario declares was already configured when the lab started.
       return setQuorumDevice(rehearsal, event.change !== 'fail');
     case 'attribute':
-      return forEach(rehearsal, nodes, (node) => setNodeAttribute(rehearsal, node, event.name, event.value));
+      return applyTogether(rehearsal, nodes, (node) => setNodeAttribute(rehearsal, node, event.name, event.value));
     case 'crash':
       return crashInstances(rehearsal, event, nodes);
     case 'fault':
@@ -65,19 +65,23 @@ export async function perform(rehearsal: Rehearsal, event: ScenarioEvent): Promi
     case 'time':
       return setTime(rehearsal, event);
     default:
-      return operate(rehearsal, event, nodes);
+      return runOperatorCommand(rehearsal, event, nodes);
   }
 }
 
-/** Several take effect together. */
-function forEach<T>({ lab, store }: Rehearsal, items: readonly T[], change: (item: T) => Promise<void>): Promise<void> {
+/** Applies a change to each item. Multiple changes take effect in one transition. */
+function applyTogether<T>(
+  { lab, store }: Rehearsal,
+  items: readonly T[],
+  change: (item: T) => Promise<void>,
+): Promise<void> {
   const changeAll = async (): Promise<void> => {
     for (const item of items) await change(item);
   };
-  return items.length > 1 ? atOnce(lab, store, changeAll) : changeAll();
+  return items.length > 1 ? inOneTransition(lab, store, changeAll) : changeAll();
 }
 
-/** For the first member of a group. @param nodes any node if empty */
+/** The operations to fail for a resource, or for a group's first member. @param nodes empty for any node */
 export function faultsOf({ plan }: Rehearsal, id: string, action: string, nodes: readonly string[]): OperationFilter[] {
   return [...new Set(failureTargets(plan.cluster, id).map((each) => withoutInstance(each.id)))].flatMap((resource) =>
     (nodes.length > 0 ? nodes : [undefined]).map((node) => ({ resource, action, node })),
@@ -97,7 +101,7 @@ async function crashInstances(
   if (instances.length === 0) throw new StepFailure(`${referenceText(resource)} is not running on ${nodes.join(', ')}`);
   rehearsal.that = nodes;
   if (isPermanent) await addFaults(store, faultsOf(rehearsal, resource.id, 'start', nodes));
-  await forEach(rehearsal, instances, (each) => crash(lab, store, each.place, each.resource));
+  await applyTogether(rehearsal, instances, (each) => crash(lab, store, each.place, each.resource));
   await rehearsal.waitForIdle();
   const results = rehearsal.latestRecords.filter((record) => record.kind === 'end');
   const unnoticed = instances.find(
@@ -117,11 +121,11 @@ async function setTime({ lab, store, partitions }: Rehearsal, { ms, isRelative }
   for (const { dc } of partitions) await setAttributes(lab, dc, { [dc]: { 'lab-time': String(time) } });
 }
 
-function operate(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly string[]): Promise<void> {
+function runOperatorCommand(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly string[]): Promise<void> {
   if (event.kind === 'cluster-maintenance')
     return rehearsal.run('crm_attribute', '--name=maintenance-mode', `--update=${event.isOn}`, '--force');
   if (event.kind === 'node-mode')
-    return forEach(rehearsal, nodes, (node) => setNodeMode(rehearsal, node, event.name, event.value));
+    return applyTogether(rehearsal, nodes, (node) => setNodeMode(rehearsal, node, event.name, event.value));
   const { resource } = event;
   if (event.kind === 'resource-maintenance')
     return rehearsal.run('crm', '--force', 'resource', 'maintenance', resource.id, event.isOn ? 'on' : 'off');
@@ -133,5 +137,5 @@ function operate(rehearsal: Rehearsal, event: OperatorEvent, nodes: readonly str
   const words = [`--${event.kind}`, `--resource=${id}`, ...(resource.role === 'promoted' ? ['--promoted'] : [])];
   if (event.kind === 'clear') return rehearsal.run('crm_resource', ...words);
   if (nodes.length === 0) rehearsal.that = nodesOf(rehearsal, { kind: 'host', resource });
-  return forEach(rehearsal, rehearsal.that, (node) => rehearsal.run('crm_resource', ...words, `--node=${node}`));
+  return applyTogether(rehearsal, rehearsal.that, (node) => rehearsal.run('crm_resource', ...words, `--node=${node}`));
 }

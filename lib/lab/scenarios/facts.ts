@@ -1,4 +1,4 @@
-/** What happened in a copy, from the stand-ins' records alone. The cluster's own view plays no part. */
+/** Reconstructs what happened in a lab copy from the stand-ins' records, independently of the cluster's status. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
@@ -9,11 +9,11 @@ import { recordedId } from '../copy/status.js';
 export interface ObservedInstance {
   /** The configured primitive, or its bundle. */
   readonly service: string;
-  /** As in the records. */
+  /** The resource id in the stand-ins' records. */
   readonly resource: string;
-  /** Where its stand-in runs. */
+  /** The node on which the stand-in runs. */
   readonly place: string;
-  /** The same or, in a bundle, the node of the container. */
+  /** Equal to `place`, except in a bundle, where it is the container's host node. */
   readonly node: string;
   readonly isPromoted: boolean;
 }
@@ -27,9 +27,9 @@ export interface Facts {
   /** Instances whose stop or demotion has failed. They count neither as active nor as stopped. */
   readonly blocked: readonly ObservedInstance[];
   readonly losses: readonly Loss[];
-  /** Starts of services that already ran when their event, or an earlier one, began. */
+  /** New instances of services that were already running at the start of the same or an earlier event. */
   readonly arrivals: readonly ObservedInstance[];
-  /** Services. */
+  /** The names of the restarted services. */
   readonly restarted: readonly string[];
   readonly activeTwice: readonly string[];
   readonly fenced: readonly string[];
@@ -61,13 +61,13 @@ export function catalogOf(cluster: Cluster): Catalog {
   return { resources: new Map(resources), guests: new Map(guests) };
 }
 
-/** @param events the index of each event's first record. Losses, restarts and fencing count from the first one */
+/** @param events the index of each event's first record. Losses, restarts and fencing count from the first event. */
 export function factsOf(records: readonly StandInRecord[], catalog: Catalog, events: readonly number[]): Facts {
   const replay = new Replay(catalog);
   for (let at = 0; at <= records.length; at++) {
     if (events.includes(at)) replay.beginEvent(at === events[0]);
     const record = records[at];
-    if (record) replay.take(record);
+    if (record) replay.applyRecord(record);
   }
   return replay.facts;
 }
@@ -83,19 +83,19 @@ class Replay {
   private readonly restarted = new Set<string>();
   private readonly activeTwice = new Set<string>();
   private readonly fenced = new Set<string>();
-  /** In this event: the instances that were started, and each node with a service that it has lost. */
+  /** For the current event: the instances that started, and the (node, service) pairs that lost an instance. */
   private readonly started = new Set<string>();
   private readonly vacated = new Set<string>();
-  /** Services that have lost an instance in this event, or their last one earlier. */
+  /** Services that lost an instance in the current event, or lost their last instance in an earlier event. */
   private readonly interrupted = new Set<string>();
-  /** Guests that have failed, with their host. The stop of the container or the fencing of the host fences them. */
+  /** The host of each failed guest node. A guest counts as fenced once its container stops or its host is fenced. */
   private readonly failedGuests = new Map<string, string>();
 
   constructor(private readonly catalog: Catalog) {}
 
   get facts(): Facts {
     return {
-      active: [...this.running].flatMap(([key, each]) => (this.blocked.has(key) ? [] : this.located(each))),
+      active: [...this.running].flatMap(([key, each]) => (this.blocked.has(key) ? [] : this.withHostNode(each))),
       blocked: [...this.blocked.values()],
       losses: this.losses,
       arrivals: this.arrivals,
@@ -118,18 +118,18 @@ class Replay {
     for (const instance of this.running.values()) this.checkLimits(instance);
   }
 
-  take(record: StandInRecord): void {
+  applyRecord(record: StandInRecord): void {
     const { node } = record;
-    if (record.kind === 'copied') this.enter(node, record.resource, record.role);
-    else if (record.kind === 'end') this.takeResult(record);
+    if (record.kind === 'copied') this.markRunning(node, record.resource, record.role);
+    else if (record.kind === 'end') this.applyResult(record);
     else if (record.kind === 'crashed') {
       for (const guest of this.guestsIn(record.resource)) this.failedGuests.set(guest, node);
-      this.lose(keyOf(node, record.resource), 'crash');
+      this.recordLoss(keyOf(node, record.resource), 'crash');
     } else if (record.kind === 'power-off') {
       for (const [key, { place }] of [...this.running, ...this.blocked]) {
         if (place !== node) continue;
         if (this.catalog.guests.has(node) && !this.failedGuests.has(node)) this.fenced.add(node);
-        this.lose(key, 'power-off');
+        this.recordLoss(key, 'power-off');
         this.blocked.delete(key);
       }
       if (this.fenced.has(node)) this.fenceGuestsOn(node);
@@ -148,7 +148,7 @@ class Replay {
     return [...this.catalog.guests].flatMap(([name, { container }]) => (container === resource ? name : []));
   }
 
-  private takeResult({ node, resource, action, exit, role }: StandInRecord & { kind: 'end' }): void {
+  private applyResult({ node, resource, action, exit, role }: StandInRecord & { kind: 'end' }): void {
     const key = keyOf(node, resource);
     const before = this.running.get(key);
     if (action === 'monitor') this.blocked.delete(key);
@@ -159,14 +159,14 @@ class Replay {
           this.blocked.get(key) ?? this.instance(node, resource, action === 'demote' ? 'promoted' : role),
         );
     } else if (action === 'stop') {
-      this.lose(key, 'stop');
+      this.recordLoss(key, 'stop');
       this.blocked.delete(key);
       for (const guest of this.guestsIn(resource)) if (this.failedGuests.delete(guest)) this.fenced.add(guest);
     } else if (action === 'migrate_to') this.running.delete(key);
     else if (role !== 'stopped') {
       if (action === 'demote') this.blocked.delete(key);
       if (action === 'demote' && before?.isPromoted) this.losses.push({ ...before, cause: action });
-      const { service, node: host } = this.enter(node, resource, role);
+      const { service, node: host } = this.markRunning(node, resource, role);
       if (action !== 'start' || before) return;
       this.started.add(key);
       if (this.ranBefore.has(service)) this.arrivals.push(this.instance(node, resource, role));
@@ -175,7 +175,7 @@ class Replay {
     }
   }
 
-  /** A move counts unless another instance runs throughout. */
+  /** A move counts as a restart, unless another instance kept running throughout. */
   private checkReplaced(service: string): void {
     const keys = [...this.running].flatMap(([key, each]) => (each.service === service ? key : []));
     if (this.interrupted.has(service) && keys.length > 0 && keys.every((key) => this.started.has(key)))
@@ -184,17 +184,17 @@ class Replay {
 
   private instance(place: string, resource: string, role: InstanceRole): ObservedInstance {
     const service = this.catalog.resources.get(resource)?.service ?? resource;
-    return this.located({ service, resource, place, node: place, isPromoted: role === 'promoted' });
+    return this.withHostNode({ service, resource, place, node: place, isPromoted: role === 'promoted' });
   }
 
-  private located(instance: ObservedInstance): ObservedInstance {
+  private withHostNode(instance: ObservedInstance): ObservedInstance {
     const guest = this.catalog.guests.get(instance.place);
     const container =
       guest?.isBundle && [...this.running.values()].find(({ resource }) => resource === guest.container);
     return container ? { ...instance, node: container.place } : instance;
   }
 
-  private enter(place: string, resource: string, role: InstanceRole): ObservedInstance {
+  private markRunning(place: string, resource: string, role: InstanceRole): ObservedInstance {
     const instance = this.instance(place, resource, role);
     this.running.set(keyOf(place, resource), instance);
     this.checkLimits(instance);
@@ -212,7 +212,7 @@ class Replay {
       this.activeTwice.add(service);
   }
 
-  private lose(key: string, cause: Loss['cause']): void {
+  private recordLoss(key: string, cause: Loss['cause']): void {
     const instance = this.running.get(key);
     if (!instance) return;
     this.running.delete(key);

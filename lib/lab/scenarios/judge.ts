@@ -1,4 +1,4 @@
-/** Judges a scenario's expectations by what the stand-ins have recorded. */
+/** Checks a scenario's expectations against the stand-ins' records. */
 import type { StandInRecord } from '../../agents/stand-ins/model.js';
 import type { Condition, OperationReference, ScenarioExpectation } from '../../scenarios/scenario.js';
 import { catalogOf, type ObservedInstance } from './facts.js';
@@ -73,12 +73,12 @@ function serviceProblem(
     return nodes
       .map((name) => serviceProblem(scope, { ...expectation, node: { kind: 'name', name } }, service))
       .find(Boolean);
-  const meant = <T extends ObservedInstance>(all: readonly T[]): T[] =>
+  const matching = <T extends ObservedInstance>(all: readonly T[]): T[] =>
     select(all, service, role).filter((each) => !nodes || isOn(each, nodes));
   if (expectation.kind === 'stopped')
-    return meant([...facts.active, ...facts.blocked]).length === 0 ? undefined : state;
-  if (meant(facts.active).length === 0) return state;
-  const [loss] = meant(facts.losses).filter(({ cause }) => cause !== 'demote' || role === 'promoted');
+    return matching([...facts.active, ...facts.blocked]).length === 0 ? undefined : state;
+  if (matching(facts.active).length === 0) return state;
+  const [loss] = matching(facts.losses).filter(({ cause }) => cause !== 'demote' || role === 'promoted');
   const hasArrived = facts.arrivals.some((each) => each.service === service && isOn(each, nodes ?? []));
   const isRestarted = nodes || role ? loss !== undefined || hasArrived : facts.restarted.includes(service);
   if (isRestarted === expectation.is) return undefined;
@@ -98,7 +98,10 @@ function isMet(scope: Scope, condition: Condition, instances: readonly ObservedI
   });
 }
 
-/** The first operation was held until nothing else moved, so a second one that begins after its end has waited. */
+/**
+ * Checks an order expectation. The first operation was blocked until all other activity ceased, so if the second began
+ * only after the first ended, it must have waited for it.
+ */
 function orderProblem(
   scope: Scope,
   { first, second }: Expectation<'order'>,
@@ -121,7 +124,7 @@ function orderProblem(
   const missing = [...ends, ...runsOf(second, 'end')].find(({ runs }) => runs.length === 0);
   if (missing) return `there was no successful ${missing.title}`;
   for (const end of ends) {
-    // An earlier attempt, such as a restart in place, is not the recovery that is meant.
+    // Compare the last run of the second operation, ignoring earlier attempts such as a restart in place.
     const early = begins.find(({ runs }) => (runs.at(-1)?.at ?? 0) < (end.runs[0]?.at ?? 0));
     if (early) return `the ${early.title} did not wait for the ${end.title}`;
   }

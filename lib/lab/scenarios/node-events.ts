@@ -1,9 +1,9 @@
-/** The events of nodes and of the network, on a copy. */
+/** Applies node and network events to a lab copy. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { setAttributes } from '../copy/clients.js';
-import { atOnce, untilJoined } from '../copy/idle.js';
+import { inOneTransition, untilJoined } from '../copy/idle.js';
 import { requestShutdown } from '../copy/start.js';
 import { killNodes } from '../processes.js';
 import { StepFailure } from './references.js';
@@ -35,7 +35,7 @@ export function shutDownNodes(rehearsal: Rehearsal, nodes: readonly string[]): P
   const { lab, store, leaving } = rehearsal;
   const guest = store.cluster.remotes.find(({ name, container }) => container && nodes.includes(name));
   if (guest && nodes.length === 1) throw new StepFailure(`${guest.name} is a guest node: use stop ${guest.container}`);
-  return atOnce(lab, store, async () => {
+  return inOneTransition(lab, store, async () => {
     for (const node of poweredAmong(rehearsal, nodes)) {
       leaving.add(node);
       await requestShutdown(lab, node);
@@ -51,9 +51,9 @@ export async function returnNodes(rehearsal: Rehearsal, given: readonly string[]
   );
   const remotes = store.cluster.remotes.filter(({ name }) => given.includes(name));
   if (hosts.length + remotes.length === 0) throw new StepFailure(`${given.join(', ')}: already up`);
-  await atOnce(lab, store, async () => {
+  await inOneTransition(lab, store, async () => {
     for (const node of [...hosts, ...remotes.flatMap(({ name, container }) => (container ? [] : name))]) {
-      // Its daemons may have exited and left resources running.
+      // Power the node off first: its daemons may have exited and left resources running.
       if (hosts.includes(node)) lab.kill(node);
       await lab.start(node);
     }
@@ -71,10 +71,11 @@ export async function returnNodes(rehearsal: Rehearsal, given: readonly string[]
 
 function restoreAttributes({ lab, store, plan, dc }: Rehearsal, nodes: readonly string[]): Promise<void> {
   const { attributes } = store.conditions;
-  const lasts = ([name]: [string, string]): boolean => !NOT_RESTORED.test(name) && !plan.agentAttributes.includes(name);
+  const isRestored = ([name]: [string, string]): boolean =>
+    !NOT_RESTORED.test(name) && !plan.agentAttributes.includes(name);
   const restored = nodes.map((node) => [
     node,
-    Object.fromEntries(Object.entries(attributes[node] ?? {}).filter(lasts)),
+    Object.fromEntries(Object.entries(attributes[node] ?? {}).filter(isRestored)),
   ]);
   return setAttributes(lab, dc, Object.fromEntries(restored));
 }

@@ -17,7 +17,7 @@ export interface Scope {
   readonly that: readonly string[];
 }
 
-/** Without the containers of bundles. */
+/** The names of all cluster, remote and guest nodes, except bundle nodes. */
 export const hostNames = ({ nodes }: Cluster): string[] =>
   nodes
     .filter(({ kind, remote }) => kind === 'cluster' || (remote && !remote.removed && !bundleOf(remote)))
@@ -26,7 +26,7 @@ export const hostNames = ({ nodes }: Cluster): string[] =>
 const nodeNamed = ({ nodes }: Cluster, wanted: string): string | undefined =>
   nodes.find(({ name }) => isSameName(name, wanted))?.name;
 
-/** One for each member of a group. */
+/** The service names for a resource reference. A group has one per member. */
 export function servicesOf({ cluster }: Scope, { id }: ResourceReference): string[] {
   const services = new Set(primitivesNamed(cluster, id).map(serviceName));
   return services.size > 0 ? [...services] : [id];

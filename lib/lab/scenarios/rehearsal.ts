@@ -30,7 +30,7 @@ export class Rehearsal implements Scope {
   partitions: readonly Partition[] = [];
   /** Nodes that were asked to shut down. */
   readonly leaving: Set<string>;
-  /** Nodes whose loss of power is accounted for. Any other has fenced itself. */
+  /** Nodes that are known to be powered off. Any other node found off has self-fenced. */
   readonly switchedOff: Set<string>;
   isolated: readonly string[] = [];
   hasDeviceFailed = false;
@@ -62,7 +62,7 @@ export class Rehearsal implements Scope {
     return this.store.records.slice(this.events.at(-1) ?? 0);
   }
 
-  /** The node for commands: on the side with quorum, or else on the largest. @throws StepFailure */
+  /** The DC on which commands run: in the quorate partition, or else in the largest one. @throws StepFailure */
   get dc(): string {
     const [partition] = this.partitions;
     if (!partition) throw new StepFailure('no cluster node is running');
@@ -109,7 +109,7 @@ export class Rehearsal implements Scope {
     return at >= 0;
   }
 
-  /** No stand-in takes part when a node panics, or when the fencer waits for the watchdog of a lost one. */
+  /** Records fencing that no stand-in sees: a node's panic, or watchdog fencing of a lost node. */
   private async recordSelfFencing(): Promise<void> {
     const { lab, store } = this;
     const asksFencer = this.plan.hasDisklessSbd && this.partitions.length > 0;

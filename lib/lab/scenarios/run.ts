@@ -1,4 +1,7 @@
-/** Runs failover tests on real daemons. It shares only the parsed file with the prediction, so each checks the other. */
+/**
+ * Runs failover tests on real daemons. This runner shares only the parsed test file with the predicted run, so the two
+ * can cross-check each other.
+ */
 
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -21,9 +24,9 @@ import { withTemporaryLab } from './temporary.js';
 export interface Observation {
   /** Undefined for the actions that were pending before the first event. */
   readonly step: ScenarioStep | undefined;
-  /** With the losses, restarts, fencing and double runs of this event. */
+  /** The current state, with the losses, restarts, fencing and multiply active services of this event. */
   readonly facts: Facts;
-  /** With those since the first event. */
+  /** Like `facts`, but accumulated since the first event. */
   readonly total: Facts;
 }
 
@@ -66,12 +69,12 @@ async function observeOnce(plan: CopyPlan, scenario: Scenario, run: LabRun): Pro
     const adapted = adaptPlan(plan, scenario);
     await withTemporaryLab(run.env, async (lab) => {
       run.progress?.('starting the lab');
-      const rehearsal = await begin(lab, adapted, scenario);
+      const rehearsal = await startRehearsal(lab, adapted, scenario);
       const { cluster, facts } = rehearsal;
       result.online = hostNames(cluster).filter((name) => findNode(cluster, name)?.online);
       result.observations.push({ step: undefined, facts, total: facts });
       rehearsal.each = run.each ?? result.online[0];
-      await play(rehearsal, scenario, result, run);
+      await runSteps(rehearsal, scenario, result, run);
       result.warnings = warningsOf(rehearsal, scenario, result);
     });
   } catch (error) {
@@ -81,7 +84,7 @@ async function observeOnce(plan: CopyPlan, scenario: Scenario, run: LabRun): Pro
   return result;
 }
 
-async function begin(lab: Lab, plan: CopyPlan, { steps }: Scenario): Promise<Rehearsal> {
+async function startRehearsal(lab: Lab, plan: CopyPlan, { steps }: Scenario): Promise<Rehearsal> {
   const { now } = plan.cluster.run;
   const time = { schedulerTime: now, clockOffsetMs: now - systemClock.now() };
   try {
@@ -99,7 +102,7 @@ async function begin(lab: Lab, plan: CopyPlan, { steps }: Scenario): Promise<Reh
   }
 }
 
-async function play(
+async function runSteps(
   rehearsal: Rehearsal,
   { steps }: Scenario,
   result: ObservedScenario,
@@ -143,7 +146,7 @@ async function play(
 function warningsOf(rehearsal: Rehearsal, { steps }: Scenario, { failures }: ObservedScenario): string[] {
   const { activeTwice } = rehearsal.facts;
   // A `not active twice` that passed does not cover later events.
-  const asked = steps
+  const alreadyReported = steps
     .filter(
       (step) =>
         failures.some(({ line }) => line === step.line) ||
@@ -154,7 +157,9 @@ function warningsOf(rehearsal: Rehearsal, { steps }: Scenario, { failures }: Obs
       each.kind === 'twice' ? servicesOf(rehearsal, each.resource) : each.kind === 'none-twice' ? activeTwice : [],
     );
   return [
-    ...activeTwice.filter((service) => !asked.includes(service)).map((service) => `${service} was active twice`),
+    ...activeTwice
+      .filter((service) => !alreadyReported.includes(service))
+      .map((service) => `${service} was active twice`),
     ...(rehearsal.mayHaveRaced ? [RACE] : []),
   ];
 }

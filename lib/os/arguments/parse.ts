@@ -52,7 +52,7 @@ export class Args<Name extends string = string> {
     return this.given.flatMap((item) => (item.name === name && item.value !== undefined ? [item.value] : []));
   }
 
-  /** The one given last of a group of options that exclude each other. */
+  /** The last occurrence among mutually exclusive options. */
   last<N extends Name>(...names: readonly N[]): Occurrence<N> | undefined {
     return this.given.findLast((item): item is Occurrence<N> => (names as readonly Name[]).includes(item.name));
   }
@@ -94,11 +94,11 @@ export function parseArgs<T extends OptionTable>(
   const names = lookup(table);
   const given: Occurrence<keyof T & string>[] = [];
   const positional: string[] = [];
-  const note = (name: string, value?: string) => given.push({ name, value });
+  const record = (name: string, value?: string) => given.push({ name, value });
   const accept = (name: string, option: string, value: string | undefined): void => {
     const problem = value === undefined ? undefined : (table[name] as OptionSpec).check?.(value, option);
     if (problem !== undefined) throw new UsageError(problem);
-    note(name, value);
+    record(name, value);
   };
 
   for (let i = 0; i < argv.length; i++) {
@@ -121,10 +121,10 @@ export function parseArgs<T extends OptionTable>(
       const spec = table[name] as OptionSpec;
       if (spec.kind === 'flag' || spec.kind === 'count') {
         if (equals >= 0) throw new OptionError('unknown', option, word);
-        note(name);
+        record(name);
       } else if (equals >= 0) accept(name, option, word.slice(equals + 1));
-      else if (spec.kind === 'optional') accept(name, word, takeIfValue());
-      else accept(name, word, take(word));
+      else if (spec.kind === 'optional') accept(name, word, consumeOptionalValue());
+      else accept(name, word, consumeValue(word));
       continue;
     }
     for (let at = 1; at < word.length; at++) {
@@ -133,21 +133,21 @@ export function parseArgs<T extends OptionTable>(
       if (name === undefined) throw new OptionError('unknown', `-${letter}`);
       const { kind } = table[name] as OptionSpec;
       if (kind === 'flag' || kind === 'count') {
-        note(name);
+        record(name);
         continue;
       }
       const rest = word.slice(at + 1);
       const option = `-${letter}`;
       if (rest !== '') attached?.(option, rest);
-      accept(name, option, rest !== '' ? rest : kind === 'optional' ? takeIfValue() : take(option));
+      accept(name, option, rest !== '' ? rest : kind === 'optional' ? consumeOptionalValue() : consumeValue(option));
       break;
     }
 
     /** An optional value may follow as a word of its own, unless that looks like an option. */
-    function takeIfValue(): string | undefined {
+    function consumeOptionalValue(): string | undefined {
       return argv[i + 1]?.startsWith('-') ? undefined : argv[++i];
     }
-    function take(option: string): string {
+    function consumeValue(option: string): string {
       const next = argv[++i];
       if (next === undefined) throw new OptionError('no-value', option);
       return next;

@@ -103,9 +103,9 @@ class Writer {
         return;
       case 'v': {
         // A variant is given as its type and its value.
-        const [of, content] = value as readonly [string, BusValue];
-        this.write('g', of);
-        this.write(of, content);
+        const [variantType, content] = value as readonly [string, BusValue];
+        this.write('g', variantType);
+        this.write(variantType, content);
         return;
       }
       case 'a': {
@@ -153,7 +153,7 @@ class Reader {
     this.align(alignmentOf(type));
     switch (type[0]) {
       case 'y':
-        return this.data.readUInt8(this.take(1));
+        return this.data.readUInt8(this.advance(1));
       case 'b':
         return this.readNumber(4) !== 0;
       case 'n':
@@ -166,18 +166,18 @@ class Reader {
         return this.readNumber(4);
       case 'x':
       case 't': {
-        const at = this.take(8);
+        const at = this.advance(8);
         return this.little ? this.data.readBigUInt64LE(at) : this.data.readBigUInt64BE(at);
       }
       case 'd': {
-        const at = this.take(8);
+        const at = this.advance(8);
         return this.little ? this.data.readDoubleLE(at) : this.data.readDoubleBE(at);
       }
       case 's':
       case 'o':
         return this.readText(this.readNumber(4));
       case 'g':
-        return this.readText(this.data.readUInt8(this.take(1)));
+        return this.readText(this.data.readUInt8(this.advance(1)));
       case 'v':
         return this.read(this.read('g') as string);
       case '(':
@@ -207,16 +207,16 @@ class Reader {
 
   private readNumber(bytes: 2 | 4): number {
     this.align(bytes);
-    const at = this.take(bytes);
+    const at = this.advance(bytes);
     return this.little ? this.data.readUIntLE(at, bytes) : this.data.readUIntBE(at, bytes);
   }
 
   private readText(length: number): string {
-    const at = this.take(length + 1);
+    const at = this.advance(length + 1);
     return this.data.toString('utf8', at, at + length);
   }
 
-  private take(bytes: number): number {
+  private advance(bytes: number): number {
     const at = this.at;
     this.at += bytes;
     if (this.at > this.data.length) throw new Error('truncated message');

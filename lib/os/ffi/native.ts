@@ -2,7 +2,7 @@ import type koffi from 'koffi';
 
 export type Native = typeof koffi;
 
-/** For native calls. Each dispatch of Corosync's libraries takes a megabyte, and dispatches can nest. */
+/** The stack size for native calls. Each dispatch in Corosync's libraries uses a megabyte, and dispatches can nest. */
 const STACK_BYTES = 8 * 1024 * 1024;
 let isReady = false;
 

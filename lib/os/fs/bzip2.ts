@@ -3,14 +3,14 @@ import { open, rm } from 'node:fs/promises';
 import { setPriority } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
 
-/** The scheduler's input is compressed just as its transition begins, which is more urgent. */
+/** Compression runs at low priority, so that it does not delay the transition that starts at the same time. */
 const NICENESS = 10;
 
 function deprioritise(pid: number): void {
   try {
     setPriority(pid, NICENESS);
   } catch {
-    // It has exited, or is nicer already.
+    // The process has exited, or already has a lower priority.
   }
 }
 

@@ -4,7 +4,10 @@ import { CibError } from '../../../cib/result/error.js';
 import { MAX_INPUT_BYTES, MIB, tooLarge } from './read.js';
 import type { CompressionFormat } from './text.js';
 
-/** A small file may expand to this much, and a larger one by this factor. Decompressing more would take seconds. */
+/**
+ * Decompressed output is limited to this size or MAX_RATIO times the input, whichever is larger. Decompressing more
+ * would take seconds.
+ */
 const MIN_OUTPUT_BYTES = 32 * MIB;
 const MAX_RATIO = 1000;
 

@@ -6,7 +6,7 @@ import { startTimeOf } from '../processes/process.js';
 import { hiddenSibling } from './sibling.js';
 
 const RETRY_MS = 10;
-/** Only commands take this lock. One that gives up, as behind a stalled commit, has changed nothing. */
+/** Only CLI commands take this lock. Timing out, for example behind a stalled commit, is safe: nothing has changed. */
 const LOCK_TIMEOUT_MS = 30_000;
 
 /**

@@ -32,7 +32,7 @@ function readStream(fd: number, source: string): Buffer {
   for (let size = 0; size <= MAX_INPUT_BYTES; ) {
     const length = readSync(fd, buffer, 0, MIB, null);
     if (length === 0) return Buffer.concat(chunks);
-    // A copy: a pipe fills little of the buffer at a time.
+    // Copy the chunk and reuse the buffer, because each read from a pipe fills only a small part of it.
     chunks.push(Buffer.from(buffer.subarray(0, length)));
     size += length;
   }

@@ -25,7 +25,7 @@ export async function readText(path: string): Promise<string> {
   return decodeContent(readWhole(path === STANDARD_INPUT ? 0 : path), path);
 }
 
-/** The same for a file's content. @param path for messages */
+/** Like `readText`, for content that is already in memory. @param path for error messages */
 export async function decodeContent(bytes: Uint8Array, path: string): Promise<string> {
   const format = NAMES.find((name) => FORMATS[name].magic.every((byte, index) => bytes[index] === byte));
   const decode = (content: Uint8Array) => inFile(path, () => withinLimits(decodeText(content)));

@@ -1,12 +1,12 @@
 import type { Clock } from '../time/clock.js';
 import type { AppendFile, Files } from './files.js';
 
-/** It covers one system call on a local disk, and no cluster message. */
+/** The timeout for one system call on a local disk. It does not depend on cluster messaging. */
 const DISK_TIMEOUT_MS = 10_000;
 
 /**
  * Operations that fail after a timeout. A system call cannot be cancelled, so none is started while one is overdue:
- * it could overtake that one, and would block another of the runtime's few threads.
+ * a new call could overtake the overdue call, and would block another of the runtime's few I/O threads.
  */
 class TimedOperations {
   private readonly overdue = new Set<Promise<unknown>>();

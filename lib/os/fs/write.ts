@@ -60,7 +60,7 @@ function descriptorOf(path: string): number | undefined {
   return name === 'stdout' ? 1 : name === 'stderr' ? 2 : Number(name);
 }
 
-/** The old content is put back if there is no room for the new. */
+/** Overwrites a file in place. Restores the old content if the write fails, for example on a full disk. */
 function overwrite(path: string, data: string | Uint8Array, mode: number): void {
   const fd = openUnlessPlanted(path, constants.O_RDWR);
   const write = (content: string | Uint8Array): void => {

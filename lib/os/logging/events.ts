@@ -33,7 +33,7 @@ export type ClusterEvent =
       readonly coordinator?: string | undefined;
       readonly resource: string;
       readonly action: string;
-      /** Milliseconds; 0: once. */
+      /** Milliseconds; 0 for a non-recurring action. */
       readonly interval: number;
       /** Where the agent ran: this node, or a remote node that it connects to. */
       readonly target: string;

@@ -19,7 +19,7 @@ export function rotate(file: string, maxBytes: number): void {
   });
 }
 
-/** Kept open, so that a process that runs out of descriptors can still log that. */
+/** A log file that stays open, so that a process can still log after it runs out of file descriptors. */
 export class LogFile {
   private fd: number | undefined;
   /** The cached fstat of `fd`. */
@@ -39,12 +39,13 @@ export class LogFile {
     if (Math.abs(now - this.checkedAt) < ROTATION_CHECK_MS) return this.fd;
     this.checkedAt = now;
     if (this.fd !== undefined && (await this.isInPlace(this.fd))) return this.fd;
-    // Opening is synchronous. This call fails without an effect, but only once the file system accepts writes.
+    // A synchronous open would block on a frozen file system. This rmdir of a nonexistent path waits asynchronously
+    // until the file system accepts writes, then fails harmlessly.
     await rmdir(`${this.path}.none`).catch(() => {});
     return this.reopen();
   }
 
-  /** The same for a process that is exiting; it may block. */
+  /** A synchronous variant of `descriptor` for an exiting process. It may block. */
   descriptorNow(): number | undefined {
     return this.fd ?? this.reopen();
   }
@@ -59,7 +60,10 @@ export class LogFile {
     return fresh;
   }
 
-  /** Root must not lock hacluster's daemons out of a log that was theirs before a rotation, or is in their directory. */
+  /**
+   * As root, gives the new file to hacluster if that user owned the previous file (or, at first, the directory).
+   * Otherwise the unprivileged daemons could not write to it.
+   */
   private shareWithDaemons(): void {
     try {
       const account = process.getuid?.() === 0 ? daemonAccount() : undefined;

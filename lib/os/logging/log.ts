@@ -67,10 +67,10 @@ const loggable = (text: string, lineBreak: string): string =>
 
 /** `Dec 07 09:05:03.042`, local time. */
 function stamp(time: Date): string {
-  const two = (value: number) => String(value).padStart(2, '0');
-  const clock = [time.getHours(), time.getMinutes(), time.getSeconds()].map(two).join(':');
+  const twoDigits = (value: number) => String(value).padStart(2, '0');
+  const clock = [time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':');
   const milliseconds = String(time.getMilliseconds()).padStart(3, '0');
-  return `${MONTHS[time.getMonth()]} ${two(time.getDate())} ${clock}.${milliseconds}`;
+  return `${MONTHS[time.getMonth()]} ${twoDigits(time.getDate())} ${clock}.${milliseconds}`;
 }
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

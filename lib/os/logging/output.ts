@@ -26,7 +26,7 @@ export interface OutputOptions {
 const outputs = new Set<LogOutput>();
 let queue: Promise<void> = Promise.resolve();
 
-/** Run a task on the logs' disk after all earlier ones. Its errors are dropped. */
+/** Queues a log I/O task behind all earlier tasks. Its errors are ignored. */
 export function enqueue(task: () => Promise<void>): void {
   queue = queue.then(task).catch(() => {});
 }
@@ -70,7 +70,7 @@ export class LogOutput {
     if (this.busySince !== undefined) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, EXIT_GRACE_MS);
     if (this.backlog === '') return;
     const fd = this.options.file?.descriptorNow() ?? this.options.fallback;
-    const data = this.take();
+    const data = this.drainBacklog();
     try {
       if (fd !== undefined) writeSync(fd, data);
     } catch {
@@ -84,14 +84,14 @@ export class LogOutput {
     this.busySince = now();
     try {
       const fd = (await file?.descriptor(this.busySince)) ?? fallback;
-      let data = this.take();
+      let data = this.drainBacklog();
       while (fd !== undefined && data.length > 0) data = data.subarray(await writeSome(fd, data));
     } finally {
       this.busySince = undefined;
     }
   }
 
-  private take(): Buffer {
+  private drainBacklog(): Buffer {
     const { backlog, dropped } = this;
     this.backlog = '';
     this.dropped = 0;

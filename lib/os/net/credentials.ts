@@ -28,7 +28,7 @@ export async function loadCredentials(): Promise<ReadCredentials> {
   };
 }
 
-/** The same for a descriptor. A listening socket yields its own process. */
+/** Reads the peer credentials of a descriptor. A listening socket returns the credentials of its own process. */
 export function peerOf({ getsockopt }: Libc, fd: number): Credentials | undefined {
   const value = new Uint32Array(3);
   if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, value, Uint32Array.of(value.byteLength)) !== 0) return undefined;

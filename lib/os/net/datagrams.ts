@@ -16,7 +16,7 @@ export interface Datagrams {
 /** Large enough for a burst from the whole ring. */
 const RECEIVE_BUFFER_BYTES = 4 * 1024 * 1024;
 
-/** Each stopped node can make one attempt fail. */
+/** Send attempts per datagram. Each stopped node can fail one attempt with a delayed "port unreachable" error. */
 const MAX_ATTEMPTS = 64;
 
 /** @throws the system's error: `EADDRINUSE`, `EADDRNOTAVAIL` … */
@@ -33,7 +33,7 @@ export async function openDatagrams(at: Endpoint, receive: (from: Endpoint, data
   try {
     socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
   } catch {
-    // A smaller one only costs retransmissions.
+    // A smaller buffer only causes more retransmissions.
   }
   let isClosed = false;
   const send = ({ port, address }: Endpoint, data: Buffer, attempt: number): void =>

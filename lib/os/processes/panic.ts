@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import type { Environment } from '../environment.js';
-import { copyOf, isLab } from '../lab.js';
+import { isLab, labCopyDirectory } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import type { Credentials } from '../net/credentials.js';
 import { powerOffSelf } from './lab-power.js';
@@ -66,7 +66,7 @@ function isHostItself(): boolean {
 
 /** Resets this host without a clean shutdown. It returns if sbd does the reset, or if none is possible. */
 export function panic(env: Environment, log: Log, { viaSbd = true } = {}): void {
-  const copy = copyOf(env);
+  const copy = labCopyDirectory(env);
   if (copy !== undefined) powerOffSelf(copy, env['METRONOME_NODE'] ?? '');
   // A lab node must never reset its host.
   if (env['METRONOME_DIR'] !== undefined) return;

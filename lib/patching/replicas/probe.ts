@@ -4,7 +4,7 @@ import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Setup } from '../../hosts/setup.js';
-import { isCopy } from '../../os/lab.js';
+import { isLabCopy } from '../../os/lab.js';
 import { attempt } from '../cluster.js';
 import { addressOf } from '../nodes.js';
 import { type PatchRecord, readRecord } from '../record.js';
@@ -41,7 +41,7 @@ export async function probeReplicas(
   const probe = async (service: Replicated, replica: Instance): Promise<void> => {
     if (!nodes.some((node) => node === replica.node || isPrimaryOn(service, node))) return;
     // Skip built-in queries in a lab copy: they would run the real client against the configured server.
-    if (isCopy(setup.context.env) && !commands.has(service.service)) return;
+    if (isLabCopy(setup.context.env) && !commands.has(service.service)) return;
     const program = programFor(service, replica, commands);
     const host = findNode(cluster, replica.node);
     if (!program || !host) return;

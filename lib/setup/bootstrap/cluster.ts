@@ -8,7 +8,7 @@ import { configurationText, readConfiguration } from '../../hosts/corosync/file.
 import { rejectionOf } from '../../hosts/corosync/validate.js';
 import type { Step } from '../../hosts/driver.js';
 import { lossByStopping, refuseLossInRollback, viewOf } from '../../hosts/quorum.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { startStep } from '../../hosts/steps/stack.js';
 import { isActive } from '../../os/processes/services.js';
 import { isClusterActive } from './prerequisites.js';
@@ -46,7 +46,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
       isDone: () => isClusterActive(setup),
       async run() {
         for (const directory of logDirectories(readConfiguration(env)))
-          await must(setup, undefined, ['mkdir', '-p', directory]);
+          await runOrThrow(setup, undefined, ['mkdir', '-p', directory]);
         const rejection = await rejectionOf(context, setup.runner, undefined, configurationText(env));
         if (rejection) throw rejection;
         await services.start(undefined, 'corosync');

@@ -9,7 +9,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
-import { has, must, type Setup } from '../../hosts/setup.js';
+import { hasProgram, runOrThrow, type Setup } from '../../hosts/setup.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
 import { localCib } from './cluster.js';
@@ -45,7 +45,7 @@ export function parseClusters(text: string): ReadonlyMap<string, string> {
 }
 
 async function requireBooth(setup: Setup, node: string): Promise<void> {
-  if (await has(setup, node, 'booth')) return;
+  if (await hasProgram(setup, node, 'booth')) return;
   throw new HostError('ENOENT', node, 'Booth not installed - Not configurable as a geo cluster node.');
 }
 
@@ -151,13 +151,15 @@ function filesStep(setup: Setup, nodes: readonly string[], files: BoothFiles): S
   const { runner } = setup;
   const replaced: { node: string; path: string; content: Buffer | undefined }[] = [];
   const put = (node: string, path: string, content: Buffer | undefined): Promise<unknown> =>
-    content ? runner.write(node, path, content, path === KEY ? 0o600 : 0o644) : must(setup, node, ['rm', '-f', path]);
+    content
+      ? runner.write(node, path, content, path === KEY ? 0o600 : 0o644)
+      : runOrThrow(setup, node, ['rm', '-f', path]);
   return {
     name: 'booth',
     title: `Writing the booth configuration and key on ${nodes.join(', ')}`,
     run: () =>
       everywhere(nodes, async (node) => {
-        await must(setup, node, ['mkdir', '-p', '/etc/booth']);
+        await runOrThrow(setup, node, ['mkdir', '-p', '/etc/booth']);
         for (const [path, content] of files) {
           replaced.push({ node, path, content: await runner.read(node, path) });
           await put(node, path, content);

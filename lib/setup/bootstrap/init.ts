@@ -13,10 +13,10 @@ import { runOperation, runSteps, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
-import { WHILE_GROWING, writesConfiguration } from '../../hosts/protection/effects.js';
+import { TOLERATED_DURING_BOOTSTRAP, writesConfiguration } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress, type Runner } from '../../hosts/runner.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { reportBackup } from '../../hosts/steps/join.js';
 import { shellLine } from '../../os/processes/shell-line.js';
@@ -91,7 +91,7 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const voting = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
     return [snapshotStep(setup, 'init'), ...steps, ...voting];
   };
-  const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: WHILE_GROWING };
+  const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: TOLERATED_DURING_BOOTSTRAP };
   await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });
   if (stage !== undefined) return;
   // Each join takes the lock itself.
@@ -274,7 +274,7 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
         for (const [, text] of done.stderr.matchAll(/^WARNING: (.*)$/gm)) setup.warn(`${host}: ${text}`);
         return done;
       };
-      await must({ runner: { ...runner, run } }, host, line);
+      await runOrThrow({ runner: { ...runner, run } }, host, line);
     },
   };
 }

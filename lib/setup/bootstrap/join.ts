@@ -10,11 +10,11 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesIn } from '../../hosts/members.js';
-import { WHILE_GROWING } from '../../hosts/protection/effects.js';
+import { TOLERATED_DURING_BOOTSTRAP } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
-import { mustRunTool, type Setup } from '../../hosts/setup.js';
+import { runToolOrThrow, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { joinSteps } from '../../hosts/steps/join.js';
@@ -61,7 +61,7 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
   await runOperation(setup, {
     name: 'join',
     nodes: otherMembers(setup, await configurationOn(setup, seed)),
-    tolerated: WHILE_GROWING,
+    tolerated: TOLERATED_DURING_BOOTSTRAP,
     lockTimeoutSeconds: setup.lockTimeoutSeconds,
     async plan(lock) {
       // Another node may have joined while this one waited for the lock
@@ -184,7 +184,7 @@ function quorumPolicyStep(setup: Setup): Step {
       const pairs = [...((await requireCib(setup)).child('configuration')?.child('crm_config')?.walk() ?? [])];
       return !pairs.some((pair) => pair.get('name') === 'no-quorum-policy' && pair.get('value') === 'ignore');
     },
-    run: () => mustRunTool(setup, 'crm_attribute', [...property, '--delete']),
+    run: () => runToolOrThrow(setup, 'crm_attribute', [...property, '--delete']),
   };
 }
 

@@ -3,7 +3,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { BATCH_MODE, type Host, parseAddress, type Ran, sshCommand } from '../../hosts/runner.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { isHostKeyChanged, KEY_FILES } from '../../hosts/ssh.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
 import { rootHomeUnderSudo, sudoerOf } from '../../os/sudo.js';
@@ -22,7 +22,10 @@ export const sshDirectory = ({ context: { env } }: Setup, host: Host): string =>
 function authorizeHere(setup: Setup, user: string, key: string): Promise<string> {
   const home = rootHomeUnderSudo(setup.context.env);
   const asRoot = home === undefined ? [] : ['env', `HOME=${home}`];
-  return must(setup, undefined, [...(user === 'root' ? asRoot : ['sudo', '-H', '-u', user]), ...authorizing(key)]);
+  return runOrThrow(setup, undefined, [
+    ...(user === 'root' ? asRoot : ['sudo', '-H', '-u', user]),
+    ...authorizing(key),
+  ]);
 }
 
 /** Uses the user of `[user@]host` for that host from now on. @returns the host */
@@ -106,13 +109,13 @@ async function recordLoginOn(setup: Setup, node: string, address: string): Promi
   const logins = await loginsOn(setup, node);
   const others = logins.filter((entry) => parseAddress(entry).host !== host);
   if (user === 'root' && others.length === logins.length) return;
-  await must(setup, node, [crmOnPeers(), 'options', 'set', 'core.hosts', [...others, address].join(',')]);
+  await runOrThrow(setup, node, [crmOnPeers(), 'options', 'set', 'core.hosts', [...others, address].join(',')]);
 }
 
 /** The user as whom this node logs in to a host. It never prompts: a password would not show that the key works. */
 export async function loginUser({ context }: Setup, host: string): Promise<string> {
   const runner = await context.runner({ options: BATCH_MODE, withoutSudo: true });
-  return (await must({ runner }, host, ['id', '-un'])).trim() || 'root';
+  return (await runOrThrow({ runner }, host, ['id', '-un'])).trim() || 'root';
 }
 
 /** @param ownKey undefined to look for it only if it is needed @returns the user who can log in */
@@ -141,7 +144,7 @@ async function gainAccess(
   });
   setup.setLogin(host, user);
   if (user !== 'root') {
-    await must(setup, host, ['true']);
+    await runOrThrow(setup, host, ['true']);
     // The login may have used the key of sudo's caller, which root's own sessions lack.
     const runner = await setup.context.runner({ withoutSudo: true });
     const { status, stderr } = await runner.run(host, authorizing(await key()));
@@ -161,9 +164,9 @@ async function publicKey(setup: Setup, host: Host): Promise<string> {
   const directory = sshDirectory(setup, host);
   // Hosts in FIPS mode neither generate nor accept Ed25519 keys.
   const file = `${directory}/id_rsa`;
-  await must(setup, host, ['mkdir', '-p', '-m', '700', directory]);
+  await runOrThrow(setup, host, ['mkdir', '-p', '-m', '700', directory]);
   const comment = host ?? setup.context.host;
-  await must(setup, host, ['ssh-keygen', '-q', '-t', 'rsa', '-b', '3072', '-N', '', '-C', comment, '-f', file]);
+  await runOrThrow(setup, host, ['ssh-keygen', '-q', '-t', 'rsa', '-b', '3072', '-N', '', '-C', comment, '-f', file]);
   const generated = await findKey(setup, host);
   if (generated === undefined) throw new CibError('EIO', `ssh-keygen did not write ${file}`);
   return generated;

@@ -1,6 +1,6 @@
 import { isIP, isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 
 export interface Address {
   readonly interface: string;
@@ -9,7 +9,7 @@ export interface Address {
 
 /** A host's addresses, without loopback and link-local ones. */
 export async function localAddresses(setup: Pick<Setup, 'runner'>, ipv6: boolean, host?: string): Promise<Address[]> {
-  const text = await must(setup, host, ['ip', '-o', ipv6 ? '-6' : '-4', 'addr', 'show']);
+  const text = await runOrThrow(setup, host, ['ip', '-o', ipv6 ? '-6' : '-4', 'addr', 'show']);
   return text.split('\n').flatMap((line): Address[] => {
     const [, name, address, scope] = /^\d+:\s+(\S+)\s+inet6?\s+([^/\s]+)\S*.*\bscope (\w+)/.exec(line) ?? [];
     if (name === undefined || address === undefined || scope === 'link' || scope === 'host') return [];

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isSampleConfiguration } from '../../clients/node/wipe.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
-import { has, must, type Setup } from '../../hosts/setup.js';
+import { hasProgram, runOrThrow, type Setup } from '../../hosts/setup.js';
 import { isActive } from '../../os/processes/services.js';
 import { commitWarning } from '../memory.js';
 
@@ -18,7 +18,8 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
   if (!(await succeeds('id', 'hacluster')) || !(await succeeds('getent', 'group', 'haclient')))
     problems.push('The user hacluster or the group haclient is missing: reinstall metronome');
   for (const [program, source] of Object.entries(PROGRAMS))
-    if (!(await has(setup, undefined, program))) problems.push(`The command ${program} is missing: install ${source}`);
+    if (!(await hasProgram(setup, undefined, program)))
+      problems.push(`The command ${program} is missing: install ${source}`);
   for (const [service, source] of Object.entries(SERVICES))
     if ((await setup.services.state(undefined, service)).active === 'unknown')
       problems.push(`The service ${service} is missing: install ${source}`);
@@ -40,5 +41,5 @@ export async function removeSampleCluster(setup: Setup): Promise<void> {
   if (!(await hasSampleCluster(setup))) return;
   setup.note("Replacing the sample cluster of Debian's Corosync package");
   await setup.services.stop(undefined, 'corosync');
-  await must(setup, undefined, ['rm', configurationFile(setup.context.env)]);
+  await runOrThrow(setup, undefined, ['rm', configurationFile(setup.context.env)]);
 }

@@ -10,7 +10,7 @@ import { runOperation, type Step, waitUntil } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { parseAddress } from '../../hosts/runner.js';
-import { has, must, mustRunTool, type Setup } from '../../hosts/setup.js';
+import { hasProgram, runOrThrow, runToolOrThrow, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { certificateStep } from '../../hosts/steps/certificates.js';
@@ -52,7 +52,7 @@ export async function checkDeviceClient(setup: Setup, node: string, root: Sectio
   const heuristics = sectionsAt(root, ['quorum', 'device', 'heuristics']).flatMap((section) => [...valuesIn(section)]);
   const programs = heuristics.flatMap(([name, line]) => (name.startsWith('exec_') ? programOf(line) : []));
   for (const program of [QDEVICE, ...programs.filter(isAbsolute)])
-    if (!(await has(setup, node, program))) throw new HostError('ENOENT', node, `${program} is not installed`);
+    if (!(await hasProgram(setup, node, program))) throw new HostError('ENOENT', node, `${program} is not installed`);
 }
 
 /** Whether a short loss of quorum would stop no resource. */
@@ -79,7 +79,7 @@ async function changeSteps(
   const steps = [...(await deviceSteps(setup, { ...change, isIdle: isSafe || needsMaintenance })), ...checks];
   if (!needsMaintenance) return steps;
   const setMode = (action: string): Promise<void> =>
-    mustRunTool(setup, 'crm_attribute', ['--type=crm_config', '--name=maintenance-mode', action]);
+    runToolOrThrow(setup, 'crm_attribute', ['--type=crm_config', '--name=maintenance-mode', action]);
   const enter = async (): Promise<void> => {
     await setup.runner.write(undefined, MAINTENANCE_RECORD, '');
     await setMode('--update=true');
@@ -89,7 +89,7 @@ async function changeSteps(
       (await requireCib(setup)).get('have-quorum') === '0' ? 'No quorum, so maintenance-mode stays on' : undefined,
     );
     await setMode('--delete');
-    await must(setup, undefined, ['rm', '-f', MAINTENANCE_RECORD]);
+    await runOrThrow(setup, undefined, ['rm', '-f', MAINTENANCE_RECORD]);
   };
   return [
     { name: 'maintenance', title: 'Turning maintenance mode on', run: enter, undo: leave },

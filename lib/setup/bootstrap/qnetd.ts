@@ -4,7 +4,7 @@ import { handleCertificate } from '../../clients/node/certificates.js';
 import { readSettings, settingOf, withSettings } from '../../clients/sbd/sysconfig.js';
 import type { Step } from '../../hosts/driver.js';
 import { openFirewall } from '../../hosts/firewall.js';
-import { has, type Setup } from '../../hosts/setup.js';
+import { hasProgram, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
@@ -26,7 +26,7 @@ export async function planServer(
   requested: string | undefined,
 ): Promise<{ port: string; step: Step }> {
   const { runner, services } = setup;
-  if (!(await has(setup, host, QNETD))) throw new HostError('ENOENT', host, `${QNETD} is not installed`);
+  if (!(await hasProgram(setup, host, QNETD))) throw new HostError('ENOENT', host, `${QNETD} is not installed`);
   const settings = await readSettings(runner, host, SETTINGS_FILES);
   const options = settingOf(settings, OPTIONS) ?? '';
   const configured = PORT_OPTION.exec(options)?.[1] ?? DEFAULT_PORT;

@@ -12,7 +12,7 @@ import { nodeNamed, removeNodes } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { viewsOf } from '../../hosts/quorum.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { checkResourcesStop, loadedNames, removalSteps } from '../../hosts/steps/removal.js';
 import { crmOnPeers } from '../../os/processes/subdaemon.js';
 import { checkRunning, localCib, requireCib } from './cluster.js';
@@ -117,7 +117,7 @@ async function findTargets(setup: Setup, root: Section, names: readonly string[]
 
 async function forget(setup: Setup, node: string, via: string): Promise<void> {
   const { context } = setup;
-  await must(setup, via, ['crm_node', '--force', '--remove', node]);
+  await runOrThrow(setup, via, ['crm_node', '--force', '--remove', node]);
   if (via === context.host) await deleteNode(await context.cib(), node);
 }
 
@@ -143,7 +143,7 @@ function remoteNodeSteps(setup: Setup, name: string): Step[] {
       name: 'stop',
       title: `Stopping the connection to ${name}`,
       isDone,
-      run: () => must(setup, undefined, stop),
+      run: () => runOrThrow(setup, undefined, stop),
       verify: async () => ((await connection())?.activeNodes.length ? `${name} is still connected` : undefined),
       timeoutMs: DRAIN_TIMEOUT_MS,
     },
@@ -151,7 +151,7 @@ function remoteNodeSteps(setup: Setup, name: string): Step[] {
       name: 'delete',
       title: `Removing the node ${name}`,
       isDone,
-      run: () => must(setup, undefined, [crmOnPeers(), 'configure', 'delete', name]),
+      run: () => runOrThrow(setup, undefined, [crmOnPeers(), 'configure', 'delete', name]),
     },
     { name: 'delete', run: () => forget(setup, name, context.host) },
   ];

@@ -7,7 +7,7 @@ import { SBD_FILES } from '../../clients/sbd/sysconfig.js';
 import { UNITS, type Unit } from '../../corosync/stack.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
 import type { Step } from '../../hosts/driver.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import type { ServiceState } from '../../os/processes/services.js';
 import { isClusterActive } from './prerequisites.js';
@@ -36,9 +36,9 @@ export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
     // An earlier run's snapshot is never restored: the node may have been in service since.
     isDone: () => isClusterActive(setup),
     async run() {
-      await must(setup, undefined, ['rm', '-f', archive]);
+      await runOrThrow(setup, undefined, ['rm', '-f', archive]);
       for (const unit of UNITS) before.set(unit, await services.state(undefined, unit));
-      await must(setup, undefined, ['sh', '-c', SAVE, 'snapshot', archive, ...files, `${CIB_DIRECTORY}/.`]);
+      await runOrThrow(setup, undefined, ['sh', '-c', SAVE, 'snapshot', archive, ...files, `${CIB_DIRECTORY}/.`]);
     },
     async undo() {
       if (before.size === 0) return;
@@ -46,7 +46,7 @@ export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
         if (enabled === 'disabled') await services.disable(undefined, unit);
         if (enabled === 'enabled') await services.enable(undefined, unit);
       }
-      await must(setup, undefined, ['sh', '-c', RESTORE, 'restore', archive, ...files]);
+      await runOrThrow(setup, undefined, ['sh', '-c', RESTORE, 'restore', archive, ...files]);
       if (before.get('corosync')?.active === 'active') await services.start(undefined, 'corosync');
     },
   };
@@ -55,5 +55,5 @@ export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
 export const finishStep = (setup: Setup, operation: Bootstrap): Step => ({
   name: 'finish',
   isIrreversible: true,
-  run: () => must(setup, undefined, ['rm', '-f', archiveOf(operation)]),
+  run: () => runOrThrow(setup, undefined, ['rm', '-f', archiveOf(operation)]),
 });

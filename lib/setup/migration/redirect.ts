@@ -1,5 +1,5 @@
 import type { Host, Runner } from '../../hosts/runner.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 
 /**
  * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions make the commands of the stack that
@@ -41,7 +41,7 @@ export async function redirectionWarning(runner: Runner, host: Host, directory: 
 }
 
 export const redirectCommands = (setup: Setup, node: string, from: string, to: string): Promise<string> =>
-  must(setup, node, ['sh', '-c', REDIRECT, from, to]);
+  runOrThrow(setup, node, ['sh', '-c', REDIRECT, from, to]);
 
 export const restoreCommands = (setup: Setup, node: string, directory: string): Promise<string> =>
-  must(setup, node, ['sh', '-c', RESTORE, directory]);
+  runOrThrow(setup, node, ['sh', '-c', RESTORE, directory]);

@@ -3,7 +3,7 @@
  * the executor itself puts its build's commands first in the agents' PATH.
  */
 import { dirname, join } from 'node:path';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import type { Stack } from './stack.js';
 
 const dropIn = (service: string): string => `/etc/systemd/system/${service}.service.d/stack.conf`;
@@ -24,7 +24,7 @@ export async function selectStack(setup: Setup, node: string, { directory }: Sta
     : INIT_SCRIPT_DIRECTORIES.includes(directory);
   const override = isOwn ? undefined : directory;
   await (hasSystemd ? overrideUnits : overrideInitScript)(setup, node, override);
-  if (isOwn) await must(setup, node, ['rm', '-f', PROFILE]);
+  if (isOwn) await runOrThrow(setup, node, ['rm', '-f', PROFILE]);
   else await setup.runner.write(node, PROFILE, `PATH=${directory}:$PATH\n`);
 }
 
@@ -45,12 +45,12 @@ async function overrideUnits(setup: Setup, node: string, directory: string | und
       // Debian's pcsd.service has Type=notify, which our pcsd does not support.
       await runner.write(node, dropIn(service), `[Service]\nType=simple\nExecStart=\nExecStart=${program}\n`);
     } else {
-      await must(setup, node, ['rm', '-f', dropIn(service)]);
+      await runOrThrow(setup, node, ['rm', '-f', dropIn(service)]);
       // This fails, as intended, if the administrator has other drop-ins.
       await runner.run(node, ['rmdir', dirname(dropIn(service))]);
     }
   }
-  await must(setup, node, ['systemctl', 'daemon-reload']);
+  await runOrThrow(setup, node, ['systemctl', 'daemon-reload']);
 }
 
 async function overrideInitScript({ runner }: Setup, node: string, directory: string | undefined): Promise<void> {

@@ -6,7 +6,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { Host, Ran } from '../../hosts/runner.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 
 /** An installed cluster stack: Pacemaker or metronome. Both have the same commands. */
 export interface Stack {
@@ -58,7 +58,7 @@ export class StackTools {
 
   /** @throws CibError `EIO` with the command's error output */
   must = (name: string, ...args: readonly string[]): Promise<string> =>
-    must(this.setup, undefined, this.command(name, ...args));
+    runOrThrow(this.setup, undefined, this.command(name, ...args));
 
   run = (name: string, ...args: readonly string[]): Promise<Ran> =>
     this.setup.runner.run(undefined, this.command(name, ...args));
@@ -82,7 +82,9 @@ export class StackTools {
 
   /** The `crm_feature_set` of the version that is installed on a node. */
   async featureSet(node: Host): Promise<string> {
-    return parseXml(await must(this.setup, node, this.command('cibadmin', '--empty'))).get('crm_feature_set') ?? '';
+    return (
+      parseXml(await runOrThrow(this.setup, node, this.command('cibadmin', '--empty'))).get('crm_feature_set') ?? ''
+    );
   }
 
   removeOption = (name: string): Promise<string> => this.must('crm_attribute', ...PROPERTY_ARGS, name, '--delete');
@@ -102,7 +104,7 @@ export class StackTools {
       sets.set(set.id ?? BOOTSTRAP_SET_ID, set);
     }
     const words = this.command('cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe');
-    await must(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));
+    await runOrThrow(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));
   }
 }
 

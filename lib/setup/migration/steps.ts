@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import { runSteps, type Step, waitUntil } from '../../hosts/driver.js';
 import { everywhere, ifReachable, nodeError, nodesWhere, onEach } from '../../hosts/fanout.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 import { enterStep, finishNodes, leaveSteps, type Maintenance } from '../rolling/maintenance.js';
 import { type DaemonRestart, REJOIN_TIMEOUT_MS, stillJoining } from '../rolling/restart.js';
@@ -148,5 +148,5 @@ async function lowerFeatureSet(setup: Setup, node: string, tools: StackTools): P
   const own = await tools.featureSet(node);
   if (written === undefined || !isNewerFeatureSet(written, own)) return;
   const change = tools.command('cibadmin', '--modify', '--xml-text', `<cib crm_feature_set="${own}"/>`);
-  await must(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...change]);
+  await runOrThrow(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...change]);
 }

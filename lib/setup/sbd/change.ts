@@ -9,7 +9,7 @@ import { everywhere } from '../../hosts/fanout.js';
 import { startsNodes, stopsNodes } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { type SbdChange, type SbdPlanOptions, sbdSteps } from '../../hosts/sbd/change.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { startStep, stopSteps } from '../../hosts/steps/stack.js';
@@ -50,7 +50,7 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
   let change: SbdRecord | undefined;
   const save = (basis: string): Promise<void> =>
     setup.runner.write(undefined, RECORD, `${command}\n${JSON.stringify(change)}\n${JSON.stringify(basis)}\n`, 0o600);
-  const clear = (): Promise<unknown> => must(setup, undefined, ['rm', '-f', nodeFile(setup.context.env, RECORD)]);
+  const clear = (): Promise<unknown> => runOrThrow(setup, undefined, ['rm', '-f', nodeFile(setup.context.env, RECORD)]);
   const plan = async (): Promise<Step[]> => {
     const local = await setup.hosts.readSbd(setup.context.host);
     const unfinished = await unfinishedChange(setup, command, local.text);

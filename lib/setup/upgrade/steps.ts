@@ -1,7 +1,7 @@
 /** The steps that restart one group of nodes on another build. */
 
 import type { Step } from '../../hosts/driver.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
 import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
 import { redirectCommands, restoreCommands } from '../migration/redirect.js';
@@ -38,7 +38,7 @@ async function select(setup: Setup, node: string, { target, previous }: Switch):
   else if (previous && isInstalledBeside(previous))
     await redirectCommands(setup, node, previous.commands, target.commands);
   // That release's tools refuse sockets in a directory that hacluster owns.
-  if (target.id === FIRST_RELEASE) await must(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
+  if (target.id === FIRST_RELEASE) await runOrThrow(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
 }
 
 /** @param position such as `[1/3]` */

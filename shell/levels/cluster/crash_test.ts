@@ -7,7 +7,7 @@ import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { clusterNodes } from '../../../lib/hosts/members.js';
-import { must } from '../../../lib/hosts/setup.js';
+import { runOrThrow } from '../../../lib/hosts/setup.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { mapGrammar } from '../../grammar/argument.js';
@@ -135,7 +135,7 @@ async function isolateNode(session: Session, options: Options): Promise<CommandR
   const interruption = new Interruption(withOwnInterruption);
   await interruption.during(async () => {
     try {
-      for (const argv of commands('-I')) await must({ runner }, undefined, argv);
+      for (const argv of commands('-I')) await runOrThrow({ runner }, undefined, argv);
       const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
       session.say('info', `Isolated from ${peers.map((node) => labelsOf(node)[0]).join(', ')} for ${seconds} seconds`);
       for (let elapsed = 0; elapsed < seconds; elapsed++) {

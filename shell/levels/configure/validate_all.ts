@@ -3,7 +3,7 @@ import { agentFile } from '../../../lib/agents/list.js';
 import { agentText } from '../../../lib/agents/name.js';
 import { runAgent } from '../../../lib/agents/run.js';
 import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
-import { isCopy } from '../../../lib/os/lab.js';
+import { isLabCopy } from '../../../lib/os/lab.js';
 import { definitionOn } from '../../agents/definition.js';
 import { agentParameters } from '../../agents/direct-run.js';
 import { word } from '../../grammar/argument.js';
@@ -30,7 +30,7 @@ export const VALIDATE_ALL = command({
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
     const resource = await definitionOn(session, found.element, session.host, 'validate-all');
-    if (isCopy(session.env)) return { messages: parseLogLine(`${id}: a stand-in accepts any parameters`) };
+    if (isLabCopy(session.env)) return { messages: parseLogLine(`${id}: a stand-in accepts any parameters`) };
     const agent = agentOf(resource);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;
     const file = agentFile(agent, session.env);

@@ -12,7 +12,7 @@ import { parseLeniently } from '../../../lib/corosync/document.js';
 import { deviceSyncSeconds } from '../../../lib/hosts/corosync/timing.js';
 import { nodesWhere } from '../../../lib/hosts/fanout.js';
 import { sameTimeouts } from '../../../lib/hosts/sbd/disks.js';
-import { must, type Setup } from '../../../lib/hosts/setup.js';
+import { runOrThrow, type Setup } from '../../../lib/hosts/setup.js';
 import { isActive } from '../../../lib/os/processes/services.js';
 import { DEBUG_FRACTION } from '../../../lib/protection/rules/timeouts.js';
 import { startDelay } from '../../../lib/setup/bootstrap/sbd.js';
@@ -77,7 +77,7 @@ async function renderViews(state: SbdState, views: readonly View[]): Promise<str
   const parts: string[] = [];
   if (views.includes('disk_metadata'))
     for (const device of devices)
-      parts.push((await must({ runner }, undefined, ['sbd', '-d', device, 'dump'])).trimEnd());
+      parts.push((await runOrThrow({ runner }, undefined, ['sbd', '-d', device, 'dump'])).trimEnd());
   if (views.includes('sysconfig')) {
     // With disks, the watchdog timeout comes from their header.
     const lines = effectiveLines(settings).filter(

@@ -7,7 +7,7 @@ import { parseDocument } from '../../../lib/corosync/document.js';
 import { writeCopy } from '../../../lib/lab/copy/files.js';
 import { planCopy } from '../../../lib/lab/copy/plan.js';
 import { LabLayout } from '../../../lib/lab/layout.js';
-import { copyOf } from '../../../lib/os/lab.js';
+import { labCopyDirectory } from '../../../lib/os/lab.js';
 
 function cibWith(ids: Readonly<Record<string, string>>): Element {
   const cib = emptyCib();
@@ -37,7 +37,7 @@ t.test('the engine gets the votes, and ids that it can use', async (t) => {
     ['2 a 2', '1 b 1', '9 c 1'],
   );
   t.has(read.engine.quorum, { expectedVotes: 4, waitForAll: true, autoTieBreaker: [9], twoNode: false });
-  t.equal(copyOf(layout.environment('b', {})), layout.directory);
-  t.equal(copyOf(layout.clientEnvironment({})), layout.directory);
-  t.equal(copyOf({ METRONOME_DIR: '/lab/node1' }), undefined);
+  t.equal(labCopyDirectory(layout.environment('b', {})), layout.directory);
+  t.equal(labCopyDirectory(layout.clientEnvironment({})), layout.directory);
+  t.equal(labCopyDirectory({ METRONOME_DIR: '/lab/node1' }), undefined);
 });

@@ -1,7 +1,7 @@
 import { agentFile, standards, types, unitFile } from '../../../lib/agents/list.js';
 import type { AgentName } from '../../../lib/agents/name.js';
 import type { Environment } from '../../../lib/os/environment.js';
-import { isCopy } from '../../../lib/os/lab.js';
+import { isLabCopy } from '../../../lib/os/lab.js';
 import { Fault } from '../report.js';
 import type { AgentSpec, Request } from '../request.js';
 
@@ -42,7 +42,7 @@ export const agentOf = ({ standard = '', provider, type = '' }: AgentSpec): Agen
 
 function exists(agent: AgentName, env: Environment): boolean {
   const { standard, type } = agent;
-  if (isCopy(env)) return true;
+  if (isLabCopy(env)) return true;
   if (!standards(env).includes(standard)) return false;
   if (standard === 'systemd') return unitFile(type) !== undefined;
   if (standard === 'service' && unitFile(type) !== undefined) return true;

@@ -6,7 +6,7 @@ import { removeNodes as removeSections } from '../../../lib/hosts/corosync/nodes
 import { updateVotes } from '../../../lib/hosts/corosync/voters.js';
 import { ifReachable } from '../../../lib/hosts/fanout.js';
 import { namesIn } from '../../../lib/hosts/members.js';
-import { WHILE_GROWING } from '../../../lib/hosts/protection/effects.js';
+import { TOLERATED_DURING_BOOTSTRAP } from '../../../lib/hosts/protection/effects.js';
 import { lossByStopping } from '../../../lib/hosts/quorum.js';
 import { newNodeSbdSteps } from '../../../lib/hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../../lib/hosts/steps/configuration.js';
@@ -113,32 +113,37 @@ async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: strin
 async function joinNode(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
-  await changeHosts(context, 'join', { nodes: [...members, name], tolerated: WHILE_GROWING }, async (engine) => {
-    await checkSkipped(engine, [...members, name], root);
-    await breakTies(engine, root, members);
-    const progress = await progressOf(engine, root, name);
-    // A stopped host that got this exact file from an interrupted run is in no other cluster.
-    const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
-    if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
-      await checkHosts(context, [name]);
-    const steps = await joinSteps(engine, {
-      node: name,
-      members,
-      configuration: layout(root),
-      source: accessTo(await localHost(context)),
-      placeOf: (path) => localPath(context, path),
-      sbd:
-        progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
-          ? await newNodeSbdSteps(engine, members, name, devices)
-          : [],
-      progress,
-    });
-    return [
-      ...withRaceDelays(engine, layout(root), steps),
-      ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
-      ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
-    ];
-  });
+  await changeHosts(
+    context,
+    'join',
+    { nodes: [...members, name], tolerated: TOLERATED_DURING_BOOTSTRAP },
+    async (engine) => {
+      await checkSkipped(engine, [...members, name], root);
+      await breakTies(engine, root, members);
+      const progress = await progressOf(engine, root, name);
+      // A stopped host that got this exact file from an interrupted run is in no other cluster.
+      const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
+      if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
+        await checkHosts(context, [name]);
+      const steps = await joinSteps(engine, {
+        node: name,
+        members,
+        configuration: layout(root),
+        source: accessTo(await localHost(context)),
+        placeOf: (path) => localPath(context, path),
+        sbd:
+          progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
+            ? await newNodeSbdSteps(engine, members, name, devices)
+            : [],
+        progress,
+      });
+      return [
+        ...withRaceDelays(engine, layout(root), steps),
+        ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
+        ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
+      ];
+    },
+  );
   if (context.has('start')) await waitUntilStarted(context, { nodes: [name] });
 }
 

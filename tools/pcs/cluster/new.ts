@@ -1,5 +1,5 @@
 import { addSection, parseDocument, type Section, setValue } from '../../../lib/corosync/document.js';
-import { ensured, insertNode } from '../../../lib/hosts/corosync/edit.js';
+import { ensureSections, insertNode } from '../../../lib/hosts/corosync/edit.js';
 import { updateTwoNode } from '../../../lib/hosts/corosync/voters.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairs } from '../cli/words.js';
@@ -79,7 +79,7 @@ export function parseNodes(words: readonly string[]): NewNode[] {
 /** Builds corosync.conf for a new cluster from validated options. */
 export function newConfiguration(cluster: NewCluster, uuid: boolean, logDirectory: string): Section {
   const root = parseDocument('totem {\n}\nnodelist {\n}\nquorum {\n}\nlogging {\n}\n');
-  const part = (name: string): Section => ensured(root, name)[0];
+  const part = (name: string): Section => ensureSections(root, name)[0];
   const set = (section: Section, values: Readonly<Record<string, string>>): void => {
     for (const [key, value] of Object.entries(values)) setValue(section, key, value);
   };
@@ -109,7 +109,7 @@ function addLinks(root: Section, { type, links }: NewCluster): void {
   for (const link of numbered.sort((a, b) => byCharacters(order(a), order(b)))) {
     if (link.size < 2) continue;
     setOptions(
-      [addSection(ensured(root, 'totem')[0], 'interface')],
+      [addSection(ensureSections(root, 'totem')[0], 'interface')],
       type === 'knet' ? knetLinkValues(link) : udpLinkValues(link),
     );
   }

@@ -2,7 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { settingOf, withSettings } from '../../../lib/clients/sbd/sysconfig.js';
 import { type Section, setValue, valueIn } from '../../../lib/corosync/document.js';
 import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
-import { ensured } from '../../../lib/hosts/corosync/edit.js';
+import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { Step } from '../../../lib/hosts/driver.js';
 import type { HostEngine } from '../../../lib/hosts/hosts.js';
 import { withNodeName } from '../../../lib/hosts/sbd/nodes.js';
@@ -24,7 +24,7 @@ export async function renameCluster(words: readonly string[], context: PcsContex
   const root = readCorosync(context);
   if (deviceUsesTls(root))
     context.reports.warning("The quorum device's certificate has the old name: remove the device, and add it again");
-  setOptions(ensured(root, 'totem'), new Map([['cluster_name', name]]));
+  setOptions(ensureSections(root, 'totem'), new Map([['cluster_name', name]]));
   await saveCorosync(context, root, { stopped: true });
 }
 

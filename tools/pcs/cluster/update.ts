@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Section } from '../../../lib/corosync/document.js';
-import { ensured } from '../../../lib/hosts/corosync/edit.js';
+import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
@@ -23,7 +23,7 @@ const prefixed = (options: Options, prefix: string): Options =>
   new Map([...options].map(([name, value]) => [`${prefix}${name}`, value]));
 
 export function setTransportOptions(root: Section, { transport, compression, crypto }: TransportOptions): void {
-  const totem = ensured(root, 'totem');
+  const totem = ensureSections(root, 'totem');
   setOptions(totem, transport);
   if (transportOf(root) !== 'knet') return;
   setOptions(totem, prefixed(compression, 'knet_compression_'));
@@ -83,7 +83,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
       (name) =>
         (groups.transport.get(name) ?? optionOf(root, 'totem', name) ?? '') !== (optionOf(root, 'totem', name) ?? ''),
     );
-    setOptions(ensured(root, 'totem'), totem);
+    setOptions(ensureSections(root, 'totem'), totem);
     setTransportOptions(root, groups);
     prune(root);
     return { stopped };
@@ -105,4 +105,4 @@ export async function generateUuid(words: readonly string[], context: PcsContext
 }
 
 export const setUuid = (root: Section): void =>
-  setOptions(ensured(root, 'totem'), new Map([['cluster_uuid', randomUUID().replaceAll('-', '')]]));
+  setOptions(ensureSections(root, 'totem'), new Map([['cluster_uuid', randomUUID().replaceAll('-', '')]]));

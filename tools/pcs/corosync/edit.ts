@@ -7,7 +7,7 @@ import {
   setValue,
   valuesIn,
 } from '../../../lib/corosync/document.js';
-import { deleteDevice, ensured, replaceDevice, setValues } from '../../../lib/hosts/corosync/edit.js';
+import { deleteDevice, ensureSections, replaceDevice, setValues } from '../../../lib/hosts/corosync/edit.js';
 import { updateTwoNode, updateVotes } from '../../../lib/hosts/corosync/voters.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
@@ -32,7 +32,7 @@ export function prune(parent: Section): void {
 }
 
 export function setQuorumOptions(root: Section, options: Options): void {
-  setOptions(ensured(root, 'quorum'), options);
+  setOptions(ensureSections(root, 'quorum'), options);
   updateTwoNode(root, 'minimal');
   prune(root);
 }
@@ -49,7 +49,7 @@ export const INCOMPATIBLE_WITH_DEVICE = ['auto_tie_breaker', 'last_man_standing'
 
 /** Adds a quorum device. @returns whether this requires a stopped cluster */
 export function addDevice(root: Section, model: string, options: DeviceOptions): boolean {
-  const quorums = ensured(root, 'quorum');
+  const quorums = ensureSections(root, 'quorum');
   const needsStop = quorums.some((quorum) =>
     INCOMPATIBLE_WITH_DEVICE.some((name) => Number(valuesIn(quorum).get(name) ?? 0) !== 0),
   );

@@ -94,9 +94,9 @@ export class Causes {
       if (restart) return extend(restartOf(restart), place);
       // A node that is fenced can boot before its loss is noticed.
       const request = pendingFencing(this.events, onset.node, onset.at);
-      return extend(request ? await this.fencing(request) : this.nodes.restart(onset), place);
+      return extend(request ? await this.traceFencing(request) : this.nodes.restart(onset), place);
     }
-    if (onset.kind !== 'action') return extend(await this.nodeDown(onset), place);
+    if (onset.kind !== 'action') return extend(await this.traceNodeDown(onset), place);
     if (onset.resource !== resource) return extend(await this.traceOperation(onset), place);
     if (isScheduledStop(onset)) return this.traceScheduled(onset);
     return onset.interval > 0 ? failure(onset) : this.traceProbe(onset);
@@ -136,13 +136,13 @@ export class Causes {
     return origin('failure', at, `a probe found ${resource} ${change} on ${node}`, { node, resource });
   }
 
-  private nodeDown(onset: Loss): Promise<Trace> | Trace {
+  private traceNodeDown(onset: Loss): Promise<Trace> | Trace {
     const request = pendingFencing(this.events, onset.target, onset.at);
-    if (request) return this.fencing(request);
+    if (request) return this.traceFencing(request);
     return onset.kind === 'fenced' ? fencingOf(onset) : lossOf(onset.target, onset.at);
   }
 
-  private async fencing(request: FactOf<'fencing'>): Promise<Trace> {
+  private async traceFencing(request: FactOf<'fencing'>): Promise<Trace> {
     const { client, target: node } = request;
     const transition = client.startsWith('pacemaker-controld') && this.context.transitions.on(request.node, request.at);
     if (!transition) return fencingOf(request);
@@ -194,19 +194,19 @@ export class Causes {
       case 'time':
         return timeOf(inputPair);
       case 'quorum':
-        return this.quorum(difference, inputPair);
+        return this.traceQuorum(difference, inputPair);
       case 'membership':
         return ['online', 'pending'].includes(difference.presence)
           ? this.nodes.join(difference.node, at)
           : this.traceAbsence(difference.node, at);
       case 'attribute':
-        return this.attribute(difference, inputPair);
+        return this.traceAttribute(difference, inputPair);
       case 'failure':
-        return this.failed(difference, inputPair);
+        return this.traceFailure(difference, inputPair);
       case 'cleanup':
-        return this.cleanup(difference, inputPair);
+        return this.traceCleanup(difference, inputPair);
       case 'progress':
-        return this.progress(difference, inputPair);
+        return this.traceProgress(difference, inputPair);
     }
   }
 
@@ -214,10 +214,10 @@ export class Causes {
     if (this.nodes.stopping(node, time)) return this.nodes.shutdown(node, time);
     const absence = this.nodes.absence(node, time);
     if (absence?.kind === 'left') return this.nodes.shutdown(node, absence.at);
-    return absence ? this.nodeDown(absence as Loss) : lossOf(node, time);
+    return absence ? this.traceNodeDown(absence as Loss) : lossOf(node, time);
   }
 
-  private async quorum(
+  private async traceQuorum(
     { quorate }: DifferenceOf<'quorum'>,
     { transition, previous, decision }: DecisionChange,
   ): Promise<Trace> {
@@ -239,12 +239,15 @@ export class Causes {
     return extendByFault(await this.traceAbsence(change.target, Math.max(at, change.at)), text);
   }
 
-  private async attribute({ node, name, value }: DifferenceOf<'attribute'>, inputPair: DecisionChange): Promise<Trace> {
+  private async traceAttribute(
+    { node, name, value }: DifferenceOf<'attribute'>,
+    inputPair: DecisionChange,
+  ): Promise<Trace> {
     const { at } = inputPair.transition;
     if (name === 'shutdown' && value !== undefined && value !== '0')
       return this.nodes.shutdown(node, at + CLOCK_ERROR_MS);
-    const shown = value && this.context.masked(name, value);
-    const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${shown}`}`;
+    const maskedValue = value && this.context.masked(name, value);
+    const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${maskedValue}`}`;
     if (value === undefined && this.nodes.hasStarted(node, inputPair.before.now, at))
       return extend(this.nodes.join(node, at), text);
     const fact = ofKind(this.events, 'attribute').findLast((each) => {
@@ -262,7 +265,7 @@ export class Causes {
     return origin('attribute', fact?.at ?? at, text, { node });
   }
 
-  private failed({ resource, node }: DifferenceOf<'failure'>, inputPair: DecisionChange): Promise<Trace> | Trace {
+  private traceFailure({ resource, node }: DifferenceOf<'failure'>, inputPair: DecisionChange): Promise<Trace> | Trace {
     const operation = this.earlierOperation(
       inputPair,
       (each) => each.failed && each.target === node && isNamed(each, resource),
@@ -275,7 +278,7 @@ export class Causes {
     return { ...trace, gaps: ['The logs do not have the operation that failed'] };
   }
 
-  private async cleanup(
+  private async traceCleanup(
     { resource, node, hadFailed }: DifferenceOf<'cleanup'>,
     inputPair: DecisionChange,
   ): Promise<Trace> {
@@ -287,14 +290,14 @@ export class Causes {
     const last = transitions.before(transition);
     for (const earlier of last ? [last, transitions.before(last)] : []) {
       const decision = earlier === last ? previous : await this.context.replays.decisionOf(earlier);
-      const own = ['clear_failcount', 'delete'].map((action) => ({ action, resource, node }));
-      const planned = own.find((each) => decision?.planned.has(keyOf(each)));
+      const cleanupActions = ['clear_failcount', 'delete'].map((action) => ({ action, resource, node }));
+      const planned = cleanupActions.find((each) => decision?.planned.has(keyOf(each)));
       if (earlier && planned) return extend(await this.traceDecision(planned, earlier), text);
     }
     return origin('cleanup', transition.at, text, { node, resource });
   }
 
-  private async progress(
+  private async traceProgress(
     { resource, operations }: DifferenceOf<'progress'>,
     inputPair: DecisionChange,
   ): Promise<Trace> {
@@ -331,7 +334,7 @@ export class Causes {
     });
   }
 
-  /** A failed monitor is a first cause. Any other operation has the cause of the decision to run it. */
+  /** A failed monitor is a first cause. Any other operation is traced to the decision that scheduled it. */
   private async traceOperation(operation: Operation): Promise<Trace> {
     const { resource, action, interval, failed } = operation;
     const involvesOperation = ({ onset, end }: Outage): boolean =>

@@ -11,7 +11,7 @@ type Commit = FactOf<'configuration'>;
 type Revision = readonly [number, number];
 
 const revisionOf = (cib: Element): Revision => [Number(cib.get('admin_epoch') ?? 0), Number(cib.get('epoch') ?? 0)];
-const revisionIn = ({ version }: Commit): Revision => version.split('.').slice(0, 2).map(Number) as [number, number];
+const parseRevision = ({ version }: Commit): Revision => version.split('.').slice(0, 2).map(Number) as [number, number];
 const compare = (a: Revision, b: Revision): number => a[0] - b[0] || a[1] - b[1];
 
 /** A node may log its commit after the DC has reacted to it. */
@@ -30,24 +30,28 @@ export function commitOf(
   const { transition, before, after } = inputPair;
   const [from, to] = [revisionOf(before.cib), revisionOf(after.cib)];
   const logged = ofKind(events, 'configuration').filter((commit) => {
-    const revision = revisionIn(commit);
+    const revision = parseRevision(commit);
     return compare(revision, from) > 0 && compare(revision, to) <= 0 && commit.at <= transition.at + MAX_LOG_DELAY_MS;
   });
   // The revision number of a discarded commit is reused.
-  const commits = [...new Map(logged.map((commit) => [revisionIn(commit).join('.'), commit])).values()];
+  const commits = [...new Map(logged.map((commit) => [parseRevision(commit).join('.'), commit])).values()];
   const candidates = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
   const last = candidates.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);
   const [user, client, node] = [after.cib.get('update-user'), clientOf(after.cib), after.cib.get('update-origin')];
   if (last && (last.changed || (candidates.length === 1 && isComplete))) {
     // Pacemaker logs no user, but a CIB names the author of its own revision.
-    const isOwnRevision = last.user === '' && compare(revisionIn(last), to) === 0;
-    return commitTrace(isOwnRevision ? { user, client: last.client || client, node } : last, revisionIn(last), last.at);
+    const isOwnRevision = last.user === '' && compare(parseRevision(last), to) === 0;
+    return commitTrace(
+      isOwnRevision ? { user, client: last.client || client, node } : last,
+      parseRevision(last),
+      last.at,
+    );
   }
   if (from[0] === to[0] && to[1] === from[1] + 1) return commitTrace({ user, client, node }, to, transition.at);
   const range =
     isComplete && last
-      ? candidates.map((each) => revisionIn(each).join('.')).join(', ')
+      ? candidates.map((each) => parseRevision(each).join('.')).join(', ')
       : `after ${from.join('.')}, up to ${to.join('.')}`;
   const trace = origin('commit', transition.at, `one of the commits ${range}`);
   return { ...trace, gaps: ['The logs do not show which of these commits made the change'] };

@@ -29,18 +29,18 @@ const COMPLETED = /^Completed .*origin=(?<node>[^/]+)\/(?<client>[^/]+)\/.*versi
 const CHANGE = /^(?<sign>\+\+|\+~|\+|--) +(?<path>\/cib(?:[^\s:[]|\[.*?\])*)?:? *(?<rest>.*)/;
 
 /** @param now after the last line, to complete dates that lack a year */
-export function cibChangesIn({ node, lines }: Pick<Log, 'node' | 'lines'>, now: Date): CibChanges {
+export function parseCibChanges({ node, lines }: Pick<Log, 'node' | 'lines'>, now: Date): CibChanges {
   const [commits, history] = [new Commits(node), new History()];
   let path = '';
   for (const line of lines) {
     const message = MESSAGE.exec(line)?.groups?.['message'];
     if (message === undefined) continue;
     const timeOf = (): number => Math.round(lineTime(line, now) ?? 0);
-    const { sign, path: own, rest = '' } = CHANGE.exec(message)?.groups ?? {};
-    path = own ?? path;
-    if (sign === undefined) commits.note(message, timeOf);
+    const { sign, path: linePath, rest = '' } = CHANGE.exec(message)?.groups ?? {};
+    path = linePath ?? path;
+    if (sign === undefined) commits.handleMessage(message, timeOf);
     else if (path.startsWith('/cib/configuration')) commits.change(sign === '++' ? idsIn(rest) : lastIdIn(path));
-    else if (sign === '++') history.create(own, rest, timeOf);
+    else if (sign === '++') history.create(linePath, rest, timeOf);
     else if (sign === '+' && path.includes('/lrm_rsc_op[')) history.modify(path, rest, timeOf);
   }
   return { commits: commits.found, operations: history.found };
@@ -64,11 +64,11 @@ class Commits {
     this.changed.push(...ids);
   }
 
-  note(message: string, timeOf: () => number): void {
+  handleMessage(message: string, timeOf: () => number): void {
     const next = VERSION.exec(message)?.groups?.['version'];
     if (next !== undefined) [this.version, this.changed] = [next, undefined];
     const { node = '', client = '', version } = COMPLETED.exec(message)?.groups ?? {};
-    // A node that joins gets the DC's whole CIB, which is a patch in its log but no commit.
+    // A joining node receives the DC's whole CIB. That sync is logged as a patch, but is not a commit.
     const isSync = message.includes('cib_replace') && /^(?:crmd|pacemaker-controld)$/.test(client);
     if (version !== this.version || !version.endsWith('.0') || !this.changed || isSync) return;
     this.found.push({
@@ -79,7 +79,7 @@ class Commits {
   }
 }
 
-/** A patch has only the attributes that change, so this keeps the others. */
+/** Reconstructs operation history entries across patches, since a patch lists only the changed attributes. */
 class History {
   readonly found: Operation[] = [];
   private readonly entries = new Map<string, Element>();

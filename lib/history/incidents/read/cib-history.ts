@@ -4,11 +4,11 @@ import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { Operation } from '../evidence.js';
 import { timeText } from '../incident.js';
-import { timeoutMsIn } from './timeout.js';
+import { parseTimeoutMs } from './timeout.js';
 
 const ACTIVATING: ReadonlySet<string> = new Set(['start', 'promote', 'migrate_from']);
 /** Exit codes of a probe that did not fail: OK, not running, promoted. */
-const PROBED: ReadonlySet<number> = new Set([0, 7, 8]);
+const PROBE_SUCCESS_CODES: ReadonlySet<number> = new Set([0, 7, 8]);
 
 const isFailure = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
 
@@ -37,7 +37,8 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
     numberOf('op-status'),
   ];
   const took = numberOf('exec-time');
-  // The CIB has the second in which it began. Rounding starts up and the rest down keeps a stop before its start.
+  // The CIB records times in whole seconds. Round activating actions up and all others down, so that a stop sorts
+  // before the start that follows it.
   const at = 1000 * numberOf('last-rc-change') + took + (ACTIVATING.has(action) ? 999 : 0);
   if (status < 0 || Number.isNaN(new Date(at).getTime())) return undefined;
   const [, transition, expected = '0', coordinator] = entry.get('transition-key')?.split(':') ?? [];
@@ -45,9 +46,9 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
   return {
     ...{ kind: 'action', at, time: timeText(at), node, program: 'cib', isCoarse: true },
     ...{ resource, action, interval, target: node, transition: Number(transition), coordinator },
-    took: Math.max(took, timeoutMsIn(entry.get('exit-reason') ?? '')),
+    took: Math.max(took, parseTimeoutMs(entry.get('exit-reason') ?? '')),
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,
-    failed: status !== 0 || (isProbe ? !PROBED.has(exit) : exit !== Number(expected) || isFailure(entry)),
+    failed: status !== 0 || (isProbe ? !PROBE_SUCCESS_CODES.has(exit) : exit !== Number(expected) || isFailure(entry)),
   };
 }

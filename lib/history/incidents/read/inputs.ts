@@ -15,14 +15,14 @@ const MAX_CACHED_INPUTS = 16;
 /** How many unlogged inputs of each node are searched for the last one before the logs. */
 const MAX_UNLOGGED = 30;
 
-/** Undefined if it is missing or unreadable: the analysis then reports the gap. */
+/** Returns undefined if the file is missing or unreadable. The analysis then reports the gap. */
 export async function readCib(file: string | undefined, now: number): Promise<Input | undefined> {
   if (file === undefined || !existsSync(file)) return undefined;
   try {
     const text = await readText(file);
     const { root: cib } = await upgradeConfigured(parseDocument(text));
     if (!cib.child('configuration')) return undefined;
-    // The input has whole seconds. The log's milliseconds order it among the events of that second.
+    // `execution-date` is in whole seconds. Use the log's milliseconds to order the input within that second.
     const saved = 1000 * Number(cib.get('execution-date')) || now;
     return { cib, now: Math.min(Math.max(now, saved), saved + 999), sanitized: text.includes('value="****') };
   } catch (error) {
@@ -39,7 +39,7 @@ function compareVersions(...inputs: readonly [Input, Input]): number {
 }
 
 export class ReportInputs implements SavedInputs {
-  private readonly read = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
+  private readonly cache = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
   private earlier: Promise<Input | undefined> | undefined;
 
   /** @param begin the time at which the logs begin */
@@ -50,7 +50,7 @@ export class ReportInputs implements SavedInputs {
   ) {}
 
   of(transition: Transition): Promise<Input | undefined> {
-    return this.read.get(transition, () => {
+    return this.cache.get(transition, () => {
       const file = join(this.directoryOf(transition.node), basename(transition.input));
       return readCib(this.isOverwritten(transition) ? undefined : file, transition.at);
     });

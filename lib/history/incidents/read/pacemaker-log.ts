@@ -3,7 +3,7 @@ import type { ClusterEvent, EventRecord } from '../../../os/logging/events.js';
 import { lineTime } from '../../report/logs.js';
 import { stampOf } from '../../timeline/time.js';
 import { timeText } from '../incident.js';
-import { timeoutMsIn } from './timeout.js';
+import { parseTimeoutMs } from './timeout.js';
 
 /** Parser state from earlier lines of one node's log. */
 interface Pending {
@@ -29,7 +29,7 @@ type Groups = Readonly<Record<string, string>>;
 type Rule = readonly [program: string, pattern: RegExp, read: (groups: Groups, line: Line) => ClusterEvent | undefined];
 
 const OPERATION = String.raw`(?<action>\S+) operation for (?<resource>\S+) on (?<target>[^\s:]+)`;
-/** Pacemaker 3.0.1 changed its label. */
+/** Matches a transition key. Its label in the log changed in Pacemaker 3.0.1. */
 const KEY = String.raw`transition(?:_key=| )\d+:(?<transition>\d+):\d+:(?<coordinator>[\w-]+)`;
 
 const RULES: readonly Rule[] = [
@@ -113,7 +113,7 @@ function parseResult(groups: Groups, { at, pending }: Line): ClusterEvent | unde
   if (/^(?:cancelled|pending)/i.test(result)) return undefined;
   const name = `${resource} ${action} ${target}`;
   const {
-    at: began = at - timeoutMsIn(`${outcome} ${details}`),
+    at: began = at - parseTimeoutMs(`${outcome} ${details}`),
     transition,
     coordinator,
   } = pending.operations.get(name) ?? {};
@@ -148,7 +148,7 @@ function parseTransition({ number, input = '' }: Groups, { node, pending }: Line
 const PROGRAM = /\s(?:pacemaker-(\w+)|(pacemakerd))\s*[[:]/;
 
 /**
- * @param logs a log without a node has the lines of several
+ * @param logs a log with an empty `node` combines the lines of several nodes
  * @param now after the last line, to complete dates that lack a year
  */
 export function pacemakerEvents(

@@ -14,7 +14,7 @@ import type { Log, Report } from '../../timeline/report.js';
 import { type Evidence, type Fact, type NodeHost, type Operation, ofKind, type Transition } from '../evidence.js';
 import { survivorsView } from '../membership.js';
 import { inventoryOf } from '../replay/inventory.js';
-import { cibChangesIn } from './cib-changes.js';
+import { parseCibChanges } from './cib-changes.js';
 import { recordedOperations } from './cib-history.js';
 import { erasedInstancesIn } from './erased.js';
 import { ReportInputs, readCib } from './inputs.js';
@@ -33,11 +33,11 @@ export interface ReportEvidence {
 
 export async function readEvidence(report: Report): Promise<ReportEvidence> {
   const { logged, clocks, commits, observed } = loggedFacts(report);
-  const seen = survivorsView(logged);
-  const transitions = ofKind(seen, 'transition');
-  const inputs = new ReportInputs(report, transitions, seen[0]?.at ?? 0);
+  const survivorFacts = survivorsView(logged);
+  const transitions = ofKind(survivorFacts, 'transition');
+  const inputs = new ReportInputs(report, transitions, survivorFacts[0]?.at ?? 0);
   const current = await readCib(currentCibFile(report), Date.parse(report.created) || 0);
-  const first = await inputs.initial(seen);
+  const first = await inputs.initial(survivorFacts);
   const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
   const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));
   const withLog = new Set(logged.map(({ node }) => node));
@@ -45,7 +45,9 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
   const quiet = report.logs.map(({ node }) => node);
   const nodesWithoutLog = nodes.filter((node) => !withLog.has(node) && !quiet.includes(node));
   const recent = nodesWithoutLog.length > 0 ? transitions.slice(-MAX_HISTORIES) : [];
-  const lost = new Set([...ofKind(seen, 'lost'), ...ofKind(seen, 'fenced')].map(({ target }) => target));
+  const lost = new Set(
+    [...ofKind(survivorFacts, 'lost'), ...ofKind(survivorFacts, 'fenced')].map(({ target }) => target),
+  );
   const historyOf = (input: Input | undefined): Operation[] =>
     input ? recordedOperations(input.cib, (node) => lost.has(node)) : [];
   const histories = [historyOf(first)];
@@ -55,8 +57,12 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
     const node = names.get(operation.node) ?? '';
     return nodesWithoutLog.includes(node) ? [{ ...operation, node, target: node }] : [];
   });
-  const others = unlogged([...named, ...histories.flat(), ...historyOf(current)], seen, nodesWithoutLog);
-  const facts = [...others, ...commits, ...seen].sort((a, b) => a.at - b.at);
+  const unloggedOperations = unlogged(
+    [...named, ...histories.flat(), ...historyOf(current)],
+    survivorFacts,
+    nodesWithoutLog,
+  );
+  const facts = [...unloggedOperations, ...commits, ...survivorFacts].sort((a, b) => a.at - b.at);
   const present = clusters[1] && inventoryOf(clusters[1]);
   const unobservedNodes = observed.length > 0 ? [] : nodesWithoutLog;
   const evidence = {
@@ -64,7 +70,7 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
     inputs,
     nodesWithoutLog,
     unobservedNodes,
-    detectionMs: detectionIn(report),
+    detectionMs: readDetectionMs(report),
     hosts,
     present,
     erased: await erasedInstancesIn({ facts, inputs, present }),
@@ -76,7 +82,7 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
 const endedBefore = ({ at }: Transition, operations: readonly Operation[]): Operation[] =>
   operations.map((operation) => (operation.at < at ? operation : { ...operation, at: at - 1 }));
 
-/** Event logs, and text logs for the nodes and times that have none. */
+/** Reads facts from the event logs, and from text logs for the nodes and periods that no event log covers. */
 function loggedFacts({ events, logs, collected: now }: Report) {
   const coveredFrom = (node: string): number =>
     Date.parse(events.get(node)?.[0]?.time ?? '') - 1000 || Number.POSITIVE_INFINITY;
@@ -103,12 +109,12 @@ function loggedFacts({ events, logs, collected: now }: Report) {
   return { logged, clocks, ...changesOfCib(uncovered, clocks, now) };
 }
 
-/** Every member logs each change; the earliest line counts. */
+/** Every member logs each CIB change, so the earliest timestamp is used. */
 function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: ReportEvidence['clocks'], now: Date) {
   const [commits, observed] = [new Map<string, Fact>(), [] as Operation[]];
   for (const log of logs) {
     const error = Math.round(clocks.get(log.node) ?? 0);
-    const changes = cibChangesIn(log, now);
+    const changes = parseCibChanges(log, now);
     for (const operation of changes.operations) observed.push({ ...operation, at: operation.at - error });
     for (const commit of changes.commits) {
       const [key, at] = [`${commit.node} ${commit.version}`, Date.parse(commit.time) - error];
@@ -147,7 +153,7 @@ function nodesIn(clusters: readonly Cluster[]) {
 const firstFile = ({ directory, nodes }: Report, name: string): string | undefined =>
   [...nodes.map((node) => join(directory, node, name)), join(directory, name)].find((file) => existsSync(file));
 
-/** A node that was stopped has an old CIB. */
+/** Prefers the CIB of the DC or of a running node, because a stopped node's CIB is stale. */
 function currentCibFile(report: Report): string | undefined {
   const marked = firstFile(report, 'DC') ?? firstFile(report, 'RUNNING');
   const files = ['cib.xml.live', 'cib.xml'].flatMap((name) => [
@@ -157,7 +163,7 @@ function currentCibFile(report: Report): string | undefined {
   return files.find((file) => file !== undefined && existsSync(file));
 }
 
-function detectionIn(report: Report): number | undefined {
+function readDetectionMs(report: Report): number | undefined {
   const file = firstFile(report, 'corosync.conf');
   if (file === undefined) return undefined;
   try {

@@ -4,7 +4,7 @@ const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h
  * How long an operation ran, if Pacemaker's text says that it timed out; otherwise 0. Only the first run of a
  * recurring monitor has a logged start and an execution time.
  */
-export function timeoutMsIn(text: string): number {
+export function parseTimeoutMs(text: string): number {
   const [, duration = ''] =
     /(?:timed out after |timed out.* timeout=|did not complete within )([\d.dhms]+)/i.exec(text) ?? [];
   const parts = [...duration.matchAll(/([\d.]+)(ms|[dhms])/g)];

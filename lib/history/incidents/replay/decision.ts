@@ -19,7 +19,7 @@ export interface Planned {
   readonly node: string;
 }
 
-/** A migration includes a stop and a start, and whether it is possible is not part of the decision to move. */
+/** Equivalent actions. A migration counts as a stop and a start: the decision to move is the same either way. */
 const SAME_AS: Readonly<Record<string, string>> = { migrate_to: 'stop', migrate_from: 'start', stonith: 'fence' };
 
 export const keyOf = ({ action, resource = '', node }: Planned): string =>
@@ -35,7 +35,7 @@ function keysOf({ task, resource, node, optional, intervalMs, meta }: Action): s
 /** The key of the decision that an action is required, whether or not it can run yet. */
 export const requiredKeyOf = (key: string): string => `required ${key}`;
 
-/** The keys of the actions that can run, and the required keys of all. */
+/** Returns `keyOf` for each runnable action, and `requiredKeyOf` for each required action, runnable or not. */
 export const plannedIn = ({ actions }: Cluster): Set<string> =>
   new Set(
     actions.flatMap((action) =>
@@ -74,7 +74,7 @@ export class Decision {
     return found && placementOf(found.primitive, node);
   }
 
-  /** The resources that each one is ordered directly after. */
+  /** Maps each resource to the resources that it is ordered directly after. */
   predecessors(): Map<string, string[]> {
     return new Map(
       this.cluster.resources.flatMap(primitivesIn).map((primitive) => {

@@ -19,7 +19,7 @@ const SHORT_TEXTS: Readonly<Partial<Record<Part['source'], string>>> = {
   dependent: 'colocated resources',
 };
 
-/** Follows mandatory colocations to the resource whose scores decided, and compares the nodes for that. */
+/** Follows mandatory colocations to the resource that determined the placement, and compares its node scores. */
 export function placementOf(primitive: Resource, node: string): string[] {
   const lines: string[] = [];
   const seen = new Set([primitive]);

@@ -5,7 +5,7 @@ import { parseDocument } from '../../../../cib/xml/parse.js';
 import { Analysis } from '../../../../lib/history/incidents/analysis.js';
 import type { Evidence, Fact, Inventory, ResourceState } from '../../../../lib/history/incidents/evidence.js';
 import { survivorsView } from '../../../../lib/history/incidents/membership.js';
-import { cibChangesIn } from '../../../../lib/history/incidents/read/cib-changes.js';
+import { parseCibChanges } from '../../../../lib/history/incidents/read/cib-changes.js';
 import { erasedInstancesIn } from '../../../../lib/history/incidents/read/erased.js';
 import { pacemakerEvents } from '../../../../lib/history/incidents/read/pacemaker-log.js';
 import { incidentsText, interruptionText } from '../../../../lib/history/incidents/text.js';
@@ -350,7 +350,7 @@ t.test("a new DC's transition is not taken for the earlier DC's with the same nu
 t.test("the CIB manager's log has commits, and the operations of other nodes", async (t) => {
   const history = "/cib/status/node_state[@id='3']/lrm[@id='3']/lrm_resources";
   const entry = `${history}/lrm_resource[@id='web']/lrm_rsc_op[@id='web_last_0']`;
-  const { commits, operations } = cibChangesIn(
+  const { commits, operations } = parseCibChanges(
     logOf('a', 'based', [
       'Diff: +++ 0.7.0 (null)',
       `+  /cib/configuration/resources/primitive[@id='web']/meta_attributes[@id='set']/nvpair[@id='role']:  @value=x`,

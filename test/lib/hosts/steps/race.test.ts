@@ -1,7 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
-import { fitRace } from '../../../../lib/hosts/steps/race.js';
+import { updateRaceDelays } from '../../../../lib/hosts/steps/race.js';
 
 const conf = (...names: string[]): string =>
   `quorum {\ntwo_node: ${Number(names.length === 2)}\n}\nnodelist {\n${names.map((name, at) => `node {\nname: ${name}\nnodeid: ${at + 1}\n}\n`).join('')}}\n`;
@@ -13,7 +13,7 @@ const cib = (parameter = '', property = ''): string =>
 
 function fitted(text: string, ...names: string[]): string {
   const root = parseXml(text);
-  fitRace(root, conf(...names), 0);
+  updateRaceDelays(root, conf(...names), 0);
   return serialize(root);
 }
 
@@ -44,6 +44,6 @@ t.test('the delay follows the first node, until the operator changes it', async 
 
 t.test('a node that corosync.conf lists only by address has its name in the CIB', async (t) => {
   const root = parseXml(cib().replace('<resources>', '<nodes><node id="1" uname="a"/></nodes>$&'));
-  fitRace(root, conf('10.0.0.1', '10.0.0.2').replaceAll('name:', 'ring0_addr:'), 0);
+  updateRaceDelays(root, conf('10.0.0.1', '10.0.0.2').replaceAll('name:', 'ring0_addr:'), 0);
   t.match(values(serialize(root)), 'pcmk_delay_base=a:15s');
 });
