@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { basename } from 'node:path';
 /**
- * The one executable: the name it is called by chooses the command, as in busybox.
- * `metronome NAME ARG…` does the same under any name.
+ * A multi-call executable: the invoked name selects the command, as in busybox. `metronome NAME ARG…` does the same
+ * under any name.
  */
 import { onUnstoredChange } from './lib/clients/cib/unstored.js';
 import { allowPacemaker } from './lib/clients/pacemaker/fallback.js';
@@ -56,9 +56,9 @@ async function main(): Promise<number> {
   }
   // The name of crm in metronome-tools, which installs beside crmsh.
   if (name === 'mcrm') name = 'crm';
-  const broken = args.findIndex((arg) => arg.includes(REPLACEMENT_CHARACTER));
-  if (broken >= 0) {
-    writeAll(2, `${name}: argument ${broken + 1} is not valid UTF-8\n`);
+  const invalidIndex = args.findIndex((arg) => arg.includes(REPLACEMENT_CHARACTER));
+  if (invalidIndex >= 0) {
+    writeAll(2, `${name}: argument ${invalidIndex + 1} is not valid UTF-8\n`);
     return name === 'crm' ? 2 : 64;
   }
   if (HAS_METADATA.test(name) && (INFO_ARGUMENTS.has(args[0] ?? '') || !DAEMONS.has(name))) {
@@ -84,9 +84,10 @@ async function main(): Promise<number> {
     isUnstored = true;
   });
   const status = await runCommand(name, args);
-  // An agent would fail its action over an attribute that has taken effect.
-  const isOfAgent = ATTRIBUTE_TOOLS.has(name) && process.env['OCF_RESOURCE_INSTANCE'] !== undefined;
-  return status === 0 && isUnstored && !isOfAgent ? 1 : status;
+  // Report success to agents even if the change is not on disk: the attribute has taken effect, and an error would fail
+  // the agent's action.
+  const isCalledByAgent = ATTRIBUTE_TOOLS.has(name) && process.env['OCF_RESOURCE_INSTANCE'] !== undefined;
+  return status === 0 && isUnstored && !isCalledByAgent ? 1 : status;
 }
 
 async function runCommand(name: string, args: string[]): Promise<number> {
@@ -119,7 +120,7 @@ async function runCommand(name: string, args: string[]): Promise<number> {
 }
 
 /** @returns the exit status */
-async function failed(error: unknown): Promise<number> {
+async function reportFatalError(error: unknown): Promise<number> {
   // A system error, such as a full disk under standard output, is not an internal error.
   if (error instanceof Error && 'syscall' in error) {
     const { fromFileError } = await import('./cib/result/error.js');
@@ -132,7 +133,7 @@ async function failed(error: unknown): Promise<number> {
 }
 
 void main()
-  .catch(failed)
+  .catch(reportFatalError)
   .then((code) => {
     process.exitCode = code;
   });

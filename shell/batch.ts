@@ -7,7 +7,7 @@ import { answer, type LineResult, runLine } from './run.js';
 import type { Session } from './session.js';
 
 /** Exit status if there is no such file. */
-const UNREADABLE = 2;
+const EXIT_UNREADABLE = 2;
 
 /**
  * Run the commands of a file or of standard input, continuing after errors. Edits that are still staged at the end are
@@ -24,13 +24,13 @@ export async function runScript(session: Session, file: string | undefined): Pro
     const problem = fromFileError(error, file ?? 'standard input').located;
     await runImplicit(session, `crm --file ${file}`, async () => {
       session.say('error', `cannot read ${problem}`);
-      return { ok: false, status: UNREADABLE };
+      return { ok: false, status: EXIT_UNREADABLE };
     });
-    return UNREADABLE;
+    return EXIT_UNREADABLE;
   }
   let ok = true;
   let isOnWrongCib = false;
-  const echo = session.options.regression ? echoing(session, text) : () => {};
+  const echo = session.options.regression ? createEcho(session, text) : () => {};
   for (const line of lines) {
     session.line = line.place(0).line;
     echo(line.place(line.text.length - 1).line);
@@ -93,7 +93,7 @@ export async function runStartup(session: Session, file: string): Promise<void> 
 }
 
 /** Returns a function that echoes the script up to a line number, each line once. */
-function echoing(session: Session, text: string): (until: number) => void {
+function createEcho(session: Session, text: string): (until: number) => void {
   const lines = text.replace(/\n$/, '').split('\n');
   let echoed = 0;
   return (until) => {

@@ -16,9 +16,9 @@ export async function noteEditAttempt(
 ): Promise<void> {
   if (!env['CIB_shadow'] || !level.edits) return;
   const args = words.slice(1).map(({ text }) => text);
-  if (meansToEdit(command, args)) (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
+  if (isEditAttempt(command, args)) (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
 }
 
-/** For the commands of a level that `edits`. */
-export const meansToEdit = (command: Command | undefined, args: readonly string[]): boolean =>
+/** Whether a command attempts an edit. Applies only to levels with `edits` set. */
+export const isEditAttempt = (command: Command | undefined, args: readonly string[]): boolean =>
   command?.edits?.(args) ?? (!command?.output || args.some((word) => EDITING_WORDS.has(word)));

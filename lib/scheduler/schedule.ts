@@ -17,7 +17,7 @@ import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
 import { unpackConstraints } from './constraints/constraints.js';
-import { nameChanges } from './graph/changes.js';
+import { listChanges } from './graph/changes.js';
 import { makeGraph } from './graph/graph.js';
 import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
@@ -53,7 +53,7 @@ export function decide(cluster: Cluster): Cluster {
   scheduleNodeActions(cluster);
   applyOrderings(cluster);
   awaitOperationsInFlight(cluster);
-  cluster.changes = nameChanges(cluster);
+  cluster.changes = listChanges(cluster);
   cluster.graph = makeGraph(cluster);
   recheckFencedBoots(cluster, cluster.graph);
   return cluster;

@@ -1,10 +1,10 @@
 import type { Host, Runner } from '../hosts/runner.js';
 import { OVERCOMMIT_MODE, STRICT_MODE } from '../os/overcommit.js';
 
-/** What a starting command reserves for a moment, and 1 GB each for the daemons and for other programs. */
+/** The memory that a command briefly reserves at startup, and 1 GB each for the daemons and for other programs. */
 const HEADROOM_MIB = 8 * 1024;
 
-/** @returns a warning if the host has strict overcommit and little left to commit */
+/** @returns a warning if the host has strict overcommit and little memory left to commit */
 export async function commitWarning(runner: Runner, host: Host): Promise<string | undefined> {
   const read = async (path: string) => (await runner.read(host, path))?.toString('latin1') ?? '';
   if ((await read(OVERCOMMIT_MODE)).trim() !== STRICT_MODE) return undefined;

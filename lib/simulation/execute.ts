@@ -38,7 +38,7 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
       const outcome = perform(synapse);
       if (outcome !== 'done' && isParallel && !aborted) begun = Array.from(waiting, (count) => count === 0);
       if (outcome !== 'done') aborted = true;
-      // A refused action is no progress.
+      // A refused action does not count as progress.
       if (outcome !== 'refused') fired = true;
       if (outcome === 'refused') continue;
       for (const next of dependents.get(synapse.action.id) ?? []) {
@@ -55,11 +55,11 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
 /** The indexes of the synapses that depend on an action, by its ID. */
 function dependentsOf(synapses: readonly Synapse[]): Map<number, number[]> {
   const dependents = new Map<number, number[]>();
-  synapses.forEach(({ inputs }, place) => {
+  synapses.forEach(({ inputs }, index) => {
     for (const { id } of inputs) {
       const known = dependents.get(id);
-      if (known) known.push(place);
-      else dependents.set(id, [place]);
+      if (known) known.push(index);
+      else dependents.set(id, [index]);
     }
   });
   return dependents;

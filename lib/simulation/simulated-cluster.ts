@@ -182,17 +182,18 @@ export class SimulatedCluster {
 
   /** Looks up a node's ID by name, ignoring case. A remote node's ID is its name. */
   private idOf(name: string): string | undefined {
-    const same = (text: string | undefined): boolean => text?.toLowerCase() === name.toLowerCase();
+    const matchesName = (text: string | undefined): boolean => text?.toLowerCase() === name.toLowerCase();
     const configuration = this.cib.child('configuration');
     for (const node of configuration?.child('nodes')?.elements('node') ?? []) {
-      if (same(node.get('uname'))) return node.get('type')?.toLowerCase() === 'remote' ? node.get('uname') : node.id;
+      if (matchesName(node.get('uname')))
+        return node.get('type')?.toLowerCase() === 'remote' ? node.get('uname') : node.id;
     }
     for (const primitive of configuration?.child('resources')?.elements('primitive') ?? []) {
       const agent = `${primitive.get('class')}:${primitive.get('provider')}:${primitive.get('type')}`;
-      if (agent === 'ocf:pacemaker:remote' && same(primitive.id)) return primitive.id;
+      if (agent === 'ocf:pacemaker:remote' && matchesName(primitive.id)) return primitive.id;
       for (const block of primitive.elements('meta_attributes')) {
         for (const pair of block.elements('nvpair')) {
-          if (pair.get('name') === 'remote-node' && same(pair.get('value'))) return pair.get('value');
+          if (pair.get('name') === 'remote-node' && matchesName(pair.get('value'))) return pair.get('value');
         }
       }
     }

@@ -42,7 +42,7 @@ function perform(execution: Execution, { action }: Synapse): ActionResult {
       execution.report({ kind: 'pseudo', key: graphKey(action), node: isLocated(action) ? node?.name : undefined });
       return 'done';
     case 'rsc_op':
-      return operate(execution, action);
+      return performResourceAction(execution, action);
     default:
       if (task === 'stonith') fence(execution, action);
       else {
@@ -55,15 +55,15 @@ function perform(execution: Execution, { action }: Synapse): ActionResult {
 
 function fence({ simulated, report }: Execution, { node, meta }: Action): void {
   const name = node?.name ?? '';
-  const how = meta.get('stonith_action') ?? '';
-  report({ kind: 'fence', node: name, action: how });
-  if (how.toLowerCase() === 'on') return;
+  const fenceAction = meta.get('stonith_action') ?? '';
+  report({ kind: 'fence', node: name, action: fenceAction });
+  if (fenceAction.toLowerCase() === 'on') return;
   const state = simulated.nodeState(name);
   simulated.setOnline(state, false, { origin: 'simulate_fencing_action', replace: true });
   simulated.forget(state);
 }
 
-function operate(execution: Execution, action: Action): ActionResult {
+function performResourceAction(execution: Execution, action: Action): ActionResult {
   const { cluster, simulated, report } = execution;
   const { resource, task, node, meta } = action;
   if (!resource || !node) return 'refused';

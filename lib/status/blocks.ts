@@ -11,7 +11,7 @@ import { findElements } from '../clients/cib/find.js';
 
 const STATES = '/cib/status/node_state';
 const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
-const MARKS = [
+const MARKER_PATHS = [
   `${STATES}/lrm[@${IN_FLIGHT}]`,
   `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
 ];
@@ -21,7 +21,7 @@ export interface BlockReport {
   readonly refusals: readonly RefusalNotice[];
 }
 
-const NOTHING: BlockReport = { warnings: [], refusals: [] };
+const EMPTY_REPORT: BlockReport = { warnings: [], refusals: [] };
 
 const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolean =>
   states.some((state) => isInFencedBoot(state, fencedBoots)) ||
@@ -30,24 +30,26 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
 
 const isMarked = (element: Element): boolean => element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED);
 
-/** The safeguards' current blocks. The CIB is unpacked only if its status has one of their markers. */
-export function blocksIn(cib: Element, now: number): BlockReport {
+/**
+ * Reports the actions that safeguards currently block. The CIB is unpacked only if its status has one of their markers.
+ */
+export function findBlocks(cib: Element, now: number): BlockReport {
   const states = cib.child('status')?.elements('node_state') ?? [];
-  if (!hasNotices(states) && !states.some((state) => state.some(isMarked))) return NOTHING;
+  if (!hasNotices(states) && !states.some((state) => state.some(isMarked))) return EMPTY_REPORT;
   return { warnings: blockWarnings(unpack(cib, { now, noCounts: true })), refusals: readRefusals(states) };
 }
 
-/** Like `blocksIn`, but queries the whole CIB only if there is a marker. */
+/** Like `findBlocks`, but queries the whole CIB only if there is a marker. */
 export async function queryBlocks(client: CibClient, now: number): Promise<BlockReport> {
   try {
     const [states = [], fencedBoots, ...marks] = await Promise.all(
-      [STATES, FENCED_BOOTS, ...MARKS].map((path) => findElements(client, path, true)),
+      [STATES, FENCED_BOOTS, ...MARKER_PATHS].map((path) => findElements(client, path, true)),
     );
-    if (!hasNotices(states, fencedBoots) && marks.flat().length === 0) return NOTHING;
+    if (!hasNotices(states, fencedBoots) && marks.flat().length === 0) return EMPTY_REPORT;
     const { output } = await client.call({ operation: 'query' });
-    return output ? blocksIn(output, now) : NOTHING;
+    return output ? findBlocks(output, now) : EMPTY_REPORT;
   } catch (error) {
-    if (error instanceof CibError && error.code === 'EACCES') return NOTHING;
+    if (error instanceof CibError && error.code === 'EACCES') return EMPTY_REPORT;
     throw error;
   }
 }

@@ -5,7 +5,7 @@ import { item, type Outline } from '../command/outline.js';
 import { agentText } from './primitive.js';
 import type { Show } from './view.js';
 
-/** How many resources of each agent are active where. */
+/** Counts the active resources by agent and node. */
 export function briefList(resources: readonly Resource[], show: Show): Outline[] {
   const total = new Map<string, number>();
   const active = new Map<string, Map<string, number>>();
@@ -22,15 +22,15 @@ export function briefList(resources: readonly Resource[], show: Show): Outline[]
   const entries: Outline[] = [];
   const nodes = [...active].sort(([a], [b]) => compareNames(a, b));
   for (const [agent, all] of [...total].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    const of = (count: number): string => (show.inactive ? `${count}/${all}` : String(count));
+    const countText = (count: number): string => (show.inactive ? `${count}/${all}` : String(count));
     let anywhere = false;
     for (const [node, counts] of nodes) {
       const count = counts.get(agent);
       if (count === undefined) continue;
       anywhere = true;
-      entries.push(item(`${of(count)}\t(${agent}):\tActive ${show.resourceOnly ? '' : node}`));
+      entries.push(item(`${countText(count)}\t(${agent}):\tActive ${show.resourceOnly ? '' : node}`));
     }
-    if (show.inactive && !anywhere) entries.push(item(`${of(0)}\t(${agent}):\tActive`));
+    if (show.inactive && !anywhere) entries.push(item(`${countText(0)}\t(${agent}):\tActive`));
   }
   return entries;
 }

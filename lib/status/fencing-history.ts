@@ -3,7 +3,7 @@ import { localTime } from '../../cib/time/local.js';
 import { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 
-const WORDS: Readonly<Record<string, string>> = { on: 'unfencing', off: 'turning off' };
+const ACTION_LABELS: Readonly<Record<string, string>> = { on: 'unfencing', off: 'turning off' };
 const STATES = { pending: 'pending', success: 'successful', failed: 'failed' } as const;
 
 const timeText = (milliseconds: number): string =>
@@ -12,11 +12,11 @@ const timeText = (milliseconds: number): string =>
 /** The node that later succeeded at a failed fencing action, if any. */
 export function laterSuccess(action: FencingAction, history: readonly FencingAction[]): string | undefined {
   const later = history.filter(
-    (one) =>
-      one.state === 'success' &&
-      one.target.toLowerCase() === action.target.toLowerCase() &&
-      one.action === action.action &&
-      (one.completedAt ?? 0) > (action.completedAt ?? 0),
+    (entry) =>
+      entry.state === 'success' &&
+      entry.target.toLowerCase() === action.target.toLowerCase() &&
+      entry.action === action.action &&
+      (entry.completedAt ?? 0) > (action.completedAt ?? 0),
   );
   const same = later.find(({ delegate }) => action.delegate === undefined || delegate === action.delegate);
   return later.length === 0 ? undefined : ((same ?? later[0])?.delegate ?? 'some node');
@@ -35,24 +35,24 @@ export interface FencingStyle {
  */
 export function fencingText(action: FencingAction, { full, detailed }: FencingStyle, later?: string): string {
   const { state, delegate, client, origin, completedAt, reason } = action;
-  const isOver = state !== 'pending';
-  const what = `${WORDS[action.action] ?? action.action} of ${action.target}`;
+  const isFinished = state !== 'pending';
+  const what = `${ACTION_LABELS[action.action] ?? action.action} of ${action.target}`;
   const why = state === 'failed' && reason !== undefined ? ` (${reason})` : '';
-  const since = state === 'failed' && later !== undefined ? ` (a later attempt from ${later} succeeded)` : '';
-  const time = isOver && completedAt !== undefined ? timeText(completedAt) : undefined;
+  const laterNote = state === 'failed' && later !== undefined ? ` (a later attempt from ${later} succeeded)` : '';
+  const time = isFinished && completedAt !== undefined ? timeText(completedAt) : undefined;
   if (!detailed) {
-    const by = isOver && delegate !== undefined ? ` by ${delegate}` : '';
+    const by = isFinished && delegate !== undefined ? ` by ${delegate}` : '';
     const at = time === undefined ? '' : ` at ${time}`;
-    return `${what}${by} for ${client}@${origin}${full ? '' : ' last'} ${STATES[state]}${why}${at}${since}`;
+    return `${what}${by} for ${client}@${origin}${full ? '' : ' last'} ${STATES[state]}${why}${at}${laterNote}`;
   }
   const when = full ? 'completed' : state === 'failed' ? 'last-failed' : 'last-successful';
   const details = [
-    ...(isOver && delegate !== undefined ? [`delegate=${delegate}`] : []),
+    ...(isFinished && delegate !== undefined ? [`delegate=${delegate}`] : []),
     `client=${client}`,
     `origin=${origin}`,
     ...(time === undefined ? [] : [`${when}='${time}'`]),
   ];
-  return `${what} ${STATES[state]}${why}: ${details.join(', ')}${since}`;
+  return `${what} ${STATES[state]}${why}: ${details.join(', ')}${laterNote}`;
 }
 
 export function fencingXml(action: FencingAction): Element {

@@ -44,9 +44,11 @@ export function failedFencing(view: View): FencingList | undefined {
 
 /** The pending actions and, if requested, the successful ones. */
 export function otherFencing(view: View): FencingList | undefined {
-  const whole = view.sections.has('fencing-succeeded');
-  if (!whole && !view.sections.has('fencing-pending')) return undefined;
-  const shown = shownFencing(view).filter(({ state }) => state === 'pending' || (whole && state === 'success'));
-  const title = whole ? 'Fencing History' : 'Pending Fencing Actions';
+  const includesSucceeded = view.sections.has('fencing-succeeded');
+  if (!includesSucceeded && !view.sections.has('fencing-pending')) return undefined;
+  const shown = shownFencing(view).filter(
+    ({ state }) => state === 'pending' || (includesSucceeded && state === 'success'),
+  );
+  const title = includesSucceeded ? 'Fencing History' : 'Pending Fencing Actions';
   return shown.length === 0 ? undefined : { title, lines: linesOf(shown, view) };
 }

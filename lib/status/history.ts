@@ -55,7 +55,7 @@ function isShown(resource: Resource, only: Names): boolean {
   return includes(only, printableId(resource)) || includes(only, printableId(top));
 }
 
-/** Without notifications, and probes that found nothing. */
+/** Omits notifications, and probes that found the resource stopped. */
 function shownOperations(cluster: Cluster, entry: Element): Element[] {
   const visible = [...entry.elements('lrm_rsc_op')].filter((operation) => {
     const task = operation.get('operation');

@@ -8,7 +8,9 @@ export interface NodeEntry {
   readonly id: string | undefined;
 }
 
-/** Configured nodes of some types (of all, if none or "all" is named): cluster, guest, then remote nodes. */
+/**
+ * Lists configured nodes of the given types: cluster, guest, then remote. An empty list or "all" selects every type.
+ */
 export async function listNodes(client: CibClient, types: readonly string[]): Promise<NodeEntry[]> {
   const all = types.includes('all') || types.every((type) => type === '');
   const wanted = (type: NodeEntry['type']) => all || types.includes(type);

@@ -6,7 +6,7 @@ import { parseScore } from '../../cib/number/score.js';
 
 export type Health = 'red' | 'yellow' | 'green';
 
-/** The worst of a node's health attributes, by the strategy of the cluster. */
+/** The worst of a node's health attributes, according to `node-health-strategy`. */
 export function healthOf({ options }: Cluster, node: Node): Health {
   if (options.healthStrategy === 'none') return 'green';
   const { red, yellow, green } = options.healthScores;
@@ -33,7 +33,7 @@ export function featureSetOf(node: Node): string | undefined {
   return node.attributes.get('#feature-set') ?? '<3.15.1';
 }
 
-/** Nodes of the cluster run different versions. */
+/** Whether the cluster nodes run different versions. */
 export function isMixedVersion({ nodes }: Cluster): boolean {
   return new Set(nodes.map(featureSetOf).filter((version) => version !== undefined)).size > 1;
 }

@@ -31,13 +31,13 @@ export const displayRole = (resource: Resource): Role =>
 export const stateText = (resource: Resource, pending: boolean): string =>
   (pending ? PENDING_STATE[resource.pendingAction ?? ''] : undefined) ?? roleName(displayRole(resource));
 
-/** `CLASS:PROVIDER:TYPE`, the provider only where the class has any. */
+/** `CLASS:PROVIDER:TYPE`. The provider is omitted for classes without providers. */
 export function agentText({ agent }: Primitive): string {
   const provider = agentCapabilities(agent.class).provider ? agent.provider : undefined;
   return [agent.class, provider, agent.type].filter((part) => part !== undefined).join(':');
 }
 
-/** A probe on a node (on any, if none is named) that failed because the resource cannot run there. */
+/** Finds a probe that failed because the resource cannot run on the node. Searches all nodes if none is given. */
 export function failedProbe(resource: Resource, node: string | undefined): Element | undefined {
   const id = cloneOf(resource)?.childXml.id ?? resource.id;
   return resource.cluster.failedOperations.find((operation) => {

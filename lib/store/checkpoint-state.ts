@@ -9,7 +9,7 @@ export interface CheckpointState {
   /** The CIB file with this digest is the state after this record of the journal. */
   readonly sequence: number;
   readonly digest: string;
-  /** The boot of the host that the status belongs to. */
+  /** The ID of the boot in which the status was recorded. */
   readonly boot: string;
   /** In a cluster: the current term, and the term of the last configuration change. */
   readonly term?: number;
@@ -49,7 +49,7 @@ export function encodeState({
   return Buffer.concat([Buffer.from(`${checksum(body).toString(16).padStart(8, '0')}\n`), body]);
 }
 
-/** Undefined if it is damaged. */
+/** Returns undefined if the data is corrupt. */
 export function decodeState(data: Buffer): CheckpointState | undefined {
   const body = data.subarray(9);
   if (data.toString('latin1', 0, 9) !== `${checksum(body).toString(16).padStart(8, '0')}\n`) return undefined;

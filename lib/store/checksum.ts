@@ -16,11 +16,11 @@ export function tableChecksum(data: Buffer): number {
 }
 
 function makeTable(): Uint32Array {
-  const made = new Uint32Array(256);
+  const entries = new Uint32Array(256);
   for (let i = 0; i < 256; i++) {
     let crc = i;
     for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb8_8320 : crc >>> 1;
-    made[i] = crc >>> 0;
+    entries[i] = crc >>> 0;
   }
-  return made;
+  return entries;
 }

@@ -1,15 +1,15 @@
 import type { Version } from '../../cib/operations/request.js';
 
-/** Where a cluster's configuration comes from. It travels with the CIB, and decides what happens at a merge. */
+/** The ancestry of a cluster's configuration. It is replicated with the CIB and determines how partitions merge. */
 export interface Lineage {
-  /** By node name, the sequence of the last change made there that this configuration includes. */
+  /** For each node name, the sequence number of that node's last change included in this configuration. */
   readonly lastChanges: Readonly<Record<string, number>>;
   /** Present while the latest changes are provisional (made without quorum): the epoch before the first of them. */
   readonly quorateEpoch?: number;
 }
 
 export interface HistoryRange {
-  /** At most this many entries, the newest. */
+  /** Only the newest N entries. */
   readonly last?: number;
   /** Only configuration changes, without the frequent status updates. */
   readonly configuration?: boolean;
@@ -29,11 +29,11 @@ export interface JournalEntry {
   readonly comment?: string;
   /** Name of the shadow copy that was committed. */
   readonly shadow?: string;
-  /** The objects that it renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
+  /** The objects that the change renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
   readonly renames?: string;
-  /** The node on which it was requested. */
+  /** The node on which the change was requested. */
   readonly node?: string;
-  /** The number of changes that it stands for, if more than one. Only in Pacemaker's archive, which has gaps. */
+  /** The number of changes that this entry covers, if more than one. Only in Pacemaker's archive, which has gaps. */
   readonly revisions?: number;
   readonly from: Version;
   readonly to: Version;
@@ -46,7 +46,7 @@ export interface JournalEntry {
   readonly lineage?: Lineage;
 }
 
-/** Only known options are skipped: the word after an unknown one may be its value, and a secret. */
+/** Only known options are skipped: the word after an unknown one may be a secret value. */
 const CRM_OPTIONS =
   /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug)|(?:-[cDo] ?|--(?:cib|display|opt)[ =])[\w.=-]+)(?= ))+/;
 

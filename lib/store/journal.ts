@@ -18,7 +18,7 @@ const segmentName = (after: number): string => `${PREFIX}${String(after).padStar
 
 export const isSegmentName = (name: string): boolean => /^journal-\d{16}$/.test(name);
 
-const afterOf = (name: string): number => Number(name.slice(PREFIX.length));
+const precedingSequence = (name: string): number => Number(name.slice(PREFIX.length));
 
 /** A journal segment, without the records that a later segment invalidates. */
 export interface ReadSegment extends Segment {
@@ -34,7 +34,7 @@ export async function readSegments(files: Files, directory: string, names: reado
     const data = await files.read(`${directory}/${name}`);
     const segment = decodeSegment(data);
     checkStoreFormat(segment.header?.format, `${directory}/${name}`);
-    read.push({ ...segment, name, after: afterOf(name), size: data.length });
+    read.push({ ...segment, name, after: precedingSequence(name), size: data.length });
   }
   return read.map((segment, i) => {
     const next = read.slice(i + 1).find(({ header }) => header);
@@ -58,7 +58,7 @@ export class Journal {
     private after: number,
   ) {}
 
-  /** Write records and return when they are on disk. `durable` is the sequence that already is. */
+  /** Write records and return when they are on disk. `durable` is the last sequence number already synced. */
   async append(records: readonly Unwritten[], durable: number): Promise<void> {
     if (!this.file) throw Object.assign(new Error('the journal is not open'), { code: 'EIO' });
     const data = this.encoder.encode(records, durable);
@@ -105,9 +105,9 @@ export class Journal {
     if (this.headerSize === 0) return;
     try {
       await file?.close();
-      const cut = await this.files.append(`${this.directory}/${segmentName(this.after)}`, this.size);
-      await cut.sync();
-      await cut.close();
+      const truncated = await this.files.append(`${this.directory}/${segmentName(this.after)}`, this.size);
+      await truncated.sync();
+      await truncated.close();
     } catch {
       // The next segment's header says where this one ends.
     }
@@ -133,7 +133,7 @@ export async function readHistory(
     const data = await files.read(`${directory}/${name}`).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT') throw error;
     });
-    // A checkpoint has pruned it meanwhile.
+    // A checkpoint has pruned the segment since the directory was listed.
     if (!data) break;
     const { header, changes } = decodeSegment(data);
     for (const change of [...changes].reverse()) {
@@ -155,8 +155,8 @@ function isAfter({ to }: JournalEntry, since: string): boolean {
 }
 
 /**
- * Names of segments that are needed neither to recover from `sequence` on nor as history, of which
- * about `keep` bytes are held.
+ * The segments that can be deleted. Retains everything needed to recover from `sequence`, and about `keep` bytes of
+ * history.
  */
 export function prunableSegments(
   segments: readonly { readonly name: string; readonly size: number }[],
@@ -171,7 +171,7 @@ export function prunableSegments(
     total += size;
     // Everything in a segment is older than the start of the next one.
     const newer = sorted[i - 1];
-    if (newer && afterOf(newer.name) <= sequence && total > keep) names.push(name);
+    if (newer && precedingSequence(newer.name) <= sequence && total > keep) names.push(name);
   });
   return names;
 }

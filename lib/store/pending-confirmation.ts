@@ -12,7 +12,7 @@ export interface PendingConfirmation {
   readonly deadline: number;
   /** The inverse patchset. */
   readonly inverse: string;
-  /** The CIB just after it, without status. Absent if a daemon of protocol version 1 recorded the change. */
+  /** The CIB just after the change, without status. Absent if a daemon of protocol version 1 recorded the change. */
   readonly after?: string | undefined;
   /** The author, who may confirm it. */
   readonly user: string;
@@ -23,13 +23,13 @@ export const ROLLBACK = 'rollback';
 
 /** Conflicts between a rollback and later changes, one line each. */
 export interface Overlap {
-  /** Later objects that cannot exist without it. */
+  /** Later objects that depend on the rolled-back change. */
   readonly removed: readonly string[];
-  /** Parts of it that later changes overrode. */
+  /** Parts of the rolled-back change that later changes overrode. */
   readonly kept: readonly string[];
 }
 
-/** Shadow copies recognise a rollback by this client, and by the revision as a word of the command. */
+/** The journal origin of a rollback. Shadow copies detect it by the client name and the revision in the command. */
 export function rollbackOrigin(
   { version, user }: PendingConfirmation,
   overlap?: Overlap,
@@ -61,7 +61,7 @@ export async function writePending(
 
 /**
  * The change that awaited confirmation when the daemon stopped or crashed.
- * @param sequence the end of the journal; a trial beyond it was never stored, and is deleted
+ * @param sequence the end of the journal; a pending change beyond it was never stored, and is deleted
  */
 export async function readPending(
   files: Files,
@@ -76,7 +76,8 @@ export async function readPending(
     return undefined;
   }
   if (pending.sequence > sequence) {
-    // Another change will get its sequence number. The daemon must start on an unwritable disk too.
+    // Delete the file, because the sequence number will be reused. Ignore errors so that the daemon starts on a
+    // read-only disk.
     await writePending(files, directory, undefined).catch(() => {});
     return undefined;
   }

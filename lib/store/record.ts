@@ -4,23 +4,23 @@ import { checksum } from './checksum.js';
 import type { JournalEntry } from './entry.js';
 
 /**
- * Records of the journal: `magic u32 | size u32 | crc u32 | kind u32 | sequence f64 | durable f64 |
- * payload`, little endian; the crc covers what follows it. The payload is a line of JSON (who, when,
- * from and to which version), then the patchset as XML.
+ * Records of the journal: `magic u32 | size u32 | crc u32 | kind u32 | sequence f64 | durable f64 | payload`, little
+ * endian; the crc covers what follows it. The payload is a line of JSON (author, time, old and new version), then the
+ * patchset as XML.
  */
 export const RECORD_HEADER = 32;
 
 const MAGIC = 0x314a_524d; // MRJ1
 const CRC_FROM = 12;
 
-/** `term`: in a cluster, a term begins; its payload is JSON with the number. */
+/** Record kinds. A `term` record starts a cluster term; its payload is JSON with the term number. */
 export const RECORD = { segment: 1, change: 2, term: 3 } as const;
 
 /** First record of a segment. */
 export interface SegmentHeader {
   /** Records of earlier segments are valid up to this sequence number. Later ones were discarded. */
   readonly after: number;
-  /** The boot of the host it was written in. */
+  /** The ID of the boot in which the segment was written. */
   readonly boot: string;
   /** The format of the whole directory. Every future format keeps this record, so that older builds can refuse it. */
   readonly format?: number;
@@ -59,7 +59,7 @@ export function signature({ user, client, command, node, comment, shadow, rename
 
 /**
  * The payload of a change record. `signed` is the client's `signature`, and `undo` the inverse patchset.
- * @param rank of the configuration afterwards, if the change affects it
+ * @param rank the configuration's new term and lineage, if the change affects them
  */
 export function changePayload(
   signed: string,
@@ -105,7 +105,7 @@ export interface Unwritten {
 }
 
 /** Largest buffer that is kept for the next records, in bytes. */
-const KEPT_BUFFER = 256 * 1024;
+const MAX_REUSED_BUFFER_BYTES = 256 * 1024;
 
 /** Encodes records into one reused buffer, which is safe because writes are sequential. */
 export class RecordEncoder {
@@ -118,7 +118,7 @@ export class RecordEncoder {
     let { buffer } = this;
     if (buffer.length < bound) {
       buffer = Buffer.allocUnsafeSlow(bound);
-      if (bound <= KEPT_BUFFER) this.buffer = buffer;
+      if (bound <= MAX_REUSED_BUFFER_BYTES) this.buffer = buffer;
     }
     return encodeInto(buffer, records, durable);
   }
@@ -163,14 +163,14 @@ export function decodeSegment(data: Buffer): Segment {
       at += sizeOf(record);
     }
   }
-  return { header, changes, end: at, damage: at === data.length ? undefined : assess(data, at, last) };
+  return { header, changes, end: at, damage: at === data.length ? undefined : assessDamage(data, at, last) };
 }
 
 /**
  * A crash during a write leaves a torn tail: any page of the last batch may be missing, but none of it was
  * acknowledged. Only a record written after that batch was synced proves that acknowledged changes are lost.
  */
-function assess(data: Buffer, from: number, last: number): Damage {
+function assessDamage(data: Buffer, from: number, last: number): Damage {
   const magic = Buffer.alloc(4);
   magic.writeUInt32LE(MAGIC);
   for (let at = data.indexOf(magic, from); at >= 0; at = data.indexOf(magic, at + 1)) {

@@ -82,8 +82,8 @@ export async function recover(
     return { root: emptyCib(), sequence, terms: NO_TERMS, digest: undefined, unsaved: true };
   }
   const digest = current?.intact ? current.digest : undefined;
-  const reached = await catchUp(store, candidate, segments);
-  if (!reached) {
+  const result = await catchUp(store, candidate, segments);
+  if (!result) {
     const { root } = candidate;
     if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
     section(root, 'status');
@@ -92,7 +92,7 @@ export async function recover(
     for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
-  const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = reached;
+  const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = result;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
   const unsaved = replayed > 0 || isIncomplete || digest === undefined || !candidate.state || last !== boot;
@@ -109,8 +109,8 @@ export async function peek(files: Files, directory: string): Promise<Element | u
   if (!candidate) return undefined;
   // Listed again: a running daemon may have started another segment.
   const store = await current();
-  const reached = await catchUp(store, candidate, await readSegments(files, directory, store.names));
-  return reached && reached.replayed > 0 ? reached.root : undefined;
+  const result = await catchUp(store, candidate, await readSegments(files, directory, store.names));
+  return result && result.replayed > 0 ? result.root : undefined;
 }
 
 async function reportTruncation({ files, directory, names, log }: Store, sequence: number): Promise<void> {
@@ -176,13 +176,13 @@ async function readCurrent(store: Store): Promise<Candidate | undefined> {
 async function archive({ files, directory, names }: Store): Promise<string> {
   let number = 1;
   while (names.includes(`cib.auto.${number}`)) number++;
-  const aside = `${directory}/cib.auto.${number}`;
-  await files.makeDirectory(aside);
+  const archiveDirectory = `${directory}/cib.auto.${number}`;
+  await files.makeDirectory(archiveDirectory);
   for (const name of [CIB_FILE, signatureOf(CIB_FILE)]) {
-    if (names.includes(name)) await files.rename(`${directory}/${name}`, `${aside}/${name}`);
+    if (names.includes(name)) await files.rename(`${directory}/${name}`, `${archiveDirectory}/${name}`);
   }
   await files.syncDirectory(directory);
-  return aside;
+  return archiveDirectory;
 }
 
 async function readBackup(store: Store): Promise<Candidate | undefined> {
@@ -234,13 +234,13 @@ async function readState(
   { files, directory, states, log }: Store,
   digest: string,
 ): Promise<Pick<Candidate, 'state' | 'lost'>> {
-  const own = states.filter((item) => item.digest === digest);
-  for (const { name } of own) {
+  const matching = states.filter((item) => item.digest === digest);
+  for (const { name } of matching) {
     const state = decodeState(await files.read(`${directory}/${name}`));
     if (state) return { state, lost: undefined };
     log('error', `Ignoring corrupt file ${directory}/${name}`);
   }
-  return { state: undefined, lost: own[0] };
+  return { state: undefined, lost: matching[0] };
 }
 
 /** A document that the journal has been applied to. */
@@ -264,8 +264,8 @@ async function catchUp(
   if (state) return replay(restored(root, state), state, segments, store.log);
   for (const name of segments.length > 0 ? await backups(store) : []) {
     const older = await readCandidate(store, name).catch(ignoringDamage);
-    const reached = older?.state && replayFromBackup(older.root, older.state, digest, segments, store.log);
-    if (reached) return reached;
+    const result = older?.state && replayFromBackup(older.root, older.state, digest, segments, store.log);
+    if (result) return result;
   }
   if (!lost) return undefined;
   store.log('error', 'Status section lost; recovering the configuration from the journal');
@@ -284,14 +284,14 @@ function replayFromBackup(
   segments: readonly ReadSegment[],
   log: Log,
 ): Replayed | undefined {
-  let reached: Replayed = replay(restored(older, state), state, [], log);
-  let met = false;
+  let result: Replayed = replay(restored(older, state), state, [], log);
+  let hasMatchedDigest = false;
   for (const segment of segments) {
-    const next = replay(older, { ...state, ...reached }, [segment], log);
-    reached = { ...next, replayed: reached.replayed + next.replayed };
-    met ||= digestOfFile(older) === digest;
+    const next = replay(older, { ...state, ...result }, [segment], log);
+    result = { ...next, replayed: result.replayed + next.replayed };
+    hasMatchedDigest ||= digestOfFile(older) === digest;
   }
-  return met ? reached : undefined;
+  return hasMatchedDigest ? result : undefined;
 }
 
 function ignoringDamage(error: unknown): undefined {
@@ -326,14 +326,15 @@ function replay(
   log: Log,
 ): Replayed {
   const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isIncomplete: false };
-  const cut = (at: string, problem: string): Replayed => {
+  const abortReplay = (at: string, problem: string): Replayed => {
     log('error', `Could not replay the journal from ${at}: ${problem}`);
     return { ...state, isIncomplete: true };
   };
   for (const { header, changes, name } of segments) {
     const later = changes.filter((record) => record.sequence > sequence);
     // A replica's disk may have failed for a while. Records after the gap do not apply, even if their version matches.
-    if (later.length > 0 && header && header.after > state.sequence) return cut(name, 'earlier changes are missing');
+    if (later.length > 0 && header && header.after > state.sequence)
+      return abortReplay(name, 'earlier changes are missing');
     if (later.length > 0 && header && header.boot !== state.boot) {
       dropStatus(root);
       state.boot = header.boot;
@@ -344,7 +345,7 @@ function replay(
       if (record.kind !== RECORD.change) continue;
       const entry = decodeEntry(record.payload);
       const problem = entry ? apply(root, entry, configurationOnly) : 'invalid record';
-      if (problem !== undefined) return cut(`change ${record.sequence} in ${name}`, problem);
+      if (problem !== undefined) return abortReplay(`change ${record.sequence} in ${name}`, problem);
       state.replayed++;
       state.lineage = entry?.lineage ?? state.lineage;
       if (entry) state.configurationTerm = configurationTermAfter(entry, state);
@@ -385,7 +386,7 @@ function apply(root: Element, { from, patch }: JournalEntry, configurationOnly: 
   if (at !== expected) return `the change applies to version ${expected}, but the CIB is at ${at}`;
   try {
     const diff = readPatch(patch);
-    if (configurationOnly) for (const change of [...diff.elements()]) if (isOfStatus(change)) change.remove();
+    if (configurationOnly) for (const change of [...diff.elements()]) if (isStatusChange(change)) change.remove();
     applyPatch(root, diff);
     return undefined;
   } catch (error) {
@@ -394,7 +395,7 @@ function apply(root: Element, { from, patch }: JournalEntry, configurationOnly: 
   }
 }
 
-const isOfStatus = (change: Element): boolean => /^\/cib\/status(?![^/[])/.test(change.get('path') ?? '');
+const isStatusChange = (change: Element): boolean => /^\/cib\/status(?![^/[])/.test(change.get('path') ?? '');
 
 function dropStatus(root: Element): boolean {
   const status = section(root, 'status');

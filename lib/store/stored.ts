@@ -1,4 +1,7 @@
-/** The CIB directory for tools. `cib.xml` alone lags behind the journal: by seconds, or after a crash indefinitely. */
+/**
+ * Gives tools access to the CIB directory. `cib.xml` alone lags behind the journal: by seconds, or after a crash
+ * indefinitely.
+ */
 import { readdirSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { CIB_FILE, signatureOf } from '../../cib/store/disk.js';
@@ -11,12 +14,15 @@ import { peek } from './recovery.js';
 const READ_ATTEMPTS = 5;
 
 /** Whether a file depends on `cib.xml`, and so must be deleted when that is replaced or removed. */
-export const continuesCibFile = (name: string): boolean =>
+export const dependsOnCibFile = (name: string): boolean =>
   /^(?:base-|journal-|synced-|dropped-changes$|failed-rollbacks$|unconfirmed$)/.test(name);
 
-/** After `cib.xml` was replaced: the old signature would make it look damaged, and the old journal would be replayed. */
+/**
+ * Call after replacing `cib.xml`. Otherwise the old signature would make it look damaged, and the old journal would be
+ * replayed.
+ */
 export function detachCibFile(directory: string): void {
-  for (const name of [signatureOf(CIB_FILE), ...readdirSync(directory).filter(continuesCibFile)])
+  for (const name of [signatureOf(CIB_FILE), ...readdirSync(directory).filter(dependsOnCibFile)])
     rmSync(`${directory}/${name}`, { force: true });
 }
 

@@ -17,7 +17,7 @@ export async function completeObject(element: Element, session: Session, workspa
       // The template supplies the other defaults.
       if (element.has('template')) return completeIntervals(element);
       addUnits(element);
-      if (element.name === 'primitive') await addAdvice(element, session);
+      if (element.name === 'primitive') await addAdvisedOperations(element, session);
       return addIntervals(element, session);
     case 'clone':
       return addCloneDefaults(element, session, workspace);
@@ -35,7 +35,7 @@ function addUnits(resource: Element): void {
   }
 }
 
-async function addAdvice(primitive: Element, session: Session): Promise<void> {
+async function addAdvisedOperations(primitive: Element, session: Session): Promise<void> {
   const preferences = await session.preferences();
   if (!preferences.isOn('core.has_ra_advised_op')) return;
   if (primitive.get('class') === 'stonith' && !preferences.isOn('core.has_fa_advised_op')) return;
@@ -66,7 +66,7 @@ async function metadataOf(primitive: Element, session: Session): Promise<AgentMe
 async function addCloneDefaults(clone: Element, session: Session, workspace: Workspace): Promise<void> {
   const reference = clone.child(REFERENCE)?.get('id');
   const primitive = reference === undefined ? undefined : workspace.findResource(reference)?.element;
-  // The clone is not in the CIB yet, so its references are looked up there.
+  // The clone is not in the CIB yet, so resolve its references against the workspace's CIB.
   const sets = clone.elements('meta_attributes').flatMap((set) => {
     const id = set.get('id-ref');
     return id === undefined

@@ -105,14 +105,16 @@ function pairsOf(resource: Element, set: string): [string, string][] {
   );
 }
 
-/** Any interval but 0, which agents take for a probe. */
+/** An arbitrary non-zero interval: agents treat 0 as a probe. */
 const MONITOR_INTERVAL_MS = 10_000;
 
 /** In milliseconds. @param definition from `definitionOn` */
 export const timeoutOf = (definition: Element): number =>
   parseInterval(definition.child('operations')?.child('op')?.get('timeout') ?? DEFAULT_TIMEOUT);
 
-/** The parameters of an OCF action, with the meta-attributes that agents rely on: timeout, interval, the clone's. */
+/**
+ * The parameters of an OCF action, with the meta-attributes that agents rely on: timeout, interval and clone options.
+ */
 export function agentParameters(resource: Element, action: string): Map<string, string> {
   const meta = new Map([topmost(resource), resource].flatMap((owner) => pairsOf(owner, 'meta_attributes')));
   meta.set('timeout', String(timeoutOf(resource)));

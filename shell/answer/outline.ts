@@ -9,22 +9,22 @@ function lines(name: string, shape: Shape, depth: number, expanded: Set<string>)
   const mark = shape.optional ? '?' : '';
   const about = shape.about === undefined ? '' : `  ${shape.about}`;
   const line = `${'  '.repeat(depth)}${name}${mark}: ${kindOf(shape)}${about}\n`;
-  return [line, ...below(shape, depth + 1, expanded)];
+  return [line, ...childLines(shape, depth + 1, expanded)];
 }
 
-function below(shape: Shape, depth: number, expanded: Set<string>): string[] {
+function childLines(shape: Shape, depth: number, expanded: Set<string>): string[] {
   switch (shape.kind) {
     case 'object':
       return Object.entries(shape.members).flatMap(([name, each]) => lines(name, each, depth, expanded));
     case 'list':
     case 'byName':
-      return below(shape.of, depth, expanded);
+      return childLines(shape.of, depth, expanded);
     case 'either':
       return either(shape.of, depth, expanded);
     case 'named':
       if (expanded.has(shape.name)) return [];
       expanded.add(shape.name);
-      return below(shape.of(), depth, expanded);
+      return childLines(shape.of(), depth, expanded);
     default:
       return [];
   }
@@ -32,11 +32,11 @@ function below(shape: Shape, depth: number, expanded: Set<string>): string[] {
 
 /** The members of each alternative that has any. */
 function either(shapes: readonly Shape[], depth: number, expanded: Set<string>): string[] {
-  const choices = shapes.filter((each) => below(each, depth, new Set(expanded)).length > 0);
-  if (choices.length < 2) return choices.flatMap((each) => below(each, depth, expanded));
+  const choices = shapes.filter((each) => childLines(each, depth, new Set(expanded)).length > 0);
+  if (choices.length < 2) return choices.flatMap((each) => childLines(each, depth, expanded));
   return choices.flatMap((each, at) => [
     `${'  '.repeat(depth)}${at === 0 ? 'either' : 'or'}\n`,
-    ...below(each, depth + 1, expanded),
+    ...childLines(each, depth + 1, expanded),
   ]);
 }
 

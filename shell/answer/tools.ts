@@ -82,13 +82,13 @@ export const STATUS_OUTPUT: Shape = elements({
   storage_failure: element('node reason'),
 });
 
-const PLACES = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };
+const LOCATIONS = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };
 
 /** The locations of the named resources. */
-export const PLACES_OUTPUT: Shape = elements({ nodes: PLACES });
+export const PLACES_OUTPUT: Shape = elements({ nodes: LOCATIONS });
 
-/** The same, or all resources if none was named. */
-export const RESOURCES_OUTPUT: Shape = elements({ resources: SECTIONS.resources, nodes: PLACES });
+/** The locations of the named resources, or all resources if none was named. */
+export const RESOURCES_OUTPUT: Shape = elements({ resources: SECTIONS.resources, nodes: LOCATIONS });
 
 export const OPERATIONS_OUTPUT: Shape = elements({
   operations: element('', {

@@ -82,7 +82,7 @@ export function actionsOf(script: Script, resolved: Resolved): Action[] {
   return new Expander().actions(script, new Map([...common, ...resolved.settings] as [string, never][]));
 }
 
-const MERGED: readonly string[] = ['cib', 'crm', 'install', 'service'];
+const MERGEABLE_KINDS: readonly string[] = ['cib', 'crm', 'install', 'service'];
 
 /** Expands actions. Values are kept per script, since a template refers to those of the script that defines it. */
 class Expander {
@@ -95,8 +95,8 @@ class Expander {
     const includes = new Map<string, readonly Action[]>();
     this.bind(values, script, script.steps, settings, includes);
     for (const step of script.steps) {
-      const below = settings.get(step.name ?? '');
-      const given: Settings = below instanceof Map ? below : new Map();
+      const stepSettings = settings.get(step.name ?? '');
+      const given: Settings = stepSettings instanceof Map ? stepSettings : new Map();
       if (!step.script || (!step.required && given.size === 0)) continue;
       includes.set(step.name ?? '', this.included(step.script, step, given));
       this.bind(values, script, script.steps, settings, includes);
@@ -139,11 +139,11 @@ class Expander {
         this.bind(into, script, step.steps, settings, includes);
         continue;
       }
-      const below = settings.get(step.name);
-      if (!step.required && below === undefined) continue;
+      const stepSettings = settings.get(step.name);
+      if (!step.required && stepSettings === undefined) continue;
       const values: Values = new Map();
       into.set(step.name, { values, text: this.expansionOf(script, step, includes) });
-      this.bind(values, script, step.steps, below instanceof Map ? below : new Map(), includes);
+      this.bind(values, script, step.steps, stepSettings instanceof Map ? stepSettings : new Map(), includes);
     }
   }
 
@@ -254,7 +254,7 @@ function displayText(
 /** Appends an action, merging it into the previous one if the kind and nodes match. */
 function add(actions: Action[], action: Action): void {
   const last = actions.at(-1);
-  if (!last || last.kind !== action.kind || last.nodes !== action.nodes || !MERGED.includes(action.kind)) {
+  if (!last || last.kind !== action.kind || last.nodes !== action.nodes || !MERGEABLE_KINDS.includes(action.kind)) {
     actions.push(action);
     return;
   }

@@ -70,7 +70,7 @@ export function resolve(script: Script, given: UserValues): Resolved {
   );
   for (const [name, value] of Object.entries(given)) {
     const isCommon = Object.hasOwn(COMMON, name) && !isShadowed(script, name);
-    // A command may wait for as long as the script's own timeout.
+    // A script's own `timeout` parameter also raises the command timeout.
     const extendsTimeout = name === 'timeout' && Number(value) > Number(COMMON.timeout.initial);
     if (isCommon || extendsTimeout) common[name] = value == null ? undefined : String(value);
     if (!isCommon || declares(script, name)) own[name] = value;
@@ -84,22 +84,22 @@ export function resolve(script: Script, given: UserValues): Resolved {
   return { settings, common: common as Resolved['common'] };
 }
 
-interface Holder {
+interface StepContainer {
   readonly steps: readonly Step[];
   readonly parameters?: readonly Parameter[];
 }
 
-function settingsOf(holder: Holder, given: UserValues, path: readonly string[], errors: string[]): Settings {
+function settingsOf(container: StepContainer, given: UserValues, path: readonly string[], errors: string[]): Settings {
   const settings: Settings = new Map();
   for (const [name, value] of Object.entries(given)) {
-    const direct = settingFor(holder, name, value, path, errors);
+    const direct = settingFor(container, name, value, path, errors);
     if (direct !== undefined) {
       const earlier = settings.get(name);
       settings.set(name, earlier instanceof Map && direct instanceof Map ? new Map([...earlier, ...direct]) : direct);
       continue;
     }
     // Parameters of the first step need no prefix.
-    const [first] = holder.steps;
+    const [first] = container.steps;
     const inFirst = first && settingFor(first, name, value, [...path, first.name ?? ''], errors);
     if (!first || inFirst === undefined) {
       errors.push(`Unknown parameter ${[...path, name].filter(Boolean).join(':')}`);
@@ -107,23 +107,23 @@ function settingsOf(holder: Holder, given: UserValues, path: readonly string[], 
     }
     settings.set(name, inFirst);
     if (first.name === undefined) continue;
-    const below = settings.get(first.name);
-    if (below instanceof Map) below.set(name, inFirst);
+    const stepSettings = settings.get(first.name);
+    if (stepSettings instanceof Map) stepSettings.set(name, inFirst);
     else settings.set(first.name, new Map([[name, inFirst]]));
   }
   return settings;
 }
 
 function settingFor(
-  holder: Holder,
+  container: StepContainer,
   name: string,
   value: unknown,
   path: readonly string[],
   errors: string[],
 ): Scalar | Settings | undefined {
-  const parameter = holder.parameters?.find((one) => one.name === name);
+  const parameter = container.parameters?.find((one) => one.name === name);
   if (parameter) return validateValue(parameter, value, errors);
-  const step = holder.steps.find((one) => one.name === name);
+  const step = container.steps.find((one) => one.name === name);
   if (!step) return undefined;
   if (isRecord(value)) return settingsOf(step, value, [...path, name], errors);
   errors.push(`${[...path, name].join(':')} is a step, not a parameter`);
@@ -133,18 +133,18 @@ function settingFor(
 /** Adds defaults and lists missing parameters. An optional step becomes required once it has a value. */
 function applyDefaults(
   settings: Settings,
-  holder: Holder & { readonly required?: boolean },
+  container: StepContainer & { readonly required?: boolean },
   path: readonly string[],
   needed: boolean,
   missing: string[],
 ): void {
-  const required = holder.required === undefined ? needed : needed && (holder.required || settings.size > 0);
-  for (const { name, value, required: isMandatory } of holder.parameters ?? []) {
+  const required = container.required === undefined ? needed : needed && (container.required || settings.size > 0);
+  for (const { name, value, required: isMandatory } of container.parameters ?? []) {
     if (settings.has(name)) continue;
     if (value !== undefined) settings.set(name, value);
     else if (required && isMandatory) missing.push([...path, name].join(':'));
   }
-  for (const step of holder.steps) {
+  for (const step of container.steps) {
     const known = step.name === undefined ? undefined : settings.get(step.name);
     if (!step.required && known === undefined) continue;
     const isUsed = step.required || (known instanceof Map && known.size > 0);
@@ -152,8 +152,8 @@ function applyDefaults(
       applyDefaults(settings, step, path, isUsed && required, missing);
       continue;
     }
-    const below: Settings = known instanceof Map ? known : new Map();
-    settings.set(step.name, below);
-    applyDefaults(below, step, [...path, step.name], isUsed && required, missing);
+    const stepSettings: Settings = known instanceof Map ? known : new Map();
+    settings.set(step.name, stepSettings);
+    applyDefaults(stepSettings, step, [...path, step.name], isUsed && required, missing);
   }
 }

@@ -51,7 +51,7 @@ function upgradedParameter(old: Source): Source {
 const renamed = (record: Source, names: Readonly<Record<string, string>>): Source =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [names[key] ?? key, value]));
 
-/** A list of records; anything else counts as none. */
+/** The records in an array; empty for any other value. */
 export const records = (value: unknown): Source[] => (Array.isArray(value) ? value.filter(isRecord) : []);
 
 /** Interprets a YAML value as a boolean. */

@@ -67,13 +67,13 @@ export async function offerAfter(
 
 /** The commands of a level, or of the sublevel that the words name. */
 async function namesBelow(level: Level, words: readonly Word[], partial: string): Promise<Candidate[]> {
-  let place = level;
+  let current = level;
   for (const { text } of words) {
-    const entry = entryOf(place, text);
+    const entry = entryOf(current, text);
     if (!entry || !isLevel(entry)) return [];
-    place = await entry.load();
+    current = await entry.load();
   }
-  return namesAt(place, partial);
+  return namesAt(current, partial);
 }
 
 /** Command names, except hidden ones. Aliases are offered only if no name matches. */
@@ -136,7 +136,7 @@ async function argumentsAfter(
   const expectations = [...new Set(reader.expected)];
   const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(noCandidates) ?? []));
   const all = [...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []), ...found.flat()];
-  // `--all` stands for every node, once.
+  // After `--all`, offer neither node names nor a second `--all`.
   const candidates = words.some(({ text }) => text === '--all')
     ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')
     : all;

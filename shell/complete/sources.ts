@@ -86,7 +86,7 @@ const plain = (texts: readonly string[]): Candidate[] => texts.map((text) => ({ 
 
 const isInside = (element: ConfiguredObject['element']): boolean => CONTAINERS.has(element.parent?.name ?? '');
 
-/** Both names, where an option has an older one that configurations still use. */
+/** Candidates for an option's name and its legacy alias, if any. */
 const namesOf = ({ name, alias, short, long, advanced, deprecated, default: initial }: Option): Candidate[] =>
   [name, ...(alias === undefined ? [] : [alias])].map((text) => ({
     text,

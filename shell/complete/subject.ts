@@ -61,7 +61,7 @@ export async function subjectOf(
   const agent = agentOf(session, workspace, words);
   if (!agent) return undefined;
   try {
-    return new Subject(await readAgent(agent, session.env), agent.standard === 'stonith', operationIn(words));
+    return new Subject(await readAgent(agent, session.env), agent.standard === 'stonith', currentOperation(words));
   } catch (error) {
     if (error instanceof CibError) return undefined;
     throw error;
@@ -73,22 +73,22 @@ function agentOf(session: Session, workspace: Workspace | undefined, words: read
   if (command === 'validate') return id === undefined ? undefined : resolveAgent(id, session.env);
   if (command === 'primitive' || command === 'rsc_template') {
     if (agent === undefined) return undefined;
-    return agent.startsWith('@') ? agentIn(workspace, agent.slice(1)) : resolveAgent(agent, session.env);
+    return agent.startsWith('@') ? configuredAgent(workspace, agent.slice(1)) : resolveAgent(agent, session.env);
   }
   // Commands on a resource that is configured: its id comes first.
-  return id === undefined ? undefined : agentIn(workspace, id);
+  return id === undefined ? undefined : configuredAgent(workspace, id);
 }
 
-function agentIn(workspace: Workspace | undefined, id: string): AgentName | undefined {
+function configuredAgent(workspace: Workspace | undefined, id: string): AgentName | undefined {
   const element: Element | undefined = workspace?.findResource(id)?.element;
   if (!element || !['primitive', 'template'].includes(element.name)) return undefined;
   const template = element.get('template');
-  if (template !== undefined) return agentIn(workspace, template);
+  if (template !== undefined) return configuredAgent(workspace, template);
   return agentName(element.get('class') ?? '', element.get('provider'), element.get('type') ?? '');
 }
 
 /** The operation named by the last `op`, unless an attribute list has started since. */
-function operationIn(words: readonly Word[]): string | undefined {
+function currentOperation(words: readonly Word[]): string | undefined {
   const texts = words.map(({ text }) => text);
   const at = texts.lastIndexOf('op');
   if (at < 0) return undefined;

@@ -22,7 +22,7 @@ export interface SavedFile {
   readonly base: Element;
   /** That configuration with the file's edits as they were last staged. They may have been committed since. */
   readonly staged?: Element | undefined;
-  /** The session that staged them went on to commit, although it may have reverted some of them first. */
+  /** The session that staged them committed afterwards, although it may have reverted some of them first. */
   readonly hasCommitted?: boolean | undefined;
   /** The digest of the saved text; absent once an edited version has been loaded. */
   readonly digest?: string | undefined;
@@ -87,12 +87,12 @@ export async function findSaved(
 ): Promise<{ readonly saved: SavedFile; readonly isRecent: boolean } | undefined> {
   const [key, workspace] = [await keyOf(session, file), await session.workspace()];
   if (key === undefined) return undefined;
-  const own = recent.get(workspace)?.get(key);
-  const saved = readRecord(stateFile('saved', key, session.env)) ?? own;
+  const cached = recent.get(workspace)?.get(key);
+  const saved = readRecord(stateFile('saved', key, session.env)) ?? cached;
   if (!saved || session.now().getTime() - saved.time > EXPIRY_MS) return undefined;
   // The cluster was set up again, or the CIB file replaced.
   if (Number(saved.base.get('epoch')) > Number(workspace.base.get('epoch'))) return undefined;
-  return { saved, isRecent: own !== undefined };
+  return { saved, isRecent: cached !== undefined };
 }
 
 function readRecord(record: string | undefined): SavedFile | undefined {

@@ -1,5 +1,5 @@
 /** Routes a line typed at the prompt to the level that has its command. */
-import { meansToEdit } from '../edit-attempt.js';
+import { isEditAttempt } from '../edit-attempt.js';
 import { scanWords } from '../grammar/words.js';
 import { throwIfInterrupted } from '../interruption.js';
 import { isLevel, type Level } from '../level.js';
@@ -54,7 +54,7 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   }
   if (command && omitted.length > 0 && !isReadOnly(target)) {
     // A stray word must not act on the cluster, nor a statement be committed because `configure` was forgotten.
-    const isStatement = omitted[0] === 'configure' && meansToEdit(command, argumentsIn(target));
+    const isStatement = omitted[0] === 'configure' && isEditAttempt(command, argumentsIn(target));
     if (isStatement || words.length === 1) return here;
   }
   const about = {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { parseLeniently, valuesAt } from '../../corosync/document.js';
 import { UNITS } from '../../corosync/stack.js';
-import { continuesCibFile } from '../../store/stored.js';
+import { dependsOnCibFile } from '../../store/stored.js';
 import { makePrivateDirectory, type NodeAccess, NODE_PATHS as PATHS } from './access.js';
 
 /** Debian's Corosync package configures a one-node cluster on loopback. */
@@ -14,7 +14,7 @@ const listPaths = async (node: NodeAccess, directory: string, isWanted = (_name:
   (await node.list(directory)).filter(isWanted).map((name) => join(directory, name));
 
 const listCibFiles = (node: NodeAccess): Promise<string[]> =>
-  listPaths(node, PATHS.state, (name) => /^cib[-.]/.test(name) || continuesCibFile(name));
+  listPaths(node, PATHS.state, (name) => /^cib[-.]/.test(name) || dependsOnCibFile(name));
 
 async function copyInto(node: NodeAccess, directory: string, paths: readonly string[]): Promise<void> {
   for (const path of paths) {

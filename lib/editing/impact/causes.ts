@@ -58,7 +58,7 @@ export class Causes {
     const replays = Math.min(MAX_REPLAYS, Math.max(MIN_REPLAYS, REPLAY_BUDGET / cluster.resourcesById.size));
     const input = { cib: cibs.after, now: cluster.run.now };
     const search = new CauseSearch(input, configurationDifferences(cibs.before, cibs.after), decisionsOf, replays);
-    if (earlier) search.knowWithoutAll(decisionsOf(earlier));
+    if (earlier) search.cacheBaseline(decisionsOf(earlier));
     return search;
   }
 

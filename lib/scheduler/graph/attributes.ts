@@ -36,8 +36,8 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
   }
   for (const [name, value] of action.notifyMeta) addMeta(name, value);
   for (const [name, value] of meta) addMeta(name, value);
-  for (let up: Resource | undefined = resource; up; up = up.parent) {
-    kindOf(up).addMeta(up, (name, value) => found.set(name, value));
+  for (let ancestor: Resource | undefined = resource; ancestor; ancestor = ancestor.parent) {
+    kindOf(ancestor).addMeta(ancestor, (name, value) => found.set(name, value));
   }
   if (resource) addHost(action, resource, addMeta);
   return found;
@@ -77,8 +77,8 @@ export function containerHost(resource: Resource): string | undefined {
   return (container.assigned ?? whereActive(container).node)?.name;
 }
 
-const DOWN = new Set(['stop', 'stopped', 'demote', 'demoted']);
-const UP = new Set(['start', 'running', 'monitor', 'promote', 'promoted']);
+const STOPPING_TASKS = new Set(['stop', 'stopped', 'demote', 'demoted']);
+const STARTING_TASKS = new Set(['start', 'running', 'monitor', 'promote', 'promoted']);
 
 /** For an action on a guest node: the node that hosts the guest at that time. */
 function addHost(
@@ -91,8 +91,8 @@ function addHost(
   const notification = task === 'notify' || task === 'notified';
   const operation = notification ? (meta.get('notify_operation') ?? '') : task;
   let host: Node | undefined;
-  if (DOWN.has(operation)) host = whereActive(container).node;
-  else if (UP.has(operation)) host = container.assigned;
+  if (STOPPING_TASKS.has(operation)) host = whereActive(container).node;
+  else if (STARTING_TASKS.has(operation)) host = container.assigned;
   if (!host) return;
   addMeta('container-attribute-target', resource.meta.get('container-attribute-target'));
   addMeta('physical-host', host.name);

@@ -13,7 +13,7 @@ import { kindOf } from '../kinds/kind.js';
  * Lists the transition's changes: nodes, then resources, in the order of `pcmk__output_actions`.
  * As in Pacemaker, this assigns nodes to actions that have none, so it must run once, before `makeGraph`.
  */
-export function nameChanges(cluster: Cluster): TransitionChange[] {
+export function listChanges(cluster: Cluster): TransitionChange[] {
   const changes: TransitionChange[] = [];
   for (let i = cluster.actions.length - 1; i >= 0; i--) {
     const change = nodeChange(cluster.actions[i] as Action);
@@ -54,28 +54,28 @@ function resourceChanges(resource: Resource): ResourceChange[] {
   }
   if (!resource.managed || (!current && (!next || resource.removed))) return [];
   const situation = situationOf(resource, current, next);
-  return resource.role === resource.nextRole ? sameRole(situation) : otherRole(situation);
+  return resource.role === resource.nextRole ? changesInSameRole(situation) : changesToNewRole(situation);
 }
 
 function situationOf(resource: Resource, current: Node | undefined, next: Node | undefined): Situation {
-  const start = first(resource, 'start', next);
-  let stop = first(resource, 'stop', start?.runnable ? current : undefined);
+  const start = firstAction(resource, 'start', next);
+  let stop = firstAction(resource, 'stop', start?.runnable ? current : undefined);
   // It keeps running on the expected node, and stops on the others.
-  if (!stop && resource.stopUnexpected) stop = first(resource, 'stop', undefined);
+  if (!stop && resource.stopUnexpected) stop = firstAction(resource, 'stop', undefined);
   const moving = current !== undefined && next !== undefined && current !== next;
-  const promote = first(resource, 'promote', next);
-  const demote = first(resource, 'demote', next);
+  const promote = firstAction(resource, 'promote', next);
+  const demote = firstAction(resource, 'demote', next);
   return { resource, current, next, moving, start, stop, promote, demote };
 }
 
-const first = (resource: Resource, task: string, node: Node | undefined): Action | undefined =>
+const firstAction = (resource: Resource, task: string, node: Node | undefined): Action | undefined =>
   findActions(resource, task, node)[0];
 
 /**
  * @param action determines whether the change is blocked
  * @param source supplies the reason
  */
-function item(
+function makeChange(
   change: Verb,
   { resource }: Situation,
   origin: Node | undefined,
@@ -100,39 +100,47 @@ function item(
   ];
 }
 
-function sameRole(situation: Situation): ResourceChange[] {
+function changesInSameRole(situation: Situation): ResourceChange[] {
   const { resource, current, next, moving, start, stop, promote, demote } = situation;
   if (!next) return [];
-  const migration = first(resource, 'migrate_from', next);
-  if (migration?.runnable && current) return item('Migrate', situation, current, next, start);
-  if (resource.reload) return item('Reload', situation, current, next, start);
+  const migration = firstAction(resource, 'migrate_from', next);
+  if (migration?.runnable && current) return makeChange('Migrate', situation, current, next, start);
+  if (resource.reload) return makeChange('Reload', situation, current, next, start);
   if (!start || start.optional) {
-    const again = demote && promote && !demote.optional && !promote.optional;
-    return again ? item('Re-promote', situation, current, next, promote, demote) : [];
+    const isRepromoted = demote && promote && !demote.optional && !promote.optional;
+    return isRepromoted ? makeChange('Re-promote', situation, current, next, promote, demote) : [];
   }
   if (!start.runnable) {
-    return item('Stop', situation, current, undefined, stop, stop?.reason === undefined ? start : stop);
+    return makeChange('Stop', situation, current, undefined, stop, stop?.reason === undefined ? start : stop);
   }
-  if (moving) return item(resource.failed ? 'Recover' : 'Move', situation, current, next, stop);
-  if (resource.failed) return item('Recover', situation, current, undefined, stop);
-  return item('Restart', situation, current, next, start);
+  if (moving) return makeChange(resource.failed ? 'Recover' : 'Move', situation, current, next, stop);
+  if (resource.failed) return makeChange('Recover', situation, current, undefined, stop);
+  return makeChange('Restart', situation, current, next, start);
 }
 
-function otherRole(situation: Situation): ResourceChange[] {
+function changesToNewRole(situation: Situation): ResourceChange[] {
   const { resource, current, next, moving, start, stop, promote, demote } = situation;
   const { role, nextRole } = resource;
   if (stop && (nextRole === Role.stopped || start?.runnable === false)) {
     return resource.activeNodes.flatMap((node) => {
-      const there = first(resource, 'stop', node);
-      return item('Stop', situation, node, undefined, there, there?.reason === undefined ? start : there);
+      const stopOnNode = firstAction(resource, 'stop', node);
+      return makeChange(
+        'Stop',
+        situation,
+        node,
+        undefined,
+        stopOnNode,
+        stopOnNode?.reason === undefined ? start : stopOnNode,
+      );
     });
   }
-  if (stop && resource.failed && resource.stopIfFailed) return item('Recover', situation, current, next, stop, start);
-  if (moving) return item('Move', situation, current, next, stop);
-  if (resource.reload) return item('Reload', situation, current, next, start);
-  if (stop && !stop.optional) return item('Restart', situation, current, next, start);
-  if (role === Role.promoted) return item('Demote', situation, current, next, demote);
-  if (nextRole === Role.promoted) return item('Promote', situation, current, next, promote);
-  if (role === Role.stopped && nextRole > Role.stopped) return item('Start', situation, current, next, start);
+  if (stop && resource.failed && resource.stopIfFailed)
+    return makeChange('Recover', situation, current, next, stop, start);
+  if (moving) return makeChange('Move', situation, current, next, stop);
+  if (resource.reload) return makeChange('Reload', situation, current, next, start);
+  if (stop && !stop.optional) return makeChange('Restart', situation, current, next, start);
+  if (role === Role.promoted) return makeChange('Demote', situation, current, next, demote);
+  if (nextRole === Role.promoted) return makeChange('Promote', situation, current, next, promote);
+  if (role === Role.stopped && nextRole > Role.stopped) return makeChange('Start', situation, current, next, start);
   return [];
 }

@@ -103,7 +103,10 @@ function locksToNode({ resource, node, task }: Action): boolean {
   return node !== undefined && resource?.lockNode === node && (!node.shutdown || task === 'stop');
 }
 
-/** A controller names an instance from its own history, but one that has taken over a remote connection has none. */
+/**
+ * Uses the instance name recorded in the CIB. A controller normally finds the name in its own history, but it has no
+ * history for a remote node whose connection it has just taken over.
+ */
 function withRecordedName(xml: Element, action: Action, { safeguards, history }: Cluster): Element {
   const { node } = action;
   const numbered = xml.get('long-id');
@@ -138,8 +141,8 @@ function downedNodes({ task, node, resource, meta, before }: Action): string[] |
   if (!node) return undefined;
   if (task === 'do_shutdown') return [node.id];
   if (task === 'stonith') {
-    const how = meta.get('stonith_action');
-    return how === 'off' || how === 'reboot' ? [node.id, ...guestsOn(node.running)] : undefined;
+    const fenceAction = meta.get('stonith_action');
+    return fenceAction === 'off' || fenceAction === 'reboot' ? [node.id, ...guestsOn(node.running)] : undefined;
   }
   if (!resource?.isRemoteConnection || task !== 'stop') return undefined;
   const migrating = before.some(({ action }) => action.resource?.id === resource.id && action.task === 'migrate_from');

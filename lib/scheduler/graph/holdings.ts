@@ -1,7 +1,7 @@
 /**
- * Where resources are active, for the DC's interlock. As an independent check, it reads the history entries itself
- * and uses nothing that `unpack` has concluded from them. It counts only positive evidence: a false holding would keep
- * a service down.
+ * Where resources are active, for the DC's interlock. As an independent check, it reads the history entries itself and
+ * uses nothing that `unpack` has concluded from them. It counts only positive evidence: wrongly reporting a resource as
+ * active would block its start.
  */
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -24,7 +24,7 @@ const ROLES: ReadonlyMap<string, Role> = new Map([
 
 const outcomeOf = (entry: Element): string => `${entry.get('operation')} ${entry.get('rc-code')}`;
 
-/** The entries of the last call. A recurring monitor's success and its failure share one. */
+/** The entries of the last call. A recurring monitor's success and its failure share a call ID. */
 function newestEntries(history: Element): Element[] {
   const entries = history.elements('lrm_rsc_op');
   const callOf = (entry: Element): number => {
@@ -35,7 +35,7 @@ function newestEntries(history: Element): Element[] {
   return entries.filter((entry) => callOf(entry) === newest);
 }
 
-function roleIn(history: Element): Role | undefined {
+function recordedRole(history: Element): Role | undefined {
   const [role, ...others] = newestEntries(history).map((entry) => ROLES.get(outcomeOf(entry)));
   return others.every((other) => other === role) ? role : undefined;
 }
@@ -43,11 +43,11 @@ function roleIn(history: Element): Role | undefined {
 const historiesOn = (state: Element | undefined): Element[] =>
   state?.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
 
-/** Between the halves of a migration, only the source's history shows that the resource has arrived. */
+/** Between `migrate_to` and `migrate_from`, only the source's history shows that the resource has arrived. */
 function hasArrived(history: Element, status: Element): boolean {
   const source = history.get(MIGRATION_SOURCE);
-  const there = source && historiesOn(status.child('node_state', source)).find(({ id }) => id === history.id);
-  return !!there && there.elements('lrm_rsc_op').some((entry) => outcomeOf(entry) === 'migrate_to 0');
+  const sourceHistory = source && historiesOn(status.child('node_state', source)).find(({ id }) => id === history.id);
+  return !!sourceHistory && sourceHistory.elements('lrm_rsc_op').some((entry) => outcomeOf(entry) === 'migrate_to 0');
 }
 
 /** @param isConfigured whether a node ID is in the configuration; removed nodes are assumed to be down */
@@ -58,7 +58,7 @@ export function holdingsXml(cib: Element, isConfigured: (node: string) => boolea
   for (const state of status.elements('node_state')) {
     const node = state.id ?? '';
     for (const history of isConfigured(node) ? historiesOn(state) : []) {
-      const role = roleIn(history) ?? (hasArrived(history, status) ? 'started' : undefined);
+      const role = recordedRole(history) ?? (hasArrived(history, status) ? 'started' : undefined);
       if (role) holdings.append(new Element('holding', { node, resource: history.id ?? '', role }));
     }
   }

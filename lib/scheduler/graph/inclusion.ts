@@ -14,10 +14,10 @@ export function belongsInGraph(cluster: Cluster, action: Action): boolean {
   if (action.pseudo || action.task === 'stonith' || action.task === 'do_shutdown') return true;
 
   const { node } = action;
-  if (!node) return refuse(cluster, action, 'it was not assigned to a node');
+  if (!node) return skipWithError(cluster, action, 'it was not assigned to a node');
   if (action.onDc || (isGuest(node) && !node.remoteReset)) return true;
-  if (!node.online) return refuse(cluster, action, 'it was scheduled for offline node');
-  if (node.unclean) return refuse(cluster, action, 'it was scheduled for unclean node');
+  if (!node.online) return skipWithError(cluster, action, 'it was scheduled for offline node');
+  if (node.unclean) return skipWithError(cluster, action, 'it was scheduled for unclean node');
   return true;
 }
 
@@ -27,7 +27,7 @@ function isUnmanagedAction({ resource, task, meta }: Action): boolean {
   return (meta.get('interval') ?? '0') === '0';
 }
 
-function refuse(cluster: Cluster, { key, id }: Action, cause: string): boolean {
+function skipWithError(cluster: Cluster, { key, id }: Action, cause: string): boolean {
   note(cluster, 'error', SOURCE, `Skipping action ${key} (${id}) because ${cause} (bug?)`);
   return false;
 }

@@ -1,6 +1,6 @@
 /**
- * The maximum number of nodes on which a resource may be started or promoted. The DC's interlock enforces
- * this. There is no limit wherever the configuration lets the scheduler start a copy beside one that may be active.
+ * The maximum number of nodes on which a resource may be started or promoted. The DC's interlock enforces this. There
+ * is no limit wherever the configuration lets the scheduler start a copy while another copy may be active.
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -23,7 +23,7 @@ export function interlockLimits(cluster: Cluster): Limits {
   return ({ resource, task, pseudo }) => {
     if (!resource || pseudo || !ACTIVATING.has(task)) return undefined;
     if (resource.requires !== 'fencing' && resource.requires !== 'unfencing') return undefined;
-    // The stop of its container counts as its own.
+    // Stopping the container implicitly stops the resource.
     if (resource.container) return undefined;
     const clone = cloneOf(resource);
     if (!clone || (resource.unique && task !== 'promote')) return 1;
@@ -38,6 +38,6 @@ export function interlockLimits(cluster: Cluster): Limits {
 
 const isWhollyManaged = (clone: Clone): boolean => [...within(clone)].every(({ managed }) => managed);
 
-/** Failures have taken instances out of the cluster's control, but no operator has. */
+/** Whether every unmanaged instance is blocked by a failure, rather than unmanaged by an operator. */
 const isOnlyBlocked = (clone: Clone): boolean =>
   [...within(clone)].every(({ managed, blocked, failed }) => managed || (blocked && failed));

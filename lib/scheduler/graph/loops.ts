@@ -1,9 +1,9 @@
 /**
  * Stops wait for the probes of related resources, so that nothing is stopped needlessly or out of order. A probe on a
  * remote node that is not connected waits for the connection, which in turn may have to restart or move after those
- * stops. Pacemaker leaves this loop in the graph, and the cluster never recovers. Here the stops go first, as they do
- * where a probe waits for an unfencing that waits for them. Starts always wait for the probes. A stop's wait for the
- * connection to the resource's next node is dropped in the same way.
+ * stops. Pacemaker leaves this loop in the graph, and the cluster never recovers. We break the loop by running the
+ * stops first. The same applies when the loop passes through an unfencing action. Starts always wait for the probes. A
+ * stop may also wait for the connection to the resource's next node; in a loop, that input is dropped too.
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';

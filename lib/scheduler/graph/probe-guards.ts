@@ -40,8 +40,8 @@ function probesByScope(actions: readonly Action[]): ReadonlyMap<string | undefin
   for (const action of actions) {
     if (action.task !== 'monitor' || action.pseudo || isRecurring(action)) continue;
     for (const scope of [nodeScope(action), resourceScope(action)]) {
-      const others = probes.get(scope);
-      if (others) others.push(action);
+      const scopeProbes = probes.get(scope);
+      if (scopeProbes) scopeProbes.push(action);
       else probes.set(scope, [action]);
     }
   }

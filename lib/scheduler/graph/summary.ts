@@ -24,7 +24,7 @@ class Columns {
     if (change.kind === 'node')
       return change.reason === undefined ? undefined : `${change.task} ${change.node} '${change.reason}'`;
     const where = padLeft(placementText(change), this.wide);
-    return `${change.change.padEnd(8)}   ${pad(change.resource, this.names)}   ( ${where} )${why(change)}`;
+    return `${change.change.padEnd(8)}   ${pad(change.resource, this.names)}   ( ${where} )${reasonText(change)}`;
   }
 }
 
@@ -48,7 +48,7 @@ export function* changeLog(changes: readonly TransitionChange[]): Generator<stri
   }
 }
 
-function why({ reason, blocked }: ResourceChange): string {
+function reasonText({ reason, blocked }: ResourceChange): string {
   if (reason !== undefined) return `  due to ${reason}${blocked ? ' (blocked)' : ''}`;
   return blocked ? '  blocked' : '';
 }

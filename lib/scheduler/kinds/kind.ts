@@ -53,9 +53,9 @@ export interface AssignmentMethods<R extends Resource = Resource> {
   /** Like `collectWithThis`, for colocations in which the resource is the dependent. */
   collectThisWith(resource: R, origin: Resource, list: Colocation[]): void;
   /**
-   * Add the scores of the source, and of all that is colocated with it, to those of the target.
-   * @param scores those of the target; without them the source is the target
-   * @returns the sums, or the scores as they were
+   * Adds the node scores of the source and its colocated resources to the target's scores.
+   * @param scores the target's scores; if undefined, the source itself is the target
+   * @returns the updated scores, or `scores` if nothing was added
    */
   addScores(
     source: R,
@@ -63,7 +63,7 @@ export interface AssignmentMethods<R extends Resource = Resource> {
     scores: ScoreTable | undefined,
     colocation: Colocation | undefined,
     factor: number,
-    follow: ColocatedScoreOptions,
+    options: ColocatedScoreOptions,
   ): ScoreTable | undefined;
 
   /** Collects the resources that must run on the same node. */
@@ -118,6 +118,6 @@ export interface GraphMethods<R extends Resource = Resource> {
   addActions(resource: R, add: (resource: Resource) => void): void;
   /** Sets the `CRM_meta_*` attributes for actions of the resource and its descendants. */
   addMeta(resource: R, set: (name: string, value: string) => void): void;
-  /** Primitives inside it, in the order in which the summary lists them. */
+  /** The resource's primitives, in the order in which the summary lists them. */
   listed(resource: R): Iterable<Resource>;
 }

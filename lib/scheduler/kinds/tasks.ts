@@ -8,7 +8,7 @@ const TASK_BY_COMPLETION = new Map([
 ]);
 
 /** Tasks that can be ordered between a collective resource and its children. */
-const KNOWN = new Set([
+const ORDERABLE_TASKS = new Set([
   ...TASK_BY_COMPLETION.keys(),
   ...TASK_BY_COMPLETION.values(),
   'monitor',
@@ -20,6 +20,6 @@ const KNOWN = new Set([
 
 /** Maps a parent's task to a child's. Primitives have no completion actions such as `running`. */
 export function taskOfChild(part: Resource, task: string): string {
-  if (!KNOWN.has(task)) return 'no_action';
+  if (!ORDERABLE_TASKS.has(task)) return 'no_action';
   return part.kind === 'primitive' ? (TASK_BY_COMPLETION.get(task) ?? task) : task;
 }

@@ -1,4 +1,4 @@
-/** A directed graph on the numbers from 0: the successors of each. */
+/** A directed graph as adjacency lists. Vertices are numbered from 0. */
 export type Digraph = readonly (readonly number[])[];
 
 /** The strongly connected components that contain a cycle (Tarjan's algorithm, without recursion). */

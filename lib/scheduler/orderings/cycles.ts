@@ -1,6 +1,6 @@
 /**
- * Cycles in the configured orderings. They show in a transition only once all their actions are due, which may be
- * at the next failover, so they are looked for in the configuration alone.
+ * Cycles in the configured orderings. A cycle appears in a transition only when all its actions are scheduled, possibly
+ * not until the next failover. This module therefore searches the configuration instead.
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -12,7 +12,7 @@ import { isInside } from './order.js';
 export interface OrderingCycle {
   /** Names each step of one cycle, with its constraint or group. */
   readonly text: string;
-  /** Configured ids of all resources on this cycle and on those that it touches. */
+  /** Configured ids of all resources on this cycle and on overlapping cycles. */
   readonly resources: readonly string[];
   readonly constraints: readonly string[];
 }
@@ -67,7 +67,7 @@ class EventGraph {
 export function orderingCycles(cluster: Cluster): OrderingCycle[] {
   const graph = eventsOf(cluster);
   const cycles = cyclicComponents(graph.successors).map((component) => describe(graph, component));
-  // The stops of a symmetrical cycle form a second one.
+  // Symmetrical orderings produce the same cycle for starts and for stops; report it once.
   const distinct = new Map(cycles.toReversed().map((cycle) => [cycle.resources.join(), cycle]));
   return [...distinct.values()].reverse();
 }

@@ -58,7 +58,7 @@ function requireFirst(first: Action, then: Action, flags: number, filter: number
   if ((flags & migratable) !== 0 && !then.migratable) clearBecauseOf(first, migratable, then);
 }
 
-/** An unrunnable action blocks its successor, unless that one's resource is already in the target state. */
+/** An unrunnable action blocks its successor, unless the successor's resource is already in the target state. */
 function blockAfterUnrunnable(first: Action, then: Action): void {
   const { resource, node, task } = then;
   if (!resource || first.runnable) return;
@@ -95,6 +95,6 @@ export function clearBecauseOf(action: Action, flag: number, cause: Action): voi
   if ((action.flags & flag) === 0) return;
   action.clear(flag);
   if (action.resource === cause.resource || action.reason !== undefined) return;
-  const of = cause.resource ? ` ${cause.resource.id}` : '';
-  action.reason = `${CHANGES.get(flag) ?? '(null)'}${of} ${cause.task}`;
+  const resourceSuffix = cause.resource ? ` ${cause.resource.id}` : '';
+  action.reason = `${CHANGES.get(flag) ?? '(null)'}${resourceSuffix} ${cause.task}`;
 }

@@ -33,8 +33,8 @@ export function awaitOperationsInFlight(cluster: Cluster): void {
 }
 
 /**
- * The stops of dependants that prepare a stop of a migrating resource. They may be needless: until the stop on the
- * source has ended, it counts as active on both nodes. No other stop or demotion is held back.
+ * The stops of a migrating resource, and the dependants' stops that precede them. They may be unnecessary: the resource
+ * only appears active on both nodes until its stop on the source completes. No other stop or demotion is held back.
  */
 function needlessStops({ actions, activeNodes }: Resource, task: string): Set<Action> {
   if (!task.startsWith('migrate_') && (task !== 'stop' || activeNodes.length < 2)) return new Set();

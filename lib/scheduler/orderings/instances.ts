@@ -15,7 +15,7 @@ import { orderActions } from './order.js';
 import { updateAfter, updateOrdered } from './update.js';
 
 const { optional, runnable, pseudo } = ActionFlag;
-const DOWN = new Set(['stop', 'demote', 'migrate_to']);
+const STOPPING_TASKS = new Set(['stop', 'demote', 'migrate_to']);
 const MANDATORY = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.firstImpliesThen;
 
 /**
@@ -24,22 +24,22 @@ const MANDATORY = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.firstImplies
  */
 export function flagsOfInstances(action: Action, instances: readonly Resource[], node: Node | undefined): number {
   // Cached, because every ordering of the action needs them, and a large clone has many.
-  const whole = action.resource as Resource;
-  if (node) return flagsOnNode(action, whole, instances, node);
-  if (action.flagsOfAllAt === whole.actionChanges) return action.flagsOfAll;
+  const collective = action.resource as Resource;
+  if (node) return flagsOnNode(action, collective, instances, node);
+  if (action.flagsOfAllAt === collective.actionChanges) return action.flagsOfAll;
   action.flagsOfAll = calculateFlags(action, instances, node);
-  action.flagsOfAllAt = whole.actionChanges;
+  action.flagsOfAllAt = collective.actionChanges;
   return action.flagsOfAll;
 }
 
-function flagsOnNode(action: Action, whole: Resource, instances: readonly Resource[], node: Node): number {
-  if (!action.flagsOnNode || action.flagsOnNodeAt !== whole.actionChanges) {
+function flagsOnNode(action: Action, collective: Resource, instances: readonly Resource[], node: Node): number {
+  if (!action.flagsOnNode || action.flagsOnNodeAt !== collective.actionChanges) {
     action.flagsOnNode = arePrimitives(instances) ? flagsByNode(action, instances) : new Map();
-    action.flagsOnNodeAt = whole.actionChanges;
+    action.flagsOnNodeAt = collective.actionChanges;
   }
-  const known = action.flagsOnNode.get(node);
-  if (known === undefined && !arePrimitives(instances)) return calculateFlags(action, instances, node);
-  const flags = known ?? optional | pseudo;
+  const cached = action.flagsOnNode.get(node);
+  if (cached === undefined && !arePrimitives(instances)) return calculateFlags(action, instances, node);
+  const flags = cached ?? optional | pseudo;
   if ((flags & optional) === 0) action.clear(optional);
   return flags;
 }
@@ -163,7 +163,7 @@ function instanceAction(
   const isRole = /^(?:promoted?|demoted?)$/.test(action.task);
   const inside = (isFirst ? !isStop : isRole) ? contentOf(instance) : undefined;
   const found = latestAction(inside ?? instance, task, inside ? undefined : node);
-  if (!found && !instance.removed && !DOWN.has(task)) {
+  if (!found && !instance.removed && !STOPPING_TASKS.has(task)) {
     const text = `No ${task} action found for ${instance.id} to interleave (bug?)`;
     note(instance.cluster, 'error', 'find_instance_action', text);
   }

@@ -71,7 +71,7 @@ function restartedAfter(probed: Resource, start: Action): Action[] {
     const interleaved = interleavedWith(probed, resource);
     for (const { action, flags } of after.after) {
       const follows =
-        (flags & OrderingFlag.firstImpliesThen) !== 0 || isPartToFollow(probed, resource, action.resource, interleaved);
+        (flags & OrderingFlag.firstImpliesThen) !== 0 || shouldDescend(probed, resource, action.resource, interleaved);
       if (follows) stack.push(action);
     }
   }
@@ -90,14 +90,14 @@ function interleavedWith(probed: Resource, resource: Resource | undefined): Inte
 }
 
 /** The search descends into a group's or clone's children, but only into the paired instance if interleaved. */
-function isPartToFollow(
+function shouldDescend(
   probed: Resource,
-  whole: Resource | undefined,
+  parent: Resource | undefined,
   part: Resource | undefined,
   interleaved: Interleaved | undefined,
 ): boolean {
-  if (!whole || isPrimitive(whole) || probed.parent === whole || !part) return false;
-  if (isCollective(part) || part.parent !== whole) return false;
+  if (!parent || isPrimitive(parent) || probed.parent === parent || !part) return false;
+  if (isCollective(part) || part.parent !== parent) return false;
   return !interleaved || interleaved.instance === part;
 }
 

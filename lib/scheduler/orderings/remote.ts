@@ -88,7 +88,7 @@ function beforeStop(action: Action, connection: Resource, extra: number): void {
   addOrdering(connection.cluster, action, { resource: connection, task: 'stop' }, OrderingFlag.guestAllowed | extra);
 }
 
-/** A probe uses a working connection before that stops or moves. */
+/** Orders a probe before its working connection stops or migrates. */
 function probeFirst(probe: Action, connection: Resource, host: Node): void {
   probe.precedesConnectionMove = true;
   if (host.pending) probe.runnable = false;
@@ -118,11 +118,11 @@ function orderOnRemote(action: Action, node: Node, connection: Resource): void {
       break;
     default:
       if (isRecurring(action)) afterStart(connection, action, OrderingFlag.firstImpliesThen);
-      else orderOnce(action, node, connection, state);
+      else orderNonRecurring(action, node, connection, state);
   }
 }
 
-function orderOnce(action: Action, node: Node, connection: Resource, state: ConnectionState): void {
+function orderNonRecurring(action: Action, node: Node, connection: Resource, state: ConnectionState): void {
   const current = whereActive(connection).node;
   if (action.task === 'monitor' && state === 'failed') {
     const reason = 'resources are in unknown state and connection is unrecoverable';
@@ -153,8 +153,8 @@ function orderOnGuest(action: Action, node: Node, connection: Resource, containe
       break;
     default:
       if (!isRecurring(action)) afterStart(connection, action, OrderingFlag.none);
-      else if (KNOWN.has(task)) afterStart(connection, action, OrderingFlag.firstImpliesThen);
+      else if (KNOWN_TASKS.has(task)) afterStart(connection, action, OrderingFlag.firstImpliesThen);
   }
 }
 
-const KNOWN = new Set(['monitor', 'notify', 'notified', 'stopped', 'running', 'promoted', 'demoted']);
+const KNOWN_TASKS = new Set(['monitor', 'notify', 'notified', 'stopped', 'running', 'promoted', 'demoted']);

@@ -44,7 +44,7 @@ function updateFirst({ action: first }: RelatedAction): void {
   updateAction(first);
 }
 
-/** Update all actions that come after one. */
+/** Updates an action's successors. */
 export function updateAfter({ after }: Action): void {
   for (let i = after.length - 1; i >= 0; i--) updateAction((after[i] as RelatedAction).action);
 }

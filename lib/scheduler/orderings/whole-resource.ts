@@ -4,13 +4,13 @@ import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relat
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
 /** The completion action of each task of a collective resource. */
-const DONE = new Map([
+const COMPLETION_BY_TASK = new Map([
   ['start', 'running'],
   ['stop', 'stopped'],
   ['promote', 'promoted'],
   ['demote', 'demoted'],
 ]);
-const ENDS = new Set(DONE.values());
+const COMPLETION_TASKS = new Set(COMPLETION_BY_TASK.values());
 /** Tasks without a completion action. */
 const WITHOUT_COMPLETION = new Set(['monitor', 'do_shutdown', 'stonith']);
 
@@ -20,7 +20,7 @@ const WITHOUT_COMPLETION = new Set(['monitor', 'do_shutdown', 'stonith']);
  */
 export function completionAction(action: Action, resource: Resource): Action {
   if (isPrimitive(resource) || action.intervalMs > 0 || action.key.includes('notify')) return action;
-  const done = DONE.get(action.task) ?? (ENDS.has(action.task) ? action.task : undefined);
+  const done = COMPLETION_BY_TASK.get(action.task) ?? (COMPLETION_TASKS.has(action.task) ? action.task : undefined);
   if (done === undefined) {
     if (WITHOUT_COMPLETION.has(action.task)) return action;
     note(resource.cluster, 'error', 'action_uuid_for_ordering', `Unknown action '${action.task}' in ordering`);

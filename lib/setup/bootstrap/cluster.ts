@@ -25,7 +25,10 @@ export async function localCib({ context }: Setup): Promise<Element | undefined>
   return status === 0 ? parseXml(output) : undefined;
 }
 
-/** For a decision that must not take a failed query for an empty CIB. @throws CibError `ENOTCONN` */
+/**
+ * Like `localCib`, for callers that must not mistake a failed query for an empty CIB.
+ * @throws CibError `ENOTCONN`
+ */
 export async function requireCib(setup: Setup): Promise<Element> {
   const cib = await localCib(setup);
   if (!cib) throw new CibError('ENOTCONN', 'Cannot read the CIB: the cluster does not answer on this node');

@@ -180,13 +180,13 @@ async function configureSite({ context }: Setup, clusters: Geo['clusters']): Pro
     parameters: { config: 'booth' },
     monitor: { interval: '10s' },
   });
-  const both = group('g-booth', ['booth-ip', 'booth-site'], { 'target-role': 'Stopped' });
-  await configure(await context.cib(), [address, site, both]);
+  const boothGroup = group('g-booth', ['booth-ip', 'booth-site'], { 'target-role': 'Stopped' });
+  await configure(await context.cib(), [address, site, boothGroup]);
 }
 
 /** Instance attributes that apply only in the named cluster. */
 function addressAt(name: string, ip: string): Element {
-  const here = new Element('expression', { attribute: '#cluster-name', operation: 'eq', value: name });
-  const rule = new Element('rule', { score: 'INFINITY' }, [here]);
+  const inCluster = new Element('expression', { attribute: '#cluster-name', operation: 'eq', value: name });
+  const rule = new Element('rule', { score: 'INFINITY' }, [inCluster]);
   return new Element('instance_attributes', {}, [rule, ...pairsOf({ ip })]);
 }

@@ -71,7 +71,7 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
   setup.requireConfirmation();
   if (isResumed) setup.note('Resuming an interrupted init');
   const { sbd, device } = request;
-  // SBD must be the same on all nodes, also of a stopped cluster.
+  // SBD must be the same on all nodes, even if the cluster is stopped.
   const isMember = isActive || (stage === 'sbd' && namesInConfiguration(context).length > 1);
   const members = isMember ? namesInConfiguration(context) : [context.host];
   const joining = request.nodes.filter((address) => parseAddress(address).host !== context.host);
@@ -81,15 +81,15 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const text = stage === undefined || stage === 'corosync' ? await corosyncText(setup, request) : '';
     const all = [
       ...accessSteps(setup, members, joining),
-      copyStep(setup, stage === 'cluster' ? stage : 'corosync'),
+      backupStep(setup, stage === 'cluster' ? stage : 'corosync'),
       ...fileSteps(setup, request, text),
       ...clusterSteps(setup, request),
     ];
     const steps = all.filter(({ name }) => name === (stage ?? name));
     if (stage === 'cluster') return [snapshotStep(setup, 'init'), ...steps, finishStep(setup, 'init')];
     if (stage !== undefined) return steps;
-    const voting = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
-    return [snapshotStep(setup, 'init'), ...steps, ...voting];
+    const qdeviceSteps = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
+    return [snapshotStep(setup, 'init'), ...steps, ...qdeviceSteps];
   };
   const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: TOLERATED_DURING_BOOTSTRAP };
   await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });
@@ -111,16 +111,16 @@ async function checkOptions(
   isResumed: boolean,
 ): Promise<void> {
   const { adminAddress, device, nodes, interfaces, sbd, transport, name } = request;
-  const which = stage === undefined ? '' : ` ${stage} stage`;
+  const stageSuffix = stage === undefined ? '' : ` ${stage} stage`;
   const continues = isResumed && (await isSameRequest(setup, request));
   if (stage !== undefined && RUNNING_STAGES.includes(stage)) {
-    await checkRunning(setup, `Cluster is inactive - can't run${which}`);
+    await checkRunning(setup, `Cluster is inactive - can't run${stageSuffix}`);
   } else if (
     !continues &&
     (await isClusterActive(setup)) &&
     !(stage !== undefined && ANY_STATE_STAGES.includes(stage))
   ) {
-    throw new CibError('EBUSY', `Cluster is currently active - can't run${which}`);
+    throw new CibError('EBUSY', `Cluster is currently active - can't run${stageSuffix}`);
   }
   if (name.trim() === '') throw new CibError('EINVAL', 'Empty value not allowed for -n/--name');
   if (transport !== 'knet' && request.second)
@@ -155,7 +155,7 @@ const accessSteps = (setup: Setup, members: readonly string[], joining: readonly
   { name: 'csync2', run: async () => setup.note('Files are copied to the other nodes over ssh: csync2 is not needed') },
 ];
 
-const copyStep = (setup: Setup, name: InitStage): Step => ({
+const backupStep = (setup: Setup, name: InitStage): Step => ({
   name,
   isDone: () => isClusterActive(setup),
   run: async () =>
@@ -206,7 +206,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
       const configuration = (await requireCib(setup)).child('configuration');
       return ['op_defaults', 'resources'].some((name) => configuration?.child(name)?.elements().length);
     },
-    run: async () => configure(await context.cib(), INITIAL),
+    run: async () => configure(await context.cib(), INITIAL_CONFIGURATION),
   });
   if (sbd)
     steps.push({
@@ -221,7 +221,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
 }
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */
-const INITIAL = [
+const INITIAL_CONFIGURATION = [
   clusterOptions({ 'stonith-enabled': 'false' }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
@@ -257,7 +257,7 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
     title: `Adding node ${host} to cluster`,
     async isDone() {
       const members = (setup.isDryRun ? undefined : await viewOf(setup, host))?.members ?? [];
-      // The single node of Debian's sample cluster is called node1, as this one may be.
+      // The single node of Debian's sample cluster is named node1, which may also be the local node's name.
       const hasJoined = members.length > 1 && members.some(({ name }) => name === context.host);
       return hasJoined && !(await isUnfinished(setup, 'join', host));
     },

@@ -88,8 +88,9 @@ const otherMembers = ({ context }: Setup, root: Section): string[] =>
   namesIn(root).filter((name) => name !== context.host);
 
 /**
- * This also shows that every member is reachable, before any of them is reconfigured.
- * @param trusted the nodes to skip; the others are added to it
+ * Exchanges SSH keys with the members. This also verifies that every member is reachable, before any of them is
+ * reconfigured.
+ * @param trusted the nodes to skip; newly trusted nodes are added to the set
  */
 async function trustMembers(setup: Setup, seed: string, trusted: Set<string>): Promise<void> {
   const root = await configurationOn(setup, seed);
@@ -102,7 +103,7 @@ async function trustMembers(setup: Setup, seed: string, trusted: Set<string>): P
   const addressOf = (host: string): string =>
     logins.find((entry) => parseAddress(entry).host === host) ?? `${user}@${host}`;
   await arrangeLogins(setup, members.map(addressOf), seed);
-  // Only `corosync status qnetd` needs this login, so it is worth no password prompt.
+  // Only `corosync status qnetd` needs this login, so do not prompt for a password.
   const { runWithPassword: _, ...unattended } = setup;
   for (const result of await onEach(servers, (server) => arrangeLoginTo(unattended, addressOf(server), seed)))
     if (!result.ok) setup.warn(`No login to the qnetd host: ${result.error.message}`);
@@ -141,7 +142,7 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
   if (isRunning && !isListed) throw alreadyActive();
   if (!isListed) addNode(root, await ownAddresses(setup, root, interfaces), context.host);
   if (hasDevice(root)) await checkDeviceClient(setup, context.host, root);
-  // A device that is down for the others must not keep a node from joining.
+  // Wait for the quorum device's vote only if the seed has it, so that a device outage does not block the join.
   const awaitsDevice = hasDevice(root) && (await missingDeviceVote(setup, [seed])) === undefined;
   const steps = await joinSteps(setup, {
     node: context.host,
@@ -152,10 +153,10 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     progress: isRunning ? 'running' : 'none',
     hasSnapshot: true,
   });
-  const forget = async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
+  const removeFromSeed = async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
   return [
     snapshotStep(setup, 'join'),
-    { name: 'wipe', run: () => removeSampleCluster(setup), undo: forget },
+    { name: 'wipe', run: () => removeSampleCluster(setup), undo: removeFromSeed },
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
@@ -188,7 +189,7 @@ function quorumPolicyStep(setup: Setup): Step {
   };
 }
 
-/** As many addresses as the other nodes have links. */
+/** This node's addresses, one for each of the cluster's links. */
 async function ownAddresses(setup: Setup, root: Section, interfaces: readonly string[]): Promise<string[]> {
   const links = Math.max(1, linkNumbers(root).length);
   const others = valuesAt(root, `nodelist.node.${addressKey(linkNumbers(root)[0] ?? 0)}`);

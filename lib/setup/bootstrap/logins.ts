@@ -13,7 +13,7 @@ const AUTHORIZE = `umask 077; file=~/.ssh/authorized_keys
 grep -sv '^ *#' "$file" | grep -qF -- "$(echo "$1" | cut -d ' ' -f 2)" ||
   { mkdir -p ~/.ssh && { [ -z "$(tail -c 1 "$file")" ] || echo; printf '%s\\n' "$1"; } >> "$file"; }`;
 
-const authorizing = (key: string): string[] => ['sh', '-c', AUTHORIZE, 'authorize', key];
+const authorizeCommand = (key: string): string[] => ['sh', '-c', AUTHORIZE, 'authorize', key];
 
 /** Root's SSH directory on a host. */
 export const sshDirectory = ({ context: { env } }: Setup, host: Host): string =>
@@ -24,7 +24,7 @@ function authorizeHere(setup: Setup, user: string, key: string): Promise<string>
   const asRoot = home === undefined ? [] : ['env', `HOME=${home}`];
   return runOrThrow(setup, undefined, [
     ...(user === 'root' ? asRoot : ['sudo', '-H', '-u', user]),
-    ...authorizing(key),
+    ...authorizeCommand(key),
   ]);
 }
 
@@ -35,15 +35,16 @@ export function useAddress(setup: Setup, address: string): string {
   return host;
 }
 
-/** The user as whom a peer logs in here, given the user as whom this node logs in there. */
+/** The local account that a peer logs in to, given the account that this node uses on the peer. */
 export const ownUser = ({ context }: Setup, peerUser: string): string =>
   peerUser === 'root' ? 'root' : (sudoerOf(context.env) ?? peerUser);
 
 /**
  * Exchanges keys with nodes, one node at a time, so that password prompts never overlap.
  * @param addresses `[user@]host`
- * @param via a node that already trusts this one: it installs our key wherever it can log in, which saves a password
- * @throws CibError `ENOENT` if there is no key and none may be made; `ENOTCONN` if a node refuses the login
+ * @param via a node that already trusts this one: it installs our key wherever it can log in, which avoids a password
+ * prompt
+ * @throws CibError `ENOENT` if there is no key and key generation is disabled; `ENOTCONN` if a node refuses the login
  */
 export async function arrangeLogins(setup: Setup, addresses: readonly string[], via?: string): Promise<void> {
   const key = await publicKey(setup, undefined);
@@ -52,23 +53,23 @@ export async function arrangeLogins(setup: Setup, addresses: readonly string[], 
     const { host } = parseAddress(address);
     const user = ownUser(setup, await gainAccess(setup, address, key, via));
     await recordLoginOn(setup, host, `${user}@${setup.context.host}`);
-    await admitPeer(setup, host, user);
+    await authorizePeer(setup, host, user);
   }
 }
 
 /** Lets a peer log in here as a user, and warns if it still cannot. */
-async function admitPeer(setup: Setup, peer: string, user: string): Promise<void> {
+async function authorizePeer(setup: Setup, peer: string, user: string): Promise<void> {
   const self = `${user}@${setup.context.host}`;
   const logIn = (): Promise<Ran> => setup.runner.run(peer, sshCommand(self, ['true']));
-  const known = await findKey(setup, peer);
-  if (known !== undefined) await authorizeHere(setup, user, known);
-  // Without a key file, the peer may still get in by a certificate.
+  const peerKey = await findKey(setup, peer);
+  if (peerKey !== undefined) await authorizeHere(setup, user, peerKey);
+  // Without a key file, the peer may still authenticate with a certificate.
   let login = await logIn();
   if (login.status !== 0 && isHostKeyChanged(login.stderr)) {
     await replaceHostKeys(setup, peer);
     login = await logIn();
   }
-  if (login.status !== 0 && known === undefined) {
+  if (login.status !== 0 && peerKey === undefined) {
     const key = await publicKey(setup, peer);
     await authorizeHere(setup, user, key);
     // The peer has the agent only during an operator's session.
@@ -82,7 +83,10 @@ async function admitPeer(setup: Setup, peer: string, user: string): Promise<void
 
 const REPLACE_HOST_KEYS = 'ssh-keygen -R "$1" && cat >> ~/.ssh/known_hosts';
 
-/** This host was reinstalled. Its new keys go through our own login, so the peer need not trust an unknown key. */
+/**
+ * This host was reinstalled. Send its new host keys over our authenticated connection, so the peer need not trust an
+ * unknown key.
+ */
 async function replaceHostKeys(setup: Setup, peer: string): Promise<void> {
   const name = setup.context.host.toLowerCase();
   const { stdout } = await setup.runner.run(undefined, ['sh', '-c', 'cat /etc/ssh/ssh_host_*_key.pub']);
@@ -103,7 +107,7 @@ export async function loginsOn({ runner }: Setup, node: string): Promise<string[
   return stdout.match(/\w[^\s,"]*@[^\s,"]+/g) ?? [];
 }
 
-/** Root needs no entry, but must replace one that an earlier cluster left. */
+/** Records a login in a node's core.hosts. A root login is recorded only to replace a stale entry. */
 async function recordLoginOn(setup: Setup, node: string, address: string): Promise<void> {
   const { user, host } = parseAddress(address);
   const logins = await loginsOn(setup, node);
@@ -112,13 +116,16 @@ async function recordLoginOn(setup: Setup, node: string, address: string): Promi
   await runOrThrow(setup, node, [crmOnPeers(), 'options', 'set', 'core.hosts', [...others, address].join(',')]);
 }
 
-/** The user as whom this node logs in to a host. It never prompts: a password would not show that the key works. */
+/** The account that this node uses on a host. It never prompts: a password would not show that the key works. */
 export async function loginUser({ context }: Setup, host: string): Promise<string> {
   const runner = await context.runner({ options: BATCH_MODE, withoutSudo: true });
   return (await runOrThrow({ runner }, host, ['id', '-un'])).trim() || 'root';
 }
 
-/** @param ownKey undefined to look for it only if it is needed @returns the user who can log in */
+/**
+ * @param ownKey if undefined, the key is looked up on demand
+ * @returns the user who can log in
+ */
 async function gainAccess(
   setup: Setup,
   address: string,
@@ -129,7 +136,7 @@ async function gainAccess(
   const key = async (): Promise<string> => ownKey ?? publicKey(setup, undefined);
   const user = await loginUser(setup, host).catch(async (error) => {
     if (!(error instanceof CibError) || !error.message.includes('Permission denied')) throw error;
-    const command = authorizing(await key());
+    const command = authorizeCommand(await key());
     const isInstalled = via !== undefined && (await setup.runner.run(via, sshCommand(address, command))).status === 0;
     if (!isInstalled && setup.runWithPassword) {
       setup.note(`Exchanging SSH keys with ${host}`);
@@ -147,7 +154,7 @@ async function gainAccess(
     await runOrThrow(setup, host, ['true']);
     // The login may have used the key of sudo's caller, which root's own sessions lack.
     const runner = await setup.context.runner({ withoutSudo: true });
-    const { status, stderr } = await runner.run(host, authorizing(await key()));
+    const { status, stderr } = await runner.run(host, authorizeCommand(await key()));
     if (status !== 0) setup.warn(`Could not authorize root's key for ${user}@${host}: ${stderr.trim()}`);
   }
   setup.saveLogins();

@@ -29,7 +29,7 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
   if (shortage) setup.note(shortage);
 }
 
-/** Debian's Corosync package starts a sample cluster. That counts as a real one if Pacemaker runs on it. */
+/** Debian's Corosync package starts a sample cluster. It is treated as a real cluster if Pacemaker runs on it. */
 export const hasSampleCluster = async ({ hosts, services, context }: Setup): Promise<boolean> =>
   isSampleConfiguration(await hosts.readConfiguration(context.host)) &&
   !(await isActive(services, undefined, 'pacemaker'));

@@ -12,7 +12,7 @@ const PLATFORMS = [
   ['google-cloud-platform', 'bios_vendor', /Google/],
 ] as const;
 
-/** Used without the file: clouds pause a virtual machine during maintenance. */
+/** Defaults if the file is missing. The timeouts are long because clouds pause a virtual machine during maintenance. */
 const BUILT_IN = `amazon-web-services:
   corosync.totem.token: 30000
 google-cloud-platform:

@@ -62,7 +62,7 @@ async function isIdle(setup: Setup): Promise<boolean> {
   return options.maintenanceMode || nodes.every(({ running }) => running.length === 0);
 }
 
-/** Exists while maintenance mode is on only for a change of the device. */
+/** Marker file: maintenance mode was enabled only to change the quorum device. */
 const MAINTENANCE_RECORD = `${SETUP_DIRECTORY}/qdevice-maintenance`;
 
 const ownsMaintenance = async ({ runner, isForced }: Setup): Promise<boolean> =>
@@ -135,7 +135,7 @@ export async function addDeviceSteps(
   return [server, ...(await changeSteps(setup, { nodes, configuration: writeDocument(root), preparation }, checks))];
 }
 
-/** @throws CibError `ENXIO` if there is none */
+/** @throws CibError `ENXIO` if no quorum device is configured */
 export async function dropDevice(setup: Setup): Promise<void> {
   const { context } = setup;
   const nodes = namesInConfiguration(context);

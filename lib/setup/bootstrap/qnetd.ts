@@ -32,7 +32,7 @@ export async function planServer(
   const configured = PORT_OPTION.exec(options)?.[1] ?? DEFAULT_PORT;
   const port = requested ?? configured;
   const isRunning = await isActive(services, host, QNETD);
-  // A drop-in may set another port than the file.
+  // A drop-in may set a port that differs from the settings file.
   if (
     isRunning &&
     port !== configured &&
@@ -56,7 +56,10 @@ export async function planServer(
   return { port, step: { name: 'qdevice', title: `Starting ${QNETD} on ${host}`, run } };
 }
 
-/** qnetd takes two clusters of one name for partitions of one cluster. @param ownClients how many of ours may be connected */
+/**
+ * qnetd treats two clusters with the same name as partitions of one cluster.
+ * @param ownClients how many of this cluster's nodes may be connected
+ */
 export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string, ownClients: number): Step => ({
   name: 'qdevice',
   timeoutMs: DISCONNECT_TIMEOUT_MS,

@@ -1,4 +1,7 @@
-/** `crm cluster remove`: finds the nodes, and removes cluster nodes by the shared steps and remote nodes by their resource. */
+/**
+ * `crm cluster remove`: removes cluster nodes with `removalSteps`, and remote nodes by deleting their connection
+ * resource.
+ */
 
 import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
@@ -36,7 +39,7 @@ export async function removeFromCluster(setup: Setup, names: readonly string[], 
   // An interrupted removal of this node may have stopped it.
   if (!names.includes(context.host) || members.length === 0)
     await checkRunning(setup, "Cluster is not active - can't execute removing action");
-  // An interrupted run has locked a node that the file no longer lists.
+  // An interrupted run may have locked a node that corosync.conf no longer lists.
   const named = (await clusterNodes(context)).filter((node) => names.includes(node));
   await runOperation(setup, {
     name: 'remove',

@@ -48,8 +48,8 @@ export async function prepareSbdSteps(
   if (diskless && !sync)
     setup.note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
   const profile = await readProfile(setup, false);
-  const least = diskless && sync ? watchdogForQdevice(sync) : 0;
-  const watchdog = Math.max(Number(profile.get('sbd.watchdog_timeout') ?? DEFAULTS.watchdog), least);
+  const minWatchdog = diskless && sync ? watchdogForQdevice(sync) : 0;
+  const watchdog = Math.max(Number(profile.get('sbd.watchdog_timeout') ?? DEFAULTS.watchdog), minWatchdog);
   const msgwait = Math.max(Number(profile.get('sbd.msgwait') ?? 0), msgwaitFor(watchdog));
   const { headers } = await hosts.readSbd(context.host, devices);
   for (const device of devices.filter((each) => !headers.some(({ path }) => path === each)))
@@ -82,16 +82,19 @@ export async function keptHeaders(
 }
 
 export function disksToInitialize(devices: readonly string[], kept: readonly Header[], timeouts: Timeouts) {
-  const odd = kept.find((header) => !sameTimeouts(header, timeouts));
-  if (odd)
-    throw new CibError('EINVAL', `The timeouts on ${odd.path} differ from those on the other disks: overwrite it`);
+  const mismatched = kept.find((header) => !sameTimeouts(header, timeouts));
+  if (mismatched)
+    throw new CibError(
+      'EINVAL',
+      `The timeouts on ${mismatched.path} differ from those on the other disks: overwrite it`,
+    );
   return { devices: devices.filter((device) => !kept.some(({ path }) => path === device)), timeouts };
 }
 
 export const enableFencingSteps = (setup: Setup, nodes: readonly string[]): Promise<Step[]> =>
   sbdSteps(setup, nodes, { fences: true, setsWait: true });
 
-/** A running cluster may rely on sbd only once that runs on every node, so this takes a second run after a restart. */
+/** A running cluster may rely on sbd only once sbd runs on every node, so this takes a second run after a restart. */
 export async function addSbdSteps(setup: Setup, nodes: readonly string[], options: SbdOptions): Promise<Step[]> {
   const { hosts, context, note } = setup;
   const inactive = await nodesWhere(nodes, async (node) => !(await hosts.state(node, 'sbd')).running);

@@ -30,7 +30,7 @@ export async function checkStacks(setup: Setup, old: StackTools, next: StackTool
   return state;
 }
 
-/** @throws CibError if the next stack cannot schedule the CIB that it will be given, which has its own feature set */
+/** @throws CibError if the next stack cannot schedule the CIB, with `crm_feature_set` set to that stack's version */
 async function checkConfiguration(setup: Setup, old: StackTools, next: StackTools): Promise<void> {
   const cib = parseXml(await old.must('cibadmin', '--query'));
   cib.set('crm_feature_set', await next.featureSet(undefined));

@@ -10,9 +10,9 @@ import type { ActiveService, StackTools, TransientAttribute } from './stack.js';
 
 export const MAINTENANCE = 'maintenance-mode';
 /** Equivalent to `true`, which operators and tools set. The spelling marks the maintenance mode as ours. */
-const OURS = 'yes';
+const MIGRATION_MAINTENANCE_VALUE = 'yes';
 /** The cluster property that holds the record while a migration is unfinished. */
-const RECORD = 'migration';
+const RECORD_PROPERTY = 'migration';
 
 /**
  * The state to restore afterwards. It is kept in the CIB, which is on every node, survives the daemons and passes
@@ -29,22 +29,23 @@ export interface MigrationRecord {
 
 /** Enters maintenance mode and saves the record, in one update. */
 export const begin = (tools: StackTools, record: MigrationRecord): Promise<void> =>
-  tools.setOptions({ [MAINTENANCE]: OURS, [RECORD]: JSON.stringify(record) });
+  tools.setOptions({ [MAINTENANCE]: MIGRATION_MAINTENANCE_VALUE, [RECORD_PROPERTY]: JSON.stringify(record) });
 
 /** Leaves maintenance mode and clears the record in one update, then deletes the leftover properties. */
 export async function end(tools: StackTools, { maintenance }: MigrationRecord): Promise<void> {
-  await tools.setOptions({ [MAINTENANCE]: maintenance ?? 'false', [RECORD]: '' });
+  await tools.setOptions({ [MAINTENANCE]: maintenance ?? 'false', [RECORD_PROPERTY]: '' });
   if (maintenance === null) await tools.removeOption(MAINTENANCE);
-  await tools.removeOption(RECORD);
+  await tools.removeOption(RECORD_PROPERTY);
 }
 
 /** Removes the record of an attempt that the operator has ended by hand. */
-export async function removeVoidRecord(tools: StackTools): Promise<void> {
+export async function removeStaleRecord(tools: StackTools): Promise<void> {
   const { status, stdout } = await tools.run('cibadmin', '--query');
   // An interrupted run may have left this node's daemons stopped.
   if (status !== 0) return;
   const cib = parseXml(stdout);
-  if (optionIn(cib, RECORD) !== undefined && !recordIn(cib)) await tools.removeOption(RECORD);
+  if (optionIn(cib, RECORD_PROPERTY) !== undefined && !readMigrationRecord(cib))
+    await tools.removeOption(RECORD_PROPERTY);
 }
 
 export const optionIn = (cib: Element, name: string): string | undefined =>
@@ -52,14 +53,15 @@ export const optionIn = (cib: Element, name: string): string | undefined =>
     .find((pair) => pair.get('name') === name)
     ?.get('value');
 
-/** Whether there is a record, even a void one. */
-export const hasRecord = (cib: Element): boolean => Boolean(optionIn(cib, RECORD));
+/** Whether there is a record, even a stale one. */
+export const hasRecord = (cib: Element): boolean => Boolean(optionIn(cib, RECORD_PROPERTY));
 
 /** False if no migration has begun, or if an operator has changed maintenance mode since. */
-export const isInProgress = (cib: Element): boolean => hasRecord(cib) && optionIn(cib, MAINTENANCE) === OURS;
+export const isInProgress = (cib: Element): boolean =>
+  hasRecord(cib) && optionIn(cib, MAINTENANCE) === MIGRATION_MAINTENANCE_VALUE;
 
-export const recordIn = (cib: Element): MigrationRecord | undefined =>
-  isInProgress(cib) ? (JSON.parse(optionIn(cib, RECORD) as string) as MigrationRecord) : undefined;
+export const readMigrationRecord = (cib: Element): MigrationRecord | undefined =>
+  isInProgress(cib) ? (JSON.parse(optionIn(cib, RECORD_PROPERTY) as string) as MigrationRecord) : undefined;
 
 /** The CIB of the running stack, or else the one on disk; undefined if there is none. */
 export async function liveOrStoredCib(setup: Setup, stacks: readonly StackTools[]): Promise<Element | undefined> {
@@ -78,9 +80,9 @@ export async function cibOnDisk({ runner }: Setup, node: Host): Promise<Element 
 /** `begin` changes one nvpair. If that had no effect, stopping the daemons would stop the resources. */
 export function checkMaintenanceSettable(cib: Element): void {
   const sets = cib.child('configuration')?.child('crm_config')?.elements() ?? [];
-  const holders = sets.filter((set) => set.elements('nvpair').some((pair) => pair.get('name') === MAINTENANCE));
-  if (holders.length === 0) holders.push(...sets.filter(({ id }) => id === BOOTSTRAP_SET_ID));
-  if (holders.length < 2 && !holders[0]?.child('rule')) return;
-  const problem = `${MAINTENANCE} depends on a rule or is set more than once (${holders.map(({ id }) => id).join(', ')})`;
+  const definingSets = sets.filter((set) => set.elements('nvpair').some((pair) => pair.get('name') === MAINTENANCE));
+  if (definingSets.length === 0) definingSets.push(...sets.filter(({ id }) => id === BOOTSTRAP_SET_ID));
+  if (definingSets.length < 2 && !definingSets[0]?.child('rule')) return;
+  const problem = `${MAINTENANCE} depends on a rule or is set more than once (${definingSets.map(({ id }) => id).join(', ')})`;
   throw new CibError('ENOTSUP', `${problem}: keep at most one value, without a rule`);
 }

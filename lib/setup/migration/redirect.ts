@@ -2,8 +2,8 @@ import type { Host, Runner } from '../../hosts/runner.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 
 /**
- * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions make the commands of the stack that
- * does not run lead to the one that does. The originals stay as NAME.displaced; dpkg keeps updating them there.
+ * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions redirect the inactive stack's commands to
+ * the running stack. The originals stay as NAME.displaced; dpkg keeps updating them there.
  */
 
 const FUNCTIONS = `set -e

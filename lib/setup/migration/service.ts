@@ -12,19 +12,19 @@ const PROFILE = '/etc/profile.d/cluster-stack.sh';
 /** Without systemd, the init script reads this file and then finds pacemakerd in PATH. */
 const DEFAULTS = '/etc/default/pacemaker';
 const INIT_SCRIPT_DIRECTORIES = ['/usr/sbin', '/sbin'];
-const OUR_LINE = ' # set by crm cluster migrate';
+const LINE_MARKER = ' # set by crm cluster migrate';
 /** The line that earlier builds wrote instead. */
-const EARLIER_LINE = /^PATH=(?:\/usr\/sbin|[^:]*metronome[^:]*):\/usr\/sbin:\/usr\/bin:\/sbin:\/bin$/;
+const LEGACY_LINE = /^PATH=(?:\/usr\/sbin|[^:]*metronome[^:]*):\/usr\/sbin:\/usr\/bin:\/sbin:\/bin$/;
 
 /** Selects the stack persistently. If it is the service's default, all overrides are removed. */
 export async function selectStack(setup: Setup, node: string, { directory }: Stack): Promise<void> {
   const hasSystemd = (await setup.runner.run(node, ['test', '-d', '/run/systemd/system'])).status === 0;
-  const isOwn = hasSystemd
+  const isDefault = hasSystemd
     ? (await unitProgram(setup, node)) === join(directory, 'pacemakerd')
     : INIT_SCRIPT_DIRECTORIES.includes(directory);
-  const override = isOwn ? undefined : directory;
+  const override = isDefault ? undefined : directory;
   await (hasSystemd ? overrideUnits : overrideInitScript)(setup, node, override);
-  if (isOwn) await runOrThrow(setup, node, ['rm', '-f', PROFILE]);
+  if (isDefault) await runOrThrow(setup, node, ['rm', '-f', PROFILE]);
   else await setup.runner.write(node, PROFILE, `PATH=${directory}:$PATH\n`);
 }
 
@@ -57,15 +57,15 @@ async function overrideInitScript({ runner }: Setup, node: string, directory: st
   const before = (await runner.read(node, DEFAULTS))?.toString() ?? '';
   const kept = before
     .split(/^/m)
-    .filter((line) => !line.trimEnd().endsWith(OUR_LINE) && !EARLIER_LINE.test(line.trimEnd()))
+    .filter((line) => !line.trimEnd().endsWith(LINE_MARKER) && !LEGACY_LINE.test(line.trimEnd()))
     .join('');
   const after =
-    directory === undefined ? kept : `${kept.replace(/[^\n]$/, '$&\n')}PATH=${directory}:$PATH${OUR_LINE}\n`;
+    directory === undefined ? kept : `${kept.replace(/[^\n]$/, '$&\n')}PATH=${directory}:$PATH${LINE_MARKER}\n`;
   if (after !== before) await runner.write(node, DEFAULTS, after);
 }
 
-/** pcsd must match the daemons. Debian's takes 90 s to stop, so call this outside maintenance mode. */
+/** pcsd must match the daemons. Debian's pcsd takes 90 s to stop, so call this outside maintenance mode. */
 export async function restartPcsd({ runner }: Setup, node: string): Promise<void> {
-  // It may not be installed, or not run.
+  // Ignore failure: pcsd may not be installed or running.
   await runner.run(node, ['systemctl', 'try-restart', 'pcsd.service']);
 }

@@ -74,7 +74,7 @@ export class StackTools {
   /** Waits until the cluster is idle. */
   waitForIdle = (): Promise<string> => this.must('crm_resource', '--wait', '--timeout=300');
 
-  /** Whether this stack's daemons run on a node. Those of another stack do not answer. */
+  /** Whether this stack's daemons run on a node. Another stack's daemons do not answer this query. */
   async runsOn(node: string): Promise<boolean> {
     const query = this.command('crmadmin', '--pacemakerd', '--timeout=5s');
     return (await this.setup.runner.run(node, query)).status === 0;
@@ -91,15 +91,15 @@ export class StackTools {
 
   /** Sets cluster properties in one update. */
   async setOptions(values: Readonly<Record<string, string>>): Promise<void> {
-    const known = (await this.cib()).child('configuration')?.child('crm_config')?.elements() ?? [];
+    const existingSets = (await this.cib()).child('configuration')?.child('crm_config')?.elements() ?? [];
     const sets = new Map<string, Element>();
     for (const [name, value] of Object.entries(values)) {
       const hasName = (pair: Element) => pair.get('name') === name;
-      const holder = known.find((set) => set.elements('nvpair').some(hasName));
-      const id = holder?.elements('nvpair').find(hasName)?.id ?? `${BOOTSTRAP_SET_ID}-${name}`;
+      const definingSet = existingSets.find((set) => set.elements('nvpair').some(hasName));
+      const id = definingSet?.elements('nvpair').find(hasName)?.id ?? `${BOOTSTRAP_SET_ID}-${name}`;
       const set =
-        sets.get(holder?.id ?? BOOTSTRAP_SET_ID) ??
-        new Element('cluster_property_set', { id: holder?.id ?? BOOTSTRAP_SET_ID });
+        sets.get(definingSet?.id ?? BOOTSTRAP_SET_ID) ??
+        new Element('cluster_property_set', { id: definingSet?.id ?? BOOTSTRAP_SET_ID });
       set.append(new Element('nvpair', { id, name, value }));
       sets.set(set.id ?? BOOTSTRAP_SET_ID, set);
     }
@@ -134,7 +134,10 @@ export function readState(root: Element): ClusterState {
   };
 }
 
-/** These include the promotion scores, without which no instance would be promoted again. */
+/**
+ * The transient attributes to restore. They include the promotion scores, without which no instance would be promoted
+ * again.
+ */
 export function transientAttributes(cib: Element): TransientAttribute[] {
   const states = cib.child('status')?.elements('node_state') ?? [];
   return states.flatMap((state) => {

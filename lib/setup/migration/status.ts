@@ -1,6 +1,6 @@
 import { nodeError, onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
-import { liveOrStoredCib, MAINTENANCE, recordIn } from './record.js';
+import { liveOrStoredCib, MAINTENANCE, readMigrationRecord } from './record.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
 
 /** Lines that describe each node's stack and the state of the migration. */
@@ -15,7 +15,7 @@ export async function migrationStatus(setup: Setup, stacks: readonly Stack[]): P
   const lines = nodes.map((result) =>
     result.ok ? `${result.node}: ${result.value ?? 'no cluster daemons'}` : nodeError(result.node, result.error),
   );
-  if (!recordIn(cib)) return [...lines, 'No migration is in progress'];
+  if (!readMigrationRecord(cib)) return [...lines, 'No migration is in progress'];
   return [
     ...lines,
     `Resources are unmanaged until the migration completes or ${MAINTENANCE} is disabled`,

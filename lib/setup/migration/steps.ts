@@ -1,4 +1,4 @@
-/** The steps of a migration. They are rolled back until the first daemon of the next stack starts. */
+/** The steps of a migration. They can be rolled back until the first daemon of the next stack starts. */
 import { join } from 'node:path';
 import { isNewerFeatureSet } from '../../../cib/document/empty.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -66,13 +66,14 @@ function daemonSteps(migration: Migration): Step[] {
   let pending: readonly string[] = [];
   const select: Step = {
     name,
-    // From here on, a node that reboots starts the stack that the others will have.
+    // From here on, a node that reboots starts the new stack.
     run: () => fanout(nodes, (node) => selectStack(setup, node, next.stack)),
     ...(isIntact && { undo: () => revert(migration) }),
   };
   const stop: Step = {
     name,
-    // A node that has started alone, on a CIB of newer daemons, may never join, so it restarts too.
+    // Restart every node that has not joined: a node that started alone, with a CIB written by newer daemons, may never
+    // join.
     async isDone() {
       const joined = (await next.state())?.nodes.filter(({ online }) => online) ?? [];
       pending = survivors(migration).filter((node) => !joined.some((each) => each.name === node));
@@ -93,7 +94,7 @@ function daemonSteps(migration: Migration): Step[] {
   return [select, stop, start];
 }
 
-/** The node that has failed the step may fail again, which must not keep the others from returning. */
+/** Reverts to the old stack. Skips nodes that fail again, so that the other nodes are still reverted. */
 async function revert(migration: Migration): Promise<void> {
   const { setup, old, restart } = migration;
   let remaining = survivors(migration);

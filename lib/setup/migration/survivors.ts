@@ -1,4 +1,4 @@
-/** A migration goes on without a node that has failed, since the two stacks cannot share a cluster. */
+/** A migration continues without a node that has failed, since the two stacks cannot share a cluster. */
 import type { Element } from '../../../cib/xml/element.js';
 import { nodesOf } from '../../editing/workspace/nodes.js';
 import { waitUntil } from '../../hosts/driver.js';
@@ -10,7 +10,7 @@ import type { Fanout } from '../../hosts/steps/stack.js';
 /** In addition to the time that Corosync needs to detect the loss of a node. */
 const MEMBERSHIP_TIMEOUT_MS = 20_000;
 
-/** @returns a fanout that skips the nodes that neither answer nor are Corosync members, and the list that it adds them to */
+/** @returns a fanout that skips unreachable nodes once they have left Corosync, and the list of those nodes */
 export function onSurvivors(setup: Setup, cib: Element): { lost: readonly string[]; fanout: Fanout } {
   const lost: string[] = [];
   const hasLeft = async (node: string): Promise<boolean> => {

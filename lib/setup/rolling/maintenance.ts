@@ -1,4 +1,7 @@
-/** The steps around a restart of the daemons: maintenance mode begins, and ends only if that interrupts nothing. */
+/**
+ * The steps around a restart of the daemons: enter maintenance mode, then leave it only if no resource would be
+ * interrupted.
+ */
 import { CibError } from '../../../cib/result/error.js';
 import type { Step } from '../../hosts/driver.js';
 import { everywhere, onEach } from '../../hosts/fanout.js';
@@ -21,8 +24,8 @@ import {
   isMarked,
   MARK,
   restoreAttributes,
+  withCurrentState,
   withoutRebooted,
-  withPresentState,
 } from './resources.js';
 import { REJOIN_TIMEOUT_MS, SERVICE, stillJoining } from './restart.js';
 
@@ -35,7 +38,7 @@ export interface Maintenance {
   record: MigrationRecord;
   /** An earlier run has written the record. */
   readonly isResumed: boolean;
-  /** A migration goes on without the nodes that have left Corosync. Its `fanout` lists them here. */
+  /** The nodes that left Corosync during a migration. `fanout` adds them here and skips them. */
   readonly lost?: readonly string[];
   readonly fanout?: Fanout;
 }
@@ -64,7 +67,10 @@ async function runsEverywhere(maintenance: Maintenance): Promise<boolean> {
   return results.every((result) => result.ok && result.value);
 }
 
-/** Records what runs. While no daemon has stopped, an earlier run's record may be incomplete, so it is written again. */
+/**
+ * Enters maintenance mode and records the active resources. A resumed run rewrites the record if no daemon has stopped
+ * yet, because it may be incomplete.
+ */
 export function enterStep(maintenance: Maintenance): Step {
   const { setup, nodes, isResumed } = maintenance;
   let hasBegun = false;
@@ -79,7 +85,7 @@ export function enterStep(maintenance: Maintenance): Step {
       const save = async (state: ClusterState): Promise<void> => {
         const cib = await tools.cib();
         if (!isResumed) checkMaintenanceSettable(cib);
-        maintenance.record = withPresentState(before, state, cib);
+        maintenance.record = withCurrentState(before, state, cib);
         hasBegun = true;
         await begin(tools, maintenance.record);
       };
@@ -126,7 +132,7 @@ export function leaveSteps(maintenance: Maintenance): Step[] {
 }
 
 /**
- * Restarts pcsd, and then removes the marks.
+ * Restarts pcsd, and then removes the marker files.
  * @param restarted by default the marked nodes, for a run that was interrupted after maintenance mode had ended
  */
 export async function finishNodes(

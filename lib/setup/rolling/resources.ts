@@ -8,14 +8,17 @@ import type { Setup } from '../../hosts/setup.js';
 import { MAINTENANCE, type MigrationRecord } from '../migration/record.js';
 import { type ClusterState, type StackTools, serviceText, transientAttributes } from '../migration/stack.js';
 
-/** A reboot removes this file, and ends the resources that the record lists for the node. */
+/** Marker file for detecting a reboot, which removes the file and stops the node's recorded resources. */
 export const MARK = '/run/cluster-migration';
 
 export const isMarked = async ({ runner }: Setup, node: string): Promise<boolean> =>
   (await runner.run(node, ['test', '-e', MARK])).status === 0;
 
-/** An earlier attempt's entries stay: its daemons may have lost attributes, and may not see all that runs on a node. */
-export function withPresentState(before: MigrationRecord, { services }: ClusterState, cib: Element): MigrationRecord {
+/**
+ * Adds the current state to the record. Keeps an earlier attempt's entries, because restarted daemons may have lost
+ * attributes and may not have detected every active resource.
+ */
+export function withCurrentState(before: MigrationRecord, { services }: ClusterState, cib: Element): MigrationRecord {
   const now = transientAttributes(cib);
   const lost = before.attributes.filter(
     ({ node, name }) => !now.some((each) => each.node === node && each.name === name),
@@ -37,13 +40,17 @@ export async function withoutRebooted(
   const named = new Set([...record.services, ...record.attributes].map(({ node }) => node));
   const remaining = [...named].filter((node) => !lost.includes(node));
   const results = await onEach(remaining, (node) => isMarked(setup, node));
-  // A node that ssh does not reach has not been shown to have restarted.
-  const same = results.flatMap((result) => (!result.ok || result.value ? [result.node] : []));
-  const isSame = ({ node }: { readonly node: string }) => same.includes(node);
-  return { ...record, services: record.services.filter(isSame), attributes: record.attributes.filter(isSame) };
+  // Assume that an unreachable node has not rebooted.
+  const notRebooted = results.flatMap((result) => (!result.ok || result.value ? [result.node] : []));
+  const isNotRebooted = ({ node }: { readonly node: string }) => notRebooted.includes(node);
+  return {
+    ...record,
+    services: record.services.filter(isNotRebooted),
+    attributes: record.attributes.filter(isNotRebooted),
+  };
 }
 
-/** An attribute that exists has been set since the restart, and stays. */
+/** Restores missing attributes only: an existing value was set after the restart, so it is newer. */
 export async function restoreAttributes(next: StackTools, { attributes }: MigrationRecord): Promise<void> {
   const known = transientAttributes(await next.cib());
   for (const { node, name, value } of attributes)
@@ -64,7 +71,7 @@ export async function checkServices(next: StackTools, { services }: MigrationRec
   throw new CibError('EIO', `${next.stack.name} did not find these previously active resources: ${names}`);
 }
 
-/** @throws CibError if the cluster would interrupt anything once it is allowed to */
+/** @throws CibError if leaving maintenance mode would interrupt a resource */
 export async function checkNoInterruption(
   { context }: Setup,
   next: StackTools,

@@ -14,7 +14,8 @@ const NOT_REJOINED = 'did not rejoin the cluster; see its pacemaker.log';
 
 /**
  * All nodes stop before any starts. The cluster must be in maintenance mode. Corosync keeps quorum, so the last CIB
- * manager to stop acknowledges changes alone. It starts first, or the others could continue with a CIB that lacks them.
+ * manager to stop acknowledges changes alone. Its node must start first, or the other nodes could continue with a CIB
+ * that lacks those changes.
  */
 export class DaemonRestart {
   /** The nodes that were asked to stop, in the order in which they start. */
@@ -29,7 +30,7 @@ export class DaemonRestart {
     const { services } = this.setup;
     const active: string[] = [];
     await fanout(nodes, async (node) => (await isActive(services, node, SERVICE)) && active.push(node));
-    // By name, so that a second run chooses the same node.
+    // Sort by name, so that a second run chooses the same node.
     const last = (active.length > 0 ? active : nodes).toSorted().slice(0, 1);
     for (const group of [nodes.filter((node) => !last.includes(node)), last]) {
       this.stopped.unshift(...group);

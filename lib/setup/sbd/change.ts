@@ -25,18 +25,18 @@ export interface SbdOperation extends Pick<HostOperation, 'nodes' | 'tolerated'>
   plan(local: SbdReport, setup: Setup): Promise<SbdRecord | undefined>;
 }
 
-/** Three lines: the command, its plan, and the local settings file before it. Older builds omit the third. */
+/** Three lines: the command, its plan, and the local settings file before the change. Older builds omit the third. */
 const RECORD = `${SETUP_DIRECTORY}/sbd.json`;
 
 async function unfinishedChange({ runner }: Setup, command: string, text: string): Promise<SbdRecord | undefined> {
-  const [recorded, json, basis] = (await runner.read(undefined, RECORD))?.toString('utf8').split('\n') ?? [];
+  const [recorded, json, originalText] = (await runner.read(undefined, RECORD))?.toString('utf8').split('\n') ?? [];
   if (recorded !== command || !json) return undefined;
   // Older builds recorded these three fields.
   const { properties, propertiesAfterRestart, disables, ...change } = JSON.parse(json);
   // The recorded plan would revert what another node or client has changed since.
   const isOutdated = Object.keys(change.settings ?? {}).some((name) => {
-    const known = basis && [settingOf({ text: JSON.parse(basis) }, name) ?? '', change.settings[name]];
-    // The node's name moves within SBD_OPTS when that is written.
+    const known = originalText && [settingOf({ text: JSON.parse(originalText) }, name) ?? '', change.settings[name]];
+    // The node's name moves within SBD_OPTS when the setting is written.
     return known && name !== 'SBD_OPTS' && !known.includes(settingOf({ text }, name) ?? '');
   });
   if (isOutdated) return undefined;
@@ -48,8 +48,13 @@ async function unfinishedChange({ runner }: Setup, command: string, text: string
 export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<string | undefined> {
   const { command, nodes, restarts } = operation;
   let change: SbdRecord | undefined;
-  const save = (basis: string): Promise<void> =>
-    setup.runner.write(undefined, RECORD, `${command}\n${JSON.stringify(change)}\n${JSON.stringify(basis)}\n`, 0o600);
+  const save = (originalText: string): Promise<void> =>
+    setup.runner.write(
+      undefined,
+      RECORD,
+      `${command}\n${JSON.stringify(change)}\n${JSON.stringify(originalText)}\n`,
+      0o600,
+    );
   const clear = (): Promise<unknown> => runOrThrow(setup, undefined, ['rm', '-f', nodeFile(setup.context.env, RECORD)]);
   const plan = async (): Promise<Step[]> => {
     const local = await setup.hosts.readSbd(setup.context.host);

@@ -18,14 +18,17 @@ export interface NodeBuild {
 export interface NodeSurvey {
   readonly node: string;
   readonly installed: NodeBuild;
-  /** The builds of its daemons, that of the CIB daemon first: normally one, and none if the node is stopped. */
+  /**
+   * The builds of the running daemons, starting with the CIB daemon's build: normally one, and none if the node is
+   * stopped.
+   */
   readonly running: readonly NodeBuild[];
   /** False while the service is stopping, too. */
   readonly isActive: boolean;
 }
 
 export const FIRST_RELEASE = '0.1.0';
-/** Its exit status for `--version`, which it takes for the name of a command. */
+/** The first release's exit status for `--version`, which it treats as an unknown command. */
 const UNKNOWN_COMMAND = 127;
 
 export const isExecutable = async ({ runner }: Setup, node: string, path: string): Promise<boolean> =>

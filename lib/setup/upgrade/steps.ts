@@ -37,7 +37,7 @@ async function select(setup: Setup, node: string, { target, previous }: Switch):
   if (isInstalledBeside(target)) await restoreCommands(setup, node, target.commands);
   else if (previous && isInstalledBeside(previous))
     await redirectCommands(setup, node, previous.commands, target.commands);
-  // That release's tools refuse sockets in a directory that hacluster owns.
+  // The first release's tools refuse sockets in a directory that hacluster owns.
   if (target.id === FIRST_RELEASE) await runOrThrow(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
 }
 

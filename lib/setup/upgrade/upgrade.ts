@@ -9,8 +9,8 @@ import {
   liveOrStoredCib,
   MAINTENANCE,
   type MigrationRecord,
-  recordIn,
-  removeVoidRecord,
+  readMigrationRecord,
+  removeStaleRecord,
 } from '../migration/record.js';
 import { selectStack } from '../migration/service.js';
 import type { StackTools } from '../migration/stack.js';
@@ -21,10 +21,10 @@ import { installedBuild, planRestarts } from './plan.js';
 import { batchSteps, finishSteps, localTools, stackOf } from './steps.js';
 
 /**
- * Restarts the daemons on another build while resources keep running. Each restart is a small migration: the
- * cluster enters maintenance mode and records what runs, the daemons restart and probe, and maintenance mode ends
- * only if that interrupts nothing. The next step always follows from that record and from what the nodes run, so an
- * interrupted upgrade resumes from any node, in either direction.
+ * Restarts the daemons on another build while resources keep running. Each restart is a small migration: the cluster
+ * enters maintenance mode and records the active resources, the daemons restart and probe, and maintenance mode ends
+ * only if that interrupts nothing. The next step always follows from that record and from the nodes' running builds, so
+ * an interrupted upgrade resumes from any node, in either direction.
  */
 
 export interface UpgradeRequest {
@@ -42,7 +42,7 @@ export const memberNodes = ({ context }: Setup): string[] => namesInConfiguratio
 /** The record of an upgrade or migration that holds the cluster in maintenance mode. */
 export async function openRecord(setup: Setup, tools: StackTools): Promise<MigrationRecord | undefined> {
   const cib = await liveOrStoredCib(setup, [tools]);
-  return cib && recordIn(cib);
+  return cib && readMigrationRecord(cib);
 }
 
 /** @throws CibError; resources keep running in any case */
@@ -80,19 +80,19 @@ async function plan(
   else await healthyState(tools);
   const batches = planRestarts(surveys, selected, target);
   // The nodes that already run the target may still have the overrides of an earlier build.
-  const tidy: Step = {
+  const cleanupStep: Step = {
     name: 'cleanup',
     async run() {
       const current = selected.filter((node) => !batches.flat().includes(node));
       await everywhere(current, (node) => selectStack(setup, node, stackOf(target)));
-      await removeVoidRecord(tools);
+      await removeStaleRecord(tools);
       if (!record) await finishNodes(setup, members);
     },
   };
   const result = `${target.id} runs on ${selected.join(', ')}`;
   if (!record && batches.length === 0) {
     setup.note(`Nothing to do: ${result}`);
-    return [tidy];
+    return [cleanupStep];
   }
   await checkTarget(setup, tools, batches.flat(), target);
   if (!record) {
@@ -105,19 +105,19 @@ async function plan(
   if (!(await setup.confirm('Restart the cluster daemons? Resources keep running.'))) return [];
   const replaced = isBack ? undefined : surveys.flatMap(({ running }) => running).find(({ id }) => id !== target.id);
   const previous = isBack ? undefined : (replaced ?? (await previousBuild(setup).catch(() => undefined)));
-  const maintenanceWith = (begun: MigrationRecord | undefined): Maintenance => ({
+  const maintenanceWith = (savedRecord: MigrationRecord | undefined): Maintenance => ({
     setup,
     nodes: members,
     tools,
-    record: begun ?? { ...EMPTY_RECORD, isUpgrade: true },
-    isResumed: begun !== undefined,
+    record: savedRecord ?? { ...EMPTY_RECORD, isUpgrade: true },
+    isResumed: savedRecord !== undefined,
   });
   const restarts = batches.flatMap((batch, index) => {
     const maintenance = maintenanceWith(index === 0 ? record : undefined);
     return batchSteps(maintenance, batch, { prefix, target, previous }, `[${index + 1}/${batches.length}]`);
   });
   return [
-    tidy,
+    cleanupStep,
     ...(replaced ? [savePreviousStep(setup, members, replaced)] : []),
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
     { run: async () => setup.note(result) },
@@ -130,7 +130,9 @@ const savePreviousStep = (setup: Setup, nodes: readonly string[], previous: Node
   run: () => everywhere(nodes, (node) => savePreviousBuild(setup, node, previous)),
 });
 
-/** The target is on the nodes and can schedule this CIB, and no remote node depends on their daemons. */
+/**
+ * Checks that the target build is on the nodes and can schedule this CIB, and no remote node depends on their daemons.
+ */
 async function checkTarget(
   setup: Setup,
   tools: StackTools,

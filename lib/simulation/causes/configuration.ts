@@ -9,7 +9,7 @@ const PAIR_SETS: ReadonlySet<string> = new Set([
   ...['instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set'],
 ]);
 
-/** What identifies an element among its siblings. */
+/** The key that identifies an element among its siblings. */
 const keyOf = (element: Element): string =>
   `${element.name} ${(element.name === 'nvpair' ? element.get('name') : element.id) ?? element.get('id-ref') ?? ''}`;
 
@@ -19,7 +19,7 @@ const childrenOf = (parent: Element | undefined): Map<string, Element> =>
 const counterpart = (parent: Element, element: Element): Element | undefined =>
   parent.elements(element.name).find((child) => keyOf(child) === keyOf(element));
 
-/** An empty one means the same as none, so its children differ one by one. */
+/** An empty container is equivalent to a missing one, so each child is reported as a separate difference. */
 const isContainer = (element: Element): boolean =>
   element.flat.length === 0 || (PAIR_SETS.has(element.name) && !element.has('id-ref') && !element.child('rule'));
 
@@ -66,7 +66,7 @@ function* compare(
 const findOrCreate = (parent: Element, element: Element): Element =>
   counterpart(parent, element) ?? parent.append(element.cloneShallow());
 
-/** The earlier element goes after the nearest of its former predecessors. */
+/** Restores the earlier element, inserting it after the nearest of its former predecessors. */
 function replace(parent: Element, element: Element, earlier: Element | undefined): void {
   counterpart(parent, element)?.remove();
   if (!earlier) return;
@@ -90,7 +90,10 @@ export function resourcesIn({ before, after }: ElementChange): string[] {
   return [...(element?.walk() ?? [])].flatMap(({ name, id }) => (RESOURCE_ELEMENTS.has(name) && id ? id : []));
 }
 
-/** A resource that changes its parent is deleted in one place and created in another, which makes one difference. */
+/**
+ * A resource that changes its parent is deleted in one place and created in another. Merges the two changes into one
+ * difference.
+ */
 function joinMoves(differences: readonly Difference[]): Difference[] {
   const joined = new Set<Difference>();
   const byResource = new Map<string, Difference>();

@@ -17,7 +17,7 @@ export interface ElementChange {
   readonly ancestors: readonly Element[];
 }
 
-/** `pending`: it is a member, but has not joined the DC. `lost`: it is expected to be up, and is not. */
+/** `pending`: the node is a member, but has not joined the DC. `lost`: it is expected to be up, and is not. */
 export type Presence = 'online' | 'pending' | 'lost' | 'down';
 
 export interface RecordedOperation {
@@ -29,10 +29,10 @@ export interface RecordedOperation {
 }
 
 export type Subject =
-  /** It has several changes if a resource has moved into or out of a group or clone. */
+  /** Has several changes if a resource has moved into or out of a group or clone. */
   | { readonly kind: 'configuration'; readonly changes: readonly ElementChange[]; readonly ids: readonly string[] }
   | { readonly kind: 'quorum'; readonly quorate: boolean }
-  /** It includes the node's attributes and history, which come and go with the node. */
+  /** Includes the node's attributes and history, which change when it joins or leaves. */
   | { readonly kind: 'membership'; readonly node: string; readonly presence: Presence }
   | { readonly kind: 'attribute'; readonly node: string; readonly name: string; readonly value: string | undefined }
   | { readonly kind: 'ticket'; readonly ticket: string; readonly state: 'granted' | 'revoked' | 'standby' }

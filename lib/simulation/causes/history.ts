@@ -6,12 +6,12 @@ import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './n
 export type Progress = Omit<DifferenceOf<'progress'>, 'kind'>;
 
 const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)/;
-/** OK, not running, promoted. A probe with one of these has found a state, also if the DC expected another. */
-const PROBED: ReadonlySet<string | undefined> = new Set(['0', '7', '8']);
+/** OK, not running, promoted. These probe results are not failures, even if the DC expected a different state. */
+const PROBE_SUCCESS_CODES: ReadonlySet<string | undefined> = new Set(['0', '7', '8']);
 
 export const isFailureAttribute = (name: string): boolean => FAILURE_ATTRIBUTE.test(name);
 
-/** A new DC has the nodes write their histories again, which changes only the other attributes. */
+/** Identifies a result by the attributes that stay the same when nodes resync their history for a new DC. */
 const resultOf = (entry: Element): string =>
   ['operation_key', 'transition-key', 'call-id', 'rc-code', 'op-status'].map((name) => entry.get(name)).join(' ');
 
@@ -19,7 +19,7 @@ const isRecurring = (entry: Element): boolean => (entry.get('interval') ?? '0') 
 
 function isFailure(entry: Element): boolean {
   const isProbe = entry.get('operation') === 'monitor' && !isRecurring(entry);
-  const hasFoundState = isProbe && entry.get('op-status') === '0' && PROBED.has(entry.get('rc-code'));
+  const hasFoundState = isProbe && entry.get('op-status') === '0' && PROBE_SUCCESS_CODES.has(entry.get('rc-code'));
   return entry.id?.endsWith('_last_failure_0') === true && !hasFoundState;
 }
 
@@ -34,12 +34,12 @@ function changedCounts(before: Element, after: Element): Map<string, { names: st
   const counts = new Map<string, { names: string[]; hasRisen: boolean }>();
   for (const name of new Set([...earlier.keys(), ...later.keys()])) {
     const resource = FAILURE_ATTRIBUTE.exec(name)?.[1];
-    const [was, is] = [earlier, later].map((pairs) => pairs.get(name)?.get('value') ?? '0');
-    if (resource === undefined || was === is) continue;
+    const [previous, current] = [earlier, later].map((pairs) => pairs.get(name)?.get('value') ?? '0');
+    if (resource === undefined || previous === current) continue;
     const { names = [], hasRisen = false } = counts.get(resource) ?? {};
     counts.set(resource, {
       names: [...names, name],
-      hasRisen: hasRisen || is === 'INFINITY' || Number(is) > Number(was),
+      hasRisen: hasRisen || current === 'INFINITY' || Number(current) > Number(previous),
     });
   }
   return counts;
@@ -51,10 +51,12 @@ export function historyDifferences(node: string, before: Element, after: Element
   const differences: Difference[] = [];
   const progress: Progress[] = [];
   for (const resource of new Set([...earlier.keys(), ...later.keys(), ...counts.keys()])) {
-    const [was = [], is = []] = [earlier, later].map((histories) => histories.get(resource)?.elements('lrm_rsc_op'));
-    const known = new Set(was.map(resultOf));
-    const added = is.filter((entry) => !known.has(resultOf(entry)));
-    const removed = was.filter(({ id }) => !is.some((entry) => entry.id === id));
+    const [previous = [], current = []] = [earlier, later].map((histories) =>
+      histories.get(resource)?.elements('lrm_rsc_op'),
+    );
+    const known = new Set(previous.map(resultOf));
+    const added = current.filter((entry) => !known.has(resultOf(entry)));
+    const removed = previous.filter(({ id }) => !current.some((entry) => entry.id === id));
     const { names = [], hasRisen = false } = counts.get(resource) ?? {};
     const undoOf =
       (entries: readonly Element[], attributes: readonly string[]): Difference['undo'] =>
@@ -65,18 +67,20 @@ export function historyDifferences(node: string, before: Element, after: Element
     // A failed operation has an entry of its own, and a copy as the last failure.
     const failure = added.find(isFailure);
     const failed = added.filter((entry) => failure && resultOf(entry) === resultOf(failure));
-    const erased = added.length === 0 && (is.length === 0 || removed.some(isFailure)) ? removed : [];
+    const erased = added.length === 0 && (current.length === 0 || removed.some(isFailure)) ? removed : [];
     if (failure || hasRisen) differences.push({ kind: 'failure', node, resource, undo: undoOf(failed, names) });
     if (erased.length > 0 || (names.length > 0 && !hasRisen)) {
       const cleared = hasRisen ? [] : names;
       const hadFailed = erased.some(isFailure) || cleared.length > 0;
       differences.push({ kind: 'cleanup', node, resource, hadFailed, undo: undoOf(erased, cleared) });
     }
-    const own = [...added, ...removed].filter((entry) => !failed.includes(entry) && !erased.includes(entry));
-    const operations = own.flatMap((entry) =>
+    const progressEntries = [...added, ...removed].filter(
+      (entry) => !failed.includes(entry) && !erased.includes(entry),
+    );
+    const operations = progressEntries.flatMap((entry) =>
       added.includes(entry) && !isRecurring(entry) ? operationOf(entry, node) : [],
     );
-    if (own.length > 0) progress.push({ resource, operations, undo: undoOf(own, []) });
+    if (progressEntries.length > 0) progress.push({ resource, operations, undo: undoOf(progressEntries, []) });
   }
   return { differences, progress };
 }

@@ -4,7 +4,7 @@ import { Element } from '../../../cib/xml/element.js';
 const ATTRIBUTES = ['transient_attributes', 'instance_attributes'];
 const HISTORIES = ['lrm', 'lrm_resources'];
 
-const below = (state: Element | undefined, path: readonly string[]): Element | undefined =>
+const descendantAt = (state: Element | undefined, path: readonly string[]): Element | undefined =>
   path.reduce((parent, name) => parent?.child(name), state);
 
 const indexBy = (elements: readonly Element[] | undefined, attribute: string): Map<string, Element> =>
@@ -23,7 +23,7 @@ export const attributesOf = (state: Element | undefined): Map<string, Element> =
   );
 
 export const historiesOf = (state: Element | undefined): Map<string, Element> =>
-  indexBy(below(state, HISTORIES)?.elements('lrm_resource'), 'id');
+  indexBy(descendantAt(state, HISTORIES)?.elements('lrm_resource'), 'id');
 
 function findOrCreate(state: Element, path: readonly string[]): Element {
   return path.reduce((at, name) => at.child(name) ?? at.append(new Element(name, { id: state.id ?? '' })), state);
@@ -37,7 +37,7 @@ export function restoreAttribute(cib: Element, node: string, name: string, earli
   if (state && former) findOrCreate(state, ATTRIBUTES).append(former.clone());
 }
 
-/** Replaces some entries of a resource's history by those with their ids in an earlier `node_state`. */
+/** Replaces some entries of a resource's history with the matching entries from an earlier `node_state`. */
 export function restoreEntries(
   cib: Element,
   node: string,
@@ -48,7 +48,7 @@ export function restoreEntries(
   const state = nodeStatesOf(cib).get(node);
   if (!state || entries.length === 0) return;
   const histories = findOrCreate(state, HISTORIES);
-  const former = below(earlier, HISTORIES)?.child('lrm_resource', resource);
+  const former = descendantAt(earlier, HISTORIES)?.child('lrm_resource', resource);
   const history = histories.child('lrm_resource', resource) ?? (former && histories.append(former.cloneShallow()));
   for (const { id } of entries) {
     history?.child('lrm_rsc_op', id)?.remove();

@@ -9,8 +9,8 @@ import { type Difference, type Input, without } from './difference.js';
 import { statusDifferences } from './status.js';
 
 /**
- * The decision needs every one of the outer list. Within an inner list each difference is sufficient, so the decision
- * changes only without all of them.
+ * An AND of ORs: every inner list is necessary for the decision. Any one difference in an inner list is sufficient, so
+ * the decision changes only if that whole list is undone.
  */
 export type Causes = readonly (readonly Difference[])[];
 
@@ -18,7 +18,7 @@ export type Causes = readonly (readonly Difference[])[];
 const MAX_CONDITIONS = 4;
 const MAX_SINGLE_REPLAYS = 20;
 
-class OutOfReplays extends Error {}
+class ReplayLimitError extends Error {}
 
 export function differencesBetween(before: Input, after: Input): Difference[] {
   const undo: Difference['undo'] = (copy) => {
@@ -49,15 +49,15 @@ export class CauseSearch {
     this.indexes = new Map(differences.map((difference, index) => [difference, index]));
   }
 
-  /** Spares a replay, if the caller knows the decisions without any of the differences. */
-  knowWithoutAll(decisions: ReadonlySet<string>): void {
+  /** Caches the decisions that result from undoing all differences, which saves a replay. */
+  cacheBaseline(decisions: ReadonlySet<string>): void {
     this.replays.set(this.keyOf(this.differences), decisions);
   }
 
   /**
-   * The cluster's own progress is a cause only where nothing else is: that a resource was started is necessary for
-   * every later stop, and explains none.
-   * @returns nothing if the decision is the same without the differences, or the replays are used up
+   * Results of the cluster's own actions count only if there is no other cause: a start is a precondition of every
+   * later stop, but does not explain it.
+   * @returns an empty list if the decision is the same without the differences, or the replay limit is reached
    */
   causesOf(decision: string): Causes {
     const isChanged = (undone: readonly Difference[]): boolean => !this.replay(undone).has(decision);
@@ -71,14 +71,14 @@ export class CauseSearch {
         found.push(condition);
         rest = rest.filter((difference) => !condition.includes(difference));
       }
-      // Without all of them, the same action can be needed for another reason.
+      // Undoing all differences may produce the same action for another reason, so try each one separately.
       for (const difference of found.length === 0 ? external.slice(0, MAX_SINGLE_REPLAYS) : []) {
         if (isChanged([difference])) found.push([difference]);
       }
       const all = [...progress, ...external];
       if (found.length === 0 && progress.length > 0 && isChanged(all)) found.push(minimalSubset(all, isChanged));
     } catch (error) {
-      if (!(error instanceof OutOfReplays)) throw error;
+      if (!(error instanceof ReplayLimitError)) throw error;
     }
     return found;
   }
@@ -94,7 +94,7 @@ export class CauseSearch {
     const key = this.keyOf(undone);
     let decisions = this.replays.get(key);
     if (!decisions) {
-      if (this.replays.size >= this.maxReplays) throw new OutOfReplays();
+      if (this.replays.size >= this.maxReplays) throw new ReplayLimitError();
       const { cib, ...run } = without(this.input, undone);
       decisions = this.decisionsOf(schedule(cib, { ...run, noCounts: true }));
       this.replays.set(key, decisions);
@@ -104,7 +104,7 @@ export class CauseSearch {
 }
 
 /**
- * Bisects to a subset that passes a test, and that none of its members can leave (Junker's QuickXplain).
+ * Bisects to a minimal subset that passes a test (Junker's QuickXplain).
  * @param items together with `kept`, they pass the test
  */
 function minimalSubset<Item>(

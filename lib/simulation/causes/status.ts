@@ -11,17 +11,17 @@ export function statusDifferences(before: Element, after: Element): Difference[]
   const progress: Progress[] = [];
   const [earlier, later] = [nodeStatesOf(before), nodeStatesOf(after)];
   for (const node of new Set([...earlier.keys(), ...later.keys()])) {
-    const [was, is] = [earlier.get(node), later.get(node)];
-    const presence = presenceOf(is);
-    if (!was || !is || presenceOf(was) !== presence) {
-      const undo: Difference['undo'] = ({ cib }) => restoreNode(cib, node, was, presence);
+    const [previous, current] = [earlier.get(node), later.get(node)];
+    const presence = presenceOf(current);
+    if (!previous || !current || presenceOf(previous) !== presence) {
+      const undo: Difference['undo'] = ({ cib }) => restoreNode(cib, node, previous, presence);
       // The state of a remote node is a result of its connection's actions.
-      if (isRemote(is ?? was)) progress.push({ resource: node, operations: [], undo });
+      if (isRemote(current ?? previous)) progress.push({ resource: node, operations: [], undo });
       else found.push({ kind: 'membership', node, presence, undo });
       continue;
     }
-    found.push(...attributeDifferences(node, was, is));
-    const history = historyDifferences(node, was, is);
+    found.push(...attributeDifferences(node, previous, current));
+    const history = historyDifferences(node, previous, current);
     found.push(...history.differences);
     progress.push(...history.progress);
   }
@@ -33,13 +33,17 @@ function restore(parent: Element | undefined, present: Element | undefined, earl
   if (earlier) parent?.append(earlier.clone());
 }
 
-/** A node that has left keeps its history until it is fenced, and that has results which the earlier one lacks. */
+/**
+ * Restores a node's earlier state. A node that has left but is not yet fenced keeps its current history, which has
+ * newer results.
+ */
 function restoreNode(cib: Element, node: string, earlier: Element | undefined, presence: Presence): void {
   const present = nodeStatesOf(cib).get(node);
   const state = earlier?.clone();
   const hasLeft = presence === 'lost' || presence === 'down';
   if (hasLeft && historiesOf(present).size > 0) restore(state, state?.child('lrm'), present?.child('lrm'));
-  // Pacemaker may save no input between a loss and the node's return. Without the return, it would be fenced by now.
+  // Pacemaker may save no input between a loss and the node's return. Had the node not returned, it would be fenced by
+  // now.
   if (!hasLeft && state && !isRemote(state) && presenceOf(state) === 'lost') {
     state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'down');
     state.child('lrm')?.remove();
@@ -49,7 +53,7 @@ function restoreNode(cib: Element, node: string, earlier: Element | undefined, p
 
 const isRemote = (state: Element | undefined): boolean => isTrue(state?.get('remote_node'));
 
-/** Each DC writes its own times for the same membership, so only the meaning is compared. */
+/** Each DC writes different timestamps for the same membership, so only the meaning is compared. */
 function presenceOf(state: Element | undefined): Presence {
   if (isRemote(state)) return isMember(state) ? 'online' : Number(state?.get('node_fenced')) > 0 ? 'down' : 'lost';
   if (isMember(state) && isControllerOnline(state)) return state?.get('join') === 'member' ? 'online' : 'pending';
@@ -57,9 +61,9 @@ function presenceOf(state: Element | undefined): Presence {
 }
 
 function quorumDifference(before: Element, after: Element): Difference[] {
-  const [was, quorate] = [isTrue(before.get('have-quorum')), isTrue(after.get('have-quorum'))];
-  if (was === quorate) return [];
-  return [{ kind: 'quorum', quorate, undo: ({ cib }) => cib.set('have-quorum', was ? '1' : '0') }];
+  const [previous, quorate] = [isTrue(before.get('have-quorum')), isTrue(after.get('have-quorum'))];
+  if (previous === quorate) return [];
+  return [{ kind: 'quorum', quorate, undo: ({ cib }) => cib.set('have-quorum', previous ? '1' : '0') }];
 }
 
 function ticketDifferences(before: Element, after: Element): Difference[] {
@@ -100,7 +104,7 @@ function attributeDifferences(node: string, before: Element, after: Element): Di
   });
 }
 
-/** Half of a move would leave a resource on two nodes, or on none. */
+/** Groups results by resource, because undoing half of a move would leave a resource on two nodes, or on none. */
 function byResource(progress: readonly Progress[]): Difference[] {
   const grouped = new Map<string, Progress[]>();
   for (const each of progress) grouped.set(each.resource, [...(grouped.get(each.resource) ?? []), each]);

@@ -1,4 +1,4 @@
-/** A difference of the configuration in a few words. Values may be secret, so only keywords are quoted. */
+/** Summarizes a configuration difference. Values may be secret, so only keywords are quoted. */
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCE_ELEMENTS, resourcesIn } from './configuration.js';
 import type { DifferenceOf, ElementChange } from './difference.js';
@@ -22,7 +22,7 @@ const isResource = ({ name }: Element): boolean => RESOURCE_ELEMENTS.has(name) |
 
 const pathOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
 
-/** The ids of the resources that it changes, or that a changed constraint names. */
+/** The ids of the resources that a difference changes, or that a changed constraint names. */
 export function resourcesOf({ changes }: DifferenceOf<'configuration'>): string[] {
   return changes.flatMap((change) => {
     const path = pathOf(change);
@@ -49,12 +49,12 @@ export function configurationText({ changes }: DifferenceOf<'configuration'>, ow
   if (element.name === 'nvpair') return pairText(change, own);
   if (!owner || (path[1]?.name ?? '') in NOUNS)
     return `the ${NOUNS[path[1]?.name ?? ''] ?? `${element.name} section`} changed`;
-  if (element.name === 'op') return `${element.get('name')} operation${ofText(owner, own)} ${verb}`;
+  if (element.name === 'op') return `${element.get('name')} operation${ownerSuffix(owner, own)} ${verb}`;
   const noun = NOUNS[owner.name] ?? (owner.name === 'primitive' ? 'resource' : owner.name);
   return `${noun} ${owner.get('uname') ?? owner.id} ${owner === element ? verb : 'changed'}`;
 }
 
-function ofText(owner: Element, own: readonly string[]): string {
+function ownerSuffix(owner: Element, own: readonly string[]): string {
   const name = owner.get('uname') ?? owner.id ?? '';
   return isResource(owner) && own.includes(name) ? '' : ` of ${name}`;
 }
@@ -63,7 +63,11 @@ function pairText({ before, after, ancestors }: ElementChange, own: readonly str
   const name = (after ?? before)?.get('name') ?? 'a referenced value';
   const [section, set] = [ancestors[1]?.name ?? '', ancestors.at(-1)?.name];
   const owner = ancestors.findLast((each) => isResource(each) || each.name === 'node');
-  const place = owner ? ofText(owner, own) : section === 'crm_config' ? '' : ` in the ${NOUNS[section] ?? section}`;
+  const place = owner
+    ? ownerSuffix(owner, own)
+    : section === 'crm_config'
+      ? ''
+      : ` in the ${NOUNS[section] ?? section}`;
   if (set === 'utilization') return `utilization ${name}${place} changed`;
   if (set === 'instance_attributes' && owner?.name !== 'node') return `parameter ${name}${place} changed`;
   const isMode = owner?.name !== 'node' || name === 'standby' || name === 'maintenance';

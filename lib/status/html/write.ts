@@ -3,7 +3,7 @@ import { Element, type Node, Text } from '../../../cib/xml/element.js';
 /** Inline elements start no new line, and void elements have no end tag. */
 const INLINE = new Set(['span', 'br']);
 const VOID = new Set(['meta', 'link', 'br']);
-/** Their text is not markup. */
+/** Elements whose text is not escaped. */
 const RAW = new Set(['style']);
 
 export function tag(name: string, attributes: Readonly<Record<string, string>>, ...inside: (Node | string)[]): Element {

@@ -18,10 +18,10 @@ export function cloneText(clone: Clone, selection: Selection, describe: Describe
   const started: Node[] = [];
   let stopped = false;
   for (const instance of shownInstances(clone, selection)) {
-    const how = presentation(clone, instance, show);
-    if (how === 'alone') below.push(...describe(instance, { ...selection, resources: ALL }));
-    else if (how === 'stopped') stopped = true;
-    else if (how !== 'hidden') (how.role > Role.unpromoted ? promoted : started).push(how.node);
+    const display = presentation(clone, instance, show);
+    if (display === 'alone') below.push(...describe(instance, { ...selection, resources: ALL }));
+    else if (display === 'stopped') stopped = true;
+    else if (display !== 'hidden') (display.role > Role.unpromoted ? promoted : started).push(display.node);
   }
   const alone = below.length > 0 || anyAlone(clone, selection);
   if (show.cloneDetail) return alone ? [list(header(clone, show), below)] : [];
@@ -51,11 +51,11 @@ type Presentation = 'alone' | 'stopped' | 'hidden' | { readonly node: Node; read
 
 /** Whether an instance is listed individually, or only as a name in a node list. */
 function presentation(clone: Clone, instance: Resource, show: Show): Presentation {
-  const partly = isActive(instance, false);
+  const isPartlyActive = isActive(instance, false);
   if (show.cloneDetail) return 'alone';
-  if (clone.unique) return partly || !clone.removed ? 'alone' : 'hidden';
+  if (clone.unique) return isPartlyActive || !clone.removed ? 'alone' : 'hidden';
   if (show.pending && instance.pendingAction !== undefined) return 'alone';
-  if (!partly) return !instance.removed && show.inactive ? 'stopped' : 'hidden';
+  if (!isPartlyActive) return !instance.removed && show.inactive ? 'stopped' : 'hidden';
   const special =
     holds(instance, ({ removed }) => removed, true) ||
     !holds(instance, ({ managed }) => managed, false) ||
@@ -90,7 +90,7 @@ function startedTitle(clone: Clone): string {
   return configuredRole(clone) === Role.unpromoted ? 'Unpromoted (target-role)' : 'Unpromoted';
 }
 
-/** The target role of a clone, or of what it clones. */
+/** The target role of a clone, or of its cloned resource. */
 export const targetRoleText = (clone: Clone): string | undefined =>
   clone.meta.get('target-role') ?? clone.children[0]?.meta.get('target-role');
 
@@ -105,8 +105,8 @@ function stoppedLists(
 ): Outline[] | undefined {
   const states = new Map<string, string[]>();
   if (!clone.unique && clone.cloneMax > active) {
-    const places = clone.candidates.size > 0 ? [...clone.candidates.nodes] : [...clone.probed.keys()];
-    for (const node of places.sort(byName)) {
+    const candidateNodes = clone.candidates.size > 0 ? [...clone.candidates.nodes] : [...clone.probed.keys()];
+    for (const node of candidateNodes.sort(byName)) {
       if (clone.activeNodes.includes(node) || !includesNode(only, node)) continue;
       const probe = failedProbe(clone, node.name);
       const disabled = configuredRole(clone) === Role.stopped ? 'Stopped (disabled)' : 'Stopped';

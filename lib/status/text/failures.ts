@@ -7,7 +7,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseOperationKey } from '../operation-key.js';
 import type { Show } from '../view.js';
 
-const atLeast0 = (text: string | undefined): number => Math.max(0, int(text, 0));
+const nonNegativeInt = (text: string | undefined): number => Math.max(0, int(text, 0));
 
 /** Describes a failed operation, briefly or in detail. */
 export function failureText(operation: Element, { failedDetail }: Show): string {
@@ -20,23 +20,23 @@ function friendly(operation: Element): string {
     task: 'unknown action',
     intervalMs: 0,
   };
-  const status = atLeast0(operation.get('op-status'));
+  const status = nonNegativeInt(operation.get('op-status'));
   const reason = operation.get('exit-reason') ?? '';
   const every = intervalMs === 0 ? '' : `${formatInterval(intervalMs)}-interval `;
   const action = task === 'monitor' && intervalMs === 0 ? 'probe' : task;
   let text = `${resource} ${every}${action} on ${operation.get('uname') || 'unknown node'}`;
   if (status === 0) {
-    text += ` returned '${exitText(atLeast0(operation.get('rc-code')))}'${reason === '' ? '' : ` (${reason})`}`;
+    text += ` returned '${exitText(nonNegativeInt(operation.get('rc-code')))}'${reason === '' ? '' : ` (${reason})`}`;
   } else text += ` could not be executed (${executionText(status)}${reason === '' ? '' : `: ${reason}`})`;
   const changed = int(operation.get('last-rc-change'), undefined);
   if (changed !== undefined) text += ` at ${ctime(changed)}`;
-  const took = atLeast0(operation.get('exec-time'));
-  return took > 0 ? `${text} after ${formatInterval(took)}` : text;
+  const durationMs = nonNegativeInt(operation.get('exec-time'));
+  return durationMs > 0 ? `${text} after ${formatInterval(durationMs)}` : text;
 }
 
 function technical(operation: Element): string {
-  const rc = atLeast0(operation.get('rc-code'));
-  const status = executionText(atLeast0(operation.get('op-status')));
+  const rc = nonNegativeInt(operation.get('rc-code'));
+  const status = executionText(nonNegativeInt(operation.get('op-status')));
   const node = operation.get('uname') || 'unknown node';
   const call = operation.get('call-id') || 'unknown';
   let text = `${historyKey(operation) || 'unknown operation'} on ${node} '${exitText(rc)}' (${rc}): call=${call}, status='${status}'`;

@@ -23,7 +23,10 @@ export function groupText(group: Group, selection: Selection, describe: Describe
   ];
 }
 
-/** Members that are shown: those named, and those of a named group if they are active or inactive ones are shown. */
+/**
+ * The members to show. Members named in the filter are always shown; a selected group's other members are shown if they
+ * are active or `show.inactive` is set.
+ */
 export function shownMembers(group: Group, only: Names, show: Show): Resource[] {
   const named = isNamed(only, group);
   const all = only.length === 1 && only[0] === '*';

@@ -10,7 +10,7 @@ import type { Show } from '../view.js';
 
 /**
  * Operations or fail counts of each node.
- * @param title what comes before the name of a node
+ * @param title the prefix of each node name
  */
 export const historyText = (nodes: readonly NodeHistory[], show: Show, title = 'Node: '): Outline[] =>
   nodes

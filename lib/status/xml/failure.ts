@@ -7,10 +7,10 @@ import type { Element } from '../../../cib/xml/element.js';
 import { escapeText } from '../../../cib/xml/serialize.js';
 import { element } from './make.js';
 
-const atLeast0 = (text: string | undefined): number => Math.max(0, int(text, 0));
+const nonNegativeInt = (text: string | undefined): number => Math.max(0, int(text, 0));
 
 export function failureXml(operation: Element): Element {
-  const rc = atLeast0(operation.get('rc-code'));
+  const rc = nonNegativeInt(operation.get('rc-code'));
   const changed = int(operation.get('last-rc-change'), 0);
   const xml = element('failure', {
     [operation.has('operation_key') ? 'op_key' : 'id']: historyKey(operation),
@@ -19,14 +19,14 @@ export function failureXml(operation: Element): Element {
     exitreason: escapeReason(operation.get('exit-reason') ?? 'none'),
     exitcode: rc,
     call: operation.get('call-id'),
-    status: executionText(atLeast0(operation.get('op-status'))),
+    status: executionText(nonNegativeInt(operation.get('op-status'))),
   });
   if (changed <= 0) return xml;
   const more = element('failure', {
     'last-rc-change': formatDate(localTime(new Date(changed * 1000)), { zone: true }),
     queued: operation.get('queue-time'),
     exec: operation.get('exec-time'),
-    interval: atLeast0(operation.get('interval')),
+    interval: nonNegativeInt(operation.get('interval')),
     task: operation.get('operation'),
   });
   for (const [name, value] of more.attributes()) xml.set(name, value);

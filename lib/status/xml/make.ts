@@ -8,10 +8,10 @@ export function element(
   attributes: Readonly<Record<string, Value>>,
   children: readonly Element[] = [],
 ): Element {
-  const made = new Element(name);
-  for (const [key, value] of Object.entries(attributes)) if (value !== undefined) made.set(key, String(value));
-  for (const child of children) made.append(child);
-  return made;
+  const result = new Element(name);
+  for (const [key, value] of Object.entries(attributes)) if (value !== undefined) result.set(key, String(value));
+  for (const child of children) result.append(child);
+  return result;
 }
 
 /** Wraps elements in a parent, which is omitted if it would be empty. */

@@ -21,10 +21,10 @@ const SINCE: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   stack: { 'pacemakerd-state': 26 },
 };
 /** Before this version a ticket was shown without attributes of its own. */
-const TICKET_ATTRIBUTES = 35;
+const TICKET_ATTRIBUTES_SINCE = 35;
 const BASIC_TICKET_ATTRIBUTES: ReadonlySet<string> = new Set(['id', 'status', 'standby', 'last-granted']);
 
-/** Whether a command line is that of pcs, which an interpreter runs. */
+/** Whether a command line runs pcs, possibly through an interpreter. */
 export const isPcs = (commandLine: readonly string[]): boolean =>
   commandLine.slice(0, 4).some((word) => PCS.has(word.slice(word.lastIndexOf('/') + 1)));
 
@@ -48,7 +48,7 @@ export function reduceTo(version: number, roots: readonly Element[]): readonly E
       for (const [name, since] of Object.entries(SINCE[element.name] ?? {})) {
         if (since > version) element.unset(name);
       }
-      if (element.name !== 'ticket' || version >= TICKET_ATTRIBUTES) continue;
+      if (element.name !== 'ticket' || version >= TICKET_ATTRIBUTES_SINCE) continue;
       for (const [name] of [...element.attributes()]) if (!BASIC_TICKET_ATTRIBUTES.has(name)) element.unset(name);
     }
   }

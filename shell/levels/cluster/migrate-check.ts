@@ -8,7 +8,7 @@ import type { Setup } from '../../../lib/hosts/setup.js';
 import { checkMigration, type MigrationCheck } from '../../../lib/migration-check/check.js';
 import { clusterSource, reportSource, type Source } from '../../../lib/migration-check/sources.js';
 import { checkLines } from '../../../lib/migration-check/text.js';
-import { recordIn } from '../../../lib/setup/migration/record.js';
+import { readMigrationRecord } from '../../../lib/setup/migration/record.js';
 import { throwIfInterrupted } from '../../interruption.js';
 import type { Session } from '../../session.js';
 
@@ -41,7 +41,7 @@ export async function runCheck(session: Session, report: string | undefined, opt
 export async function checkFirst(session: Session, { runner, note }: Setup, options: CheckOptions): Promise<void> {
   const commands = installedPacemaker([options.directory]);
   const cib = await runningCib(commands);
-  if (cib instanceof CibError || recordIn(cib)) return;
+  if (cib instanceof CibError || readMigrationRecord(cib)) return;
   const result = await check(session, await clusterSource(runner, cib), commands, options);
   if (result.verdict === 'unsupported' && !session.options.force) {
     const message = 'metronome does not support this cluster; nothing was changed (`crm --force` migrates anyway)';

@@ -6,7 +6,7 @@ import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { rankedSets } from '../../../lib/editing/settings/precedence.js';
-import { blocksIn } from '../../../lib/status/blocks.js';
+import { findBlocks } from '../../../lib/status/blocks.js';
 import { agentNameOf } from '../agents/name.js';
 import { listed } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
@@ -19,7 +19,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...storageWarnings(storageFailuresIn(cib)),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
-  ...blocksIn(cib, now.getTime()).warnings,
+  ...findBlocks(cib, now.getTime()).warnings,
 ];
 
 /** Agents for which method=cycle is appropriate. */

@@ -30,9 +30,9 @@ export const actions: ActionMethods<Bundle> = {
   },
 
   probe(bundle, node) {
-    let any = false;
-    for (const replica of bundle.replicas) if (probeReplica(bundle, replica, node)) any = true;
-    return any;
+    let anyCreated = false;
+    for (const replica of bundle.replicas) if (probeReplica(bundle, replica, node)) anyCreated = true;
+    return anyCreated;
   },
 };
 
@@ -40,10 +40,10 @@ const probe = (resource: Resource, node: Node): boolean => kindOf(resource).prob
 
 function probeReplica(bundle: Bundle, replica: Replica, node: Node): boolean {
   const { ip, child, container, remote } = replica;
-  let any = ip !== undefined && probe(ip, node);
-  if (child && node === replica.node && probe(child, node)) any = true;
+  let anyCreated = ip !== undefined && probe(ip, node);
+  if (child && node === replica.node && probe(child, node)) anyCreated = true;
   if (probe(container, node)) {
-    any = true;
+    anyCreated = true;
     // With one replica per host, a replica starts only after the others have been probed there.
     if (bundle.replicasPerHost === 1) {
       for (const other of bundle.replicas) {
@@ -62,9 +62,9 @@ function probeReplica(bundle: Bundle, replica: Replica, node: Node): boolean {
     // The connection can be probed only once the container's host is known.
     const monitor = findActionsOn(remote, 'monitor', node).at(-1);
     if (monitor) {
-      any = true;
+      anyCreated = true;
       addOrdering(bundle.cluster, { resource: container, task: 'start' }, monitor, OrderingFlag.nestedRemoteProbe);
     }
   }
-  return any;
+  return anyCreated;
 }

@@ -33,10 +33,10 @@ export const assignment: AssignmentMethods<Bundle> = {
     for (const replica of bundle.replicas) assignReplica(replica, preferred, stopIfFail);
     const { child } = bundle;
     if (child) {
-      const own = new Set(bundle.replicas.map(({ node }) => node));
+      const replicaNodes = new Set(bundle.replicas.map(({ node }) => node));
       const { nodes, scores } = child.candidates;
       nodes.forEach((node, i) => {
-        scores[i] = own.has(node) ? 0 : -INFINITY_SCORE;
+        scores[i] = replicaNodes.has(node) ? 0 : -INFINITY_SCORE;
       });
       kindOf(child).assign(child, preferred, stopIfFail);
     }
@@ -170,14 +170,14 @@ function colocateWithReplica(dependent: Resource, bundle: Bundle, colocation: Co
 
 /** The container on the dependent's host or, if it is unassigned, on its best node that has one. */
 function compatibleContainer(dependent: Resource, bundle: Bundle): Resource | undefined {
-  const on = (node: Node | undefined): Resource | undefined => {
+  const containerOn = (node: Node | undefined): Resource | undefined => {
     const host = node && hostOf(node);
     return host && instancesOf(bundle).find((each) => matches(each, host, { role: Role.unknown, current: false }));
   };
   const assigned = assignedNode(dependent);
-  if (assigned && hostOf(assigned)) return on(assigned);
+  if (assigned && hostOf(assigned)) return containerOn(assigned);
   for (const { node } of rankCandidates(bundle.cluster, dependent.candidates)) {
-    const found = on(node);
+    const found = containerOn(node);
     if (found) return found;
   }
   return undefined;

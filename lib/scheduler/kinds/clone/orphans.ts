@@ -1,6 +1,6 @@
 /**
  * Lowering a bundle's `replicas`, or a unique clone's `clone-max`, turns the surplus instances into top-level orphans.
- * Pacemaker no longer relates them to their clone, and promotes another instance beside an orphaned primary.
+ * Pacemaker no longer relates them to their clone, and promotes another instance while an orphan is still promoted.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';

@@ -49,8 +49,8 @@ export function chooseRoles(clone: Clone): void {
   let promoted = 0;
   for (const instance of clone.children) {
     // These instances prevent new promotions, but cause no demotion.
-    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : uncounted.size + orphans);
-    if (!setRole(instance, clone, taken)) continue;
+    const usedSlots = promoted + (currentRole(instance) === Role.promoted ? 0 : uncounted.size + orphans);
+    if (!setRole(instance, clone, usedSlots)) continue;
     promoted++;
     uncounted.delete(instance);
   }
@@ -61,7 +61,7 @@ const isUnmanagedPrimary = (resource: Resource): boolean =>
 
 /**
  * The cluster cannot demote such an instance, so it counts against `promoted-max` even if it is not eligible for
- * promotion. Pacemaker promotes another beside it.
+ * promotion. Pacemaker promotes an additional instance.
  */
 const hasUnmanagedPrimary = (instance: Resource): boolean => [...within(instance)].some(isUnmanagedPrimary);
 
@@ -124,10 +124,10 @@ function rankInstances(clone: Clone): void {
   }
   const { scoreTrace } = clone.cluster;
   const position = scoreTrace?.position ?? 0;
-  const follow = { active: true, nonNegative: true };
+  const scoreOptions = { active: true, nonNegative: true };
   for (const colocation of colocationsWithThis(clone)) {
     if (colocation.primaryRole !== Role.promoted || !influences(colocation)) continue;
-    addTo(clone, colocation.dependent, colocation, follow);
+    addTo(clone, colocation.dependent, colocation, scoreOptions);
   }
   const ticket = missingTicket(clone);
   const cause: Cause = ticket ? { source: 'ticket', other: ticket.id } : { source: 'dependent' };
@@ -179,28 +179,28 @@ function setRole(instance: Resource, clone: Clone, promoted: number): boolean {
   const isEligible = instance.promotionPriority >= 0 && (promoted < clone.promotedMax || ignoresLimit);
   const chosen = isEligible ? promotionCandidate(instance) : undefined;
   if (!chosen) {
-    unpromoted(instance);
+    setUnpromoted(instance);
     return false;
   }
   const { cluster } = instance;
   if (instance.role < Role.promoted && !cluster.quorate && cluster.options.noQuorumPolicy === 'freeze') {
     note(cluster, 'notice', 'set_instance_role', `Clone instance ${instance.id} cannot be promoted without quorum`);
-    unpromoted(instance);
+    setUnpromoted(instance);
     return false;
   }
   chosen.count++;
-  becomePromoted(instance);
+  setPromoted(instance);
   return true;
 }
 
-function unpromoted(resource: Resource): void {
+function setUnpromoted(resource: Resource): void {
   resource.nextRole = assignedNodes(resource).length === 0 ? Role.stopped : Role.unpromoted;
-  for (const child of resource.children) unpromoted(child);
+  for (const child of resource.children) setUnpromoted(child);
 }
 
-function becomePromoted(resource: Resource): void {
+function setPromoted(resource: Resource): void {
   if (resource.nextRole === Role.unknown) resource.nextRole = Role.promoted;
-  for (const child of resource.children) becomePromoted(child);
+  for (const child of resource.children) setPromoted(child);
 }
 
 /** The clone's candidate for the instance's node, if the instance and all its members can be promoted there. */
@@ -223,6 +223,6 @@ function promotionCandidate(instance: Resource): Candidate | undefined {
     if (managed) note(cluster, 'error', 'node_to_be_promoted_on', text);
     return undefined;
   }
-  const most = clone.kind === 'clone' ? clone.promotedNodeMax : 0;
-  return managed && candidate.count >= most ? undefined : candidate;
+  const nodeLimit = clone.kind === 'clone' ? clone.promotedNodeMax : 0;
+  return managed && candidate.count >= nodeLimit ? undefined : candidate;
 }

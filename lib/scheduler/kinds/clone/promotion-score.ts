@@ -8,13 +8,16 @@ import { nodeAttribute } from '../../assignment/attribute.js';
 
 export interface PromotionScore {
   readonly score: number;
-  /** The agent has set it. */
+  /** Whether the agent has set a score. */
   readonly known: boolean;
 }
 
 const NONE: PromotionScore = { score: 0, known: false };
 
-/** The promotion score that an agent has set for an instance, by node; of a group, the sum of its members'. */
+/**
+ * The promotion score that an agent has set for an instance, by node. A group's score is the sum of its members'
+ * scores.
+ */
 export function promotionScores(instance: Resource): (node: Node) => PromotionScore {
   if (instance.children.length === 0) {
     const names = attributeNames(instance);
@@ -49,7 +52,7 @@ function attributeNames({ historyId, id, unique }: Resource): string[] {
 
 function scoreText({ meta, unassigned }: Resource, node: Node, names: readonly string[]): string | undefined {
   for (const name of names) {
-    // Only guests have the attributes of another node
+    // Only guest nodes can use their host's attributes.
     const target = node.kind !== 'cluster' ? meta.get('container-attribute-target') : undefined;
     const value = nodeAttribute(node, name, target, unassigned ? 'current' : 'assigned');
     if (value !== undefined) return value;
@@ -63,10 +66,10 @@ function applies(instance: Resource, node: Node): boolean {
   if (allowed === undefined || allowed < 0) return false;
   if (!instance.unique) {
     const id = withoutInstance(instance.id);
-    const same = copiesInInstances(topResource(instance), id);
-    const active = same.find(({ activeNodes }) => activeNodes.includes(node));
+    const copies = copiesInInstances(topResource(instance), id);
+    const active = copies.find(({ activeNodes }) => activeNodes.includes(node));
     if (active === instance) return true;
-    if (!active && same.some(({ probed }) => probed.has(node))) return true;
+    if (!active && copies.some(({ probed }) => probed.has(node))) return true;
   }
   if (instance.activeNodes.length === 0 && instance.probed.size === 0) return true;
   return instance.probed.has(node) || instance.activeNodes.includes(node);

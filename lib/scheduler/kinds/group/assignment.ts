@@ -119,13 +119,13 @@ export const assignment: AssignmentMethods<Group> = {
     }
   },
 
-  addScores(group, target, scores, colocation, factor, follow) {
+  addScores(group, target, scores, colocation, factor, options) {
     if (group.updatingCandidates) return scores;
     // The last member represents the group's own preference, because it depends on all the others.
     const member = scores ? firstOf(group) : lastOf(group);
     if (!member) return scores;
     group.updatingCandidates = true;
-    const sums = kindOf(member).addScores(member, target, scores, colocation, factor, follow);
+    const sums = kindOf(member).addScores(member, target, scores, colocation, factor, options);
     group.updatingCandidates = false;
     return sums;
   },

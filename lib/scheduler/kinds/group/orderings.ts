@@ -41,13 +41,13 @@ export const orderings: OrderingMethods<Group> = {
     const group = action.resource as Group;
     for (const member of group.children) {
       const task = taskOfChild(member, action.task);
-      const own = latestAction(member, task, node);
-      if (!own) {
+      const memberAction = latestAction(member, task, node);
+      if (!memberAction) {
         // Every member needs the action, except that a member may already be stopped or demoted.
         if (task !== 'stop' && task !== 'demote') flags &= ~runnable;
         continue;
       }
-      const memberFlags = kindOf(member).flagsOf(own, node);
+      const memberFlags = kindOf(member).flagsOf(memberAction, node);
       if ((memberFlags & optional) === 0) {
         flags &= ~optional;
         action.clear(optional);
@@ -66,8 +66,8 @@ export const orderings: OrderingMethods<Group> = {
   update(first, then, update) {
     let changed = updateOrdered(first, then, update);
     for (const member of (then.resource as Group).children) {
-      const own: Action | undefined = latestAction(member, then.task, update.node);
-      if (own) changed |= kindOf(member).update(first, own, update);
+      const memberAction: Action | undefined = latestAction(member, then.task, update.node);
+      if (memberAction) changed |= kindOf(member).update(first, memberAction, update);
     }
     return changed;
   },

@@ -37,7 +37,7 @@ export const actions: ActionMethods<Primitive> = {
       multiplyActive = (needsFencing ? active.all : active.clean) > 1;
     }
     primitive.stopUnexpected = multiplyActive && keepsExpectedInstance(primitive);
-    if (multiplyActive && recovers(primitive, active.all)) needsStop = true;
+    if (multiplyActive && handleMultiplyActive(primitive, active.all)) needsStop = true;
 
     // The graph must wait for the result of a pending start.
     if (primitive.startPending) startAction(primitive, assigned, true).alwaysInGraph = true;
@@ -85,9 +85,9 @@ function keepsExpectedInstance(primitive: Primitive): boolean {
 }
 
 /** Logs that a resource is multiply active. Returns whether it must be restarted. */
-function recovers(primitive: Primitive, activeNodes: number): boolean {
+function handleMultiplyActive(primitive: Primitive, activeNodes: number): boolean {
   const { id, cluster, multipleActive, xml } = primitive;
-  const attempt = ATTEMPTS[multipleActive];
+  const attempt = RECOVERY_DESCRIPTIONS[multipleActive];
   const standard = xml.get('class') ?? 'Untyped';
   const text = `${standard} resource ${id} might be active on ${activeNodes} nodes (${attempt})`;
   note(cluster, 'error', SOURCE, text);
@@ -97,7 +97,7 @@ function recovers(primitive: Primitive, activeNodes: number): boolean {
   return multipleActive === 'stop_start' || multipleActive === 'stop_unexpected';
 }
 
-const ATTEMPTS = {
+const RECOVERY_DESCRIPTIONS = {
   stop_start: 'attempting recovery',
   stop_unexpected: 'stopping unexpected instances',
   stop_only: 'stopping all',

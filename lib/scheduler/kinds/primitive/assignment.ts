@@ -54,9 +54,9 @@ export const assignment: AssignmentMethods<Primitive> = {
   applyAsDependent: (dependent, primary, colocation) => kindOf(primary).applyAsPrimary(dependent, primary, colocation),
 
   applyAsPrimary(dependent, primary, colocation) {
-    const what = affects(dependent, primary, colocation);
-    if (what === 'role') return applyToPriority(dependent, primary, colocation);
-    if (what === 'location') applyToScores(dependent, primary, colocation);
+    const effect = affects(dependent, primary, colocation);
+    if (effect === 'role') return applyToPriority(dependent, primary, colocation);
+    if (effect === 'location') applyToScores(dependent, primary, colocation);
     return 0;
   },
 
@@ -90,12 +90,12 @@ function applyColocations(primitive: Primitive): void {
   const own = [...colocationsOf(primitive)];
   const withThisColocations = [...colocationsWithThis(primitive)];
   for (const mandatory of [true, false]) {
-    for (const each of own) if (isMandatory(each) === mandatory) followPrimary(primitive, each);
+    for (const each of own) if (isMandatory(each) === mandatory) applyPrimaryColocation(primitive, each);
     for (const each of withThisColocations) if (isMandatory(each) === mandatory) addDependent(each, primitive);
   }
 }
 
-function followPrimary(primitive: Primitive, colocation: Colocation): void {
+function applyPrimaryColocation(primitive: Primitive, colocation: Colocation): void {
   const { primary, score, dependentRole } = colocation;
   const optional = dependentRole >= Role.promoted || (score < 0 && score > -INFINITY_SCORE);
   const before = optional ? primitive.candidates.scores.slice() : [];

@@ -63,9 +63,9 @@ export function orderAfterLoadStopped(resource: Resource, nodes: readonly Node[]
   const order = OrderingFlag.ifOnSameNodeOrTarget;
   for (const node of activeNodes) addOrdering(cluster, { resource, task: 'stop' }, loadStoppedOn(node, cluster), order);
   for (const node of nodes) {
-    const room = loadStoppedOn(node, cluster);
-    addOrdering(cluster, room, { resource, task: 'start' }, order);
-    addOrdering(cluster, room, { resource, task: 'migrate_to' }, order);
+    const loadStopped = loadStoppedOn(node, cluster);
+    addOrdering(cluster, loadStopped, { resource, task: 'start' }, order);
+    addOrdering(cluster, loadStopped, { resource, task: 'migrate_to' }, order);
   }
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { fencerOver } from '../../../../lib/clients/fencer/live.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import { blocksIn } from '../../../../lib/status/blocks.js';
+import { findBlocks } from '../../../../lib/status/blocks.js';
 import { EPOCH_MS } from '../../host.js';
 import { makeAnonymous, moveByHand, rebootRemoteInMaintenance, removeRemoteNode } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
@@ -20,7 +20,7 @@ async function blocksOn(run: Run, { id }: Member): Promise<string> {
   let cib = '';
   void run.site.query(run.site.machines.get(id)).then((text = '') => (cib = text));
   await run.pass(500);
-  return blocksIn(parseXml(cib), EPOCH_MS).warnings.join('\n');
+  return findBlocks(parseXml(cib), EPOCH_MS).warnings.join('\n');
 }
 
 const untilMoved = (run: Run, from: Member, deadline = OUTAGE_DEADLINE_MS): Promise<void> =>
