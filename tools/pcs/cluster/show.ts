@@ -134,7 +134,7 @@ function commandOf(root: Section): string[] {
   return [
     `pcs cluster setup ${shellWord(optionOf(root, 'totem', 'cluster_name') ?? '')}`,
     ...indented(
-      members.map(({ name, addresses }) =>
+      members.map(({ name = '', addresses }) =>
         [name, ...[...addresses.values()].map((address) => `addr=${address}`)].map(shellWord).join(' '),
       ),
     ),
