@@ -21,7 +21,7 @@ export class ClusterFeeds {
   ) {}
 
   /** @param user undefined for this process's own rights */
-  of(user: string | undefined): Feed {
+  feedFor(user: string | undefined): Feed {
     const key = user ?? '';
     let feed = this.feeds.get(key);
     if (!feed) {
@@ -42,7 +42,7 @@ export class ClusterFeeds {
       await withTimeout(client.subscribe(this.changed), this.clock);
       // Reconnect immediately, because another node of a lab may be available.
       client.onClosed(reconnect);
-      this.check(client, reconnect);
+      this.poll(client, reconnect);
       void this.watchFencing();
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -56,14 +56,14 @@ export class ClusterFeeds {
   };
 
   /** Polls the daemon, because a hung one neither sends notifications nor closes its connections. */
-  private check(client: LiveClient, onHung: () => void): void {
+  private poll(client: LiveClient, onHung: () => void): void {
     this.clock.after(POLL_INTERVAL_MS, async () => {
       if (![...this.feeds.values()].some(({ isWatched }) => isWatched)) return this.disconnect(client);
       try {
         const trial = await withTimeout(pendingTrial(client), this.clock);
         // A confirmation does not change the CIB, so it causes no notification.
         for (const feed of this.feeds.values()) if (feed.trial && feed.trial.id !== trial?.revision) feed.changed();
-        this.check(client, onHung);
+        this.poll(client, onHung);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         // `onClosed` has already handled a daemon that exited.
@@ -74,7 +74,7 @@ export class ClusterFeeds {
     });
   }
 
-  /** The next call of `of` reconnects. */
+  /** Closes the connections. The next call of `feedFor` reconnects. */
   private async disconnect(client: LiveClient): Promise<void> {
     this.watching = undefined;
     this.fencer?.close();

@@ -118,14 +118,14 @@ const startLabPage: Start = async ({ log, port }) => {
 /** The web page of a lab (`crm lab page`). @returns the exit status */
 export const runLabPage = (args: readonly string[]): Promise<number> => runDaemon(PAGE, args, startLabPage);
 
-/** This host, without pcsd's files: a token of pcsd must not give its user the rights of this process. */
+/** The local host with pcsd's files hidden, so that a pcsd token cannot grant this process's privileges. */
 function hostWithoutPcsd(): PcsdHost {
   const host = systemHost(process.env, systemClock.now, (_, text) => writeAll(2, `${text}\n`));
   return {
     ...host,
     read: () => undefined,
     run(program, args, options) {
-      // Beside Pacemaker, the `crm` in the PATH is crmsh.
+      // Run our own executable: if Pacemaker is installed too, `crm` in the PATH is crmsh.
       const [file, ...first] = commandFor(program);
       return host.run(file, [...first, ...args], options);
     },

@@ -96,7 +96,7 @@ const revisionRoute = (command: string, use: (client: LiveClient, revision: stri
   },
 });
 
-/** A page that is out of date must not confirm a commit that it has never shown. */
+/** Checks the revision first, so that a stale page cannot confirm a commit that the user has not seen. */
 async function confirm(client: LiveClient, revision: string): Promise<void> {
   if ((await pendingTrial(client))?.revision !== revision) {
     throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
@@ -115,11 +115,11 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   events: {
     method: 'GET',
     run({ as, exchange, feeds, clock, may }) {
-      streamEvents(exchange, feeds.of(as), clock, () => may('read'));
+      streamEvents(exchange, feeds.feedFor(as), clock, () => may('read'));
       return undefined;
     },
   },
-  state: { method: 'GET', run: async ({ as, feeds }) => json(await feeds.of(as).current()) },
+  state: { method: 'GET', run: async ({ as, feeds }) => json(await feeds.feedFor(as).current()) },
   /** Hosts through which other clusters can be seen. */
   hosts: { method: 'GET', run: ({ exchange }) => json(hostsKnownTo(exchange.host)) },
   why: queryRoute((client, query, { clock }) => explainPlacement(client, query.get('resource') ?? '', clock.now())),
@@ -132,7 +132,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
       throw new CibError('EACCES', 'Incidents are not available to users whom ACLs restrict.');
     return incidentsOf(exchange.host);
   }),
-  /** It queries nodes and fence devices with the rights of pcsd. */
+  /** The full health check, which queries nodes and fence devices with pcsd's privileges. */
   rehearse: {
     method: 'POST',
     run: (context) =>

@@ -68,7 +68,7 @@ class Site {
 
   /** The HTML document, with the initial state. */
   readonly root = async ({ request, host }: Exchange): Promise<HttpResponse> =>
-    this.document.render(await this.initialState(this.loggedIn(request), host));
+    this.document.render(await this.initialState(this.sessionUser(request), host));
 
   /** The requests under `/page`. */
   readonly page = async (exchange: Exchange): Promise<HttpResponse | undefined> => {
@@ -86,7 +86,7 @@ class Site {
     if (!route || route.method !== request.method) return failure(404, 'Page not found.');
     const { access, clock, actsAs, start } = this.options;
     const { user } = caller;
-    // Only hacluster's token can act as another user. Any other would lend its owner's rights to the caller.
+    // Only hacluster's token can act as another user. With any other token, the caller would get its owner's rights.
     if (caller.isForwarded && ![undefined, SUPERUSER, user.name].includes(claimedUser(exchange))) return WRONG_TOKEN;
     const may = (level: AccessLevel): boolean => {
       const current = this.callerOf(exchange);
@@ -107,19 +107,19 @@ class Site {
 
   /** Forwards a request to another cluster. */
   readonly via = async (exchange: Exchange): Promise<HttpResponse | undefined> => {
-    const user = this.loggedIn(exchange.request);
+    const user = this.sessionUser(exchange.request);
     if (!user) return UNAUTHORIZED;
     if (exchange.request.method === 'POST' && !isSameOrigin(exchange.request)) return CROSS_ORIGIN;
-    return forward(exchange, user, () => this.loggedIn(exchange.request) !== undefined);
+    return forward(exchange, user, () => this.sessionUser(exchange.request) !== undefined);
   };
 
-  private loggedIn(request: IncomingMessage): User | undefined {
+  private sessionUser(request: IncomingMessage): User | undefined {
     const user = this.sessions.find(this.cookie.secretOf(request), this.options.clock.now());
     return user && this.options.refresh(user);
   }
 
   private callerOf(exchange: Exchange): Caller | undefined {
-    const user = this.loggedIn(exchange.request);
+    const user = this.sessionUser(exchange.request);
     if (user) return { user, isForwarded: false };
     const other = userOf(exchange);
     return other && { user: other, isForwarded: true };
@@ -128,7 +128,7 @@ class Site {
   private async initialState(user: User | undefined, host: PcsdHost): Promise<unknown> {
     if (!user) return {};
     if (!this.options.may(user, 'read', host)) return { user: user.name, update: READ_DENIED };
-    return { user: user.name, update: await this.feeds.of(this.options.actsAs(user)).current() };
+    return { user: user.name, update: await this.feeds.feedFor(this.options.actsAs(user)).current() };
   }
 
   private async logIn(exchange: Exchange): Promise<HttpResponse> {
@@ -166,7 +166,7 @@ class Site {
   /** Shared with pcs-web-ui. */
   readonly services: SiteServices = {
     userOf: ({ request, host, localUser }) => {
-      const user = this.loggedIn(request) ?? localUser;
+      const user = this.sessionUser(request) ?? localUser;
       return user && this.options.may(user, 'read', host) ? user : undefined;
     },
     logIn: (form, exchange) =>

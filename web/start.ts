@@ -8,7 +8,7 @@ const START_TIMEOUT_SECONDS = 60;
 /** Starts the cluster on this host, or on another through its pcsd, which may be upstream's. */
 export async function startNode(node: string | undefined, host: PcsdHost): Promise<ProgramResult> {
   if (node === undefined || node === hostname()) return startCluster(host);
-  // The request uses pcsd's token, and the user's permissions were checked only for this cluster.
+  // Refuse nodes of other clusters: the request uses pcsd's token, and permissions were checked only for this cluster.
   if (!nodeNamesOf(host).includes(node)) return { status: 1, output: `${node} is not a node of this cluster` };
   const { known_hosts: hosts } = knownHostsOf(host);
   const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;

@@ -13,7 +13,7 @@ import { failure, SECURITY_HEADERS } from './reply.js';
 const CONNECT_TIMEOUT_MS = 10_000;
 /** The browser's cookies are never forwarded. */
 const FORWARDED_HEADERS = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
-/** These wait for other nodes, fence devices or stopping resources. */
+/** Routes that need a longer timeout, because they wait for nodes, fence devices or resource stops. */
 const SLOW_PATH = /^\/page\/(?:apply|health|incidents|plan|rehearse|start)$/;
 const SLOW_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 

@@ -54,7 +54,7 @@ export const unsetNames = (table: AttributeTable): string[] =>
     .filter(({ values }) => [...values.values()].every(({ value }) => value === undefined))
     .map(({ name }) => name);
 
-/** The spelling under which an attribute has, or would have, a node's value. */
+/** A node's key in an attribute's values. Reuses an existing key that differs only in case. */
 export const keyOf = ({ values }: Attribute, node: string): string =>
   values.has(node) ? node : ([...values.keys()].find((known) => isSameName(known, node)) ?? node);
 
@@ -96,8 +96,8 @@ function create(table: AttributeTable, update: SentUpdate): Attribute {
 }
 
 /**
- * `value++` and `value+=N` increment. Pacemaker accepts any five characters for `value`. Of those, only the attribute's
- * own name does so here: `count++` is meant that way, and `clang++` is not.
+ * `value++` and `value+=N` increment the current value. Pacemaker accepts any five characters instead of `value`. The
+ * only other prefix accepted here is the attribute's own name, so that a value such as `clang++` stays literal.
  */
 const INCREMENT = /^(.{5})\+(?:\+|=(.*))/s;
 
@@ -110,14 +110,14 @@ function expandIncrement({ name, value }: SentUpdate, before: string | undefined
   return String(Math.max(-INFINITY_SCORE, Math.min(INFINITY_SCORE, sum + step)));
 }
 
-const escaped = (text: string): string => text.replace(/[\\^$.[\]|()?*+{}]/g, '\\$&');
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.[\]|()?*+{}]/g, '\\$&');
 
 /** The updates that delete the matching `fail-count-RSC#OP_INTERVAL` and `last-failure-…` attributes. */
 export function clearedFailures(table: AttributeTable, filter: FailureFilter): SentUpdate[] {
   const { resource, operation, interval = 0, node } = filter;
-  const about = resource === undefined ? '.+' : escaped(resource);
-  const which = operation === undefined ? '#.+_[0-9]+' : `#${escaped(operation)}_${interval}`;
-  const pattern = new RegExp(`^(?:fail-count|last-failure)-${about}${which}$`, 's');
+  const resourcePattern = resource === undefined ? '.+' : escapeRegExp(resource);
+  const operationPattern = operation === undefined ? '#.+_[0-9]+' : `#${escapeRegExp(operation)}_${interval}`;
+  const pattern = new RegExp(`^(?:fail-count|last-failure)-${resourcePattern}${operationPattern}$`, 's');
   const hasValue = (attribute: Attribute) => node === undefined || attribute.values.has(keyOf(attribute, node));
   return [...table.values()]
     .filter((attribute) => pattern.test(attribute.name) && hasValue(attribute))

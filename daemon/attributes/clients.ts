@@ -21,8 +21,8 @@ export class ClientRequests {
   submit({ ticket, client, isPrivileged, request }: ClientRequest): void {
     const given = request.kind === 'update' ? request.updates : [];
     const updates = given.map((update) => ({ ...update, node: this.host.hostOf(update.node) }));
-    const excess = this.quota.check(this.host.table, updates, isPrivileged);
-    const error = excess === undefined ? refusal(request, this.host.table) : refusedUpdate(excess);
+    const quotaError = this.quota.check(this.host.table, updates, isPrivileged);
+    const error = quotaError === undefined ? refusal(request, this.host.table) : refusedUpdate(quotaError);
     if (error) {
       this.host.log('warning', error.text(client));
       this.host.emit({ kind: 'reply', ticket, error: error.reply });
@@ -49,7 +49,7 @@ export class ClientRequests {
         this.host.send({ kind: 'refresh' });
         break;
     }
-    // After sending: if this process dies in between, the client must see an error and retry.
+    // Reply only after sending: if this process dies in between, the client must see an error and retry.
     if (until === 'no') this.host.emit({ kind: 'reply', ticket });
     else this.confirmations.add(ticket, client, until);
   }
@@ -57,16 +57,16 @@ export class ClientRequests {
   /** A local client's change has been applied on this node. */
   applied(ticket: number, members: readonly GroupMember[], now: number): void {
     const peers = members.map(memberKey).filter((key) => key !== this.host.self);
-    this.answer(this.confirmations.applied(ticket, peers, now));
+    this.replyTo(this.confirmations.applied(ticket, peers, now));
   }
 
   confirmed(ticket: number, from: MemberKey): void {
     if (from === this.host.self) this.timeOut(ticket);
-    this.answer(this.confirmations.confirmed(ticket, from));
+    this.replyTo(this.confirmations.confirmed(ticket, from));
   }
 
   groupChanged(left: readonly GroupMember[], now: number): void {
-    for (const member of left) this.answer(this.confirmations.left(memberKey(member)));
+    for (const member of left) this.replyTo(this.confirmations.left(memberKey(member)));
     this.confirmations.restart(now);
   }
 
@@ -75,7 +75,7 @@ export class ClientRequests {
       this.host.send({ kind: 'confirmed', to: this.host.self, ticket });
   }
 
-  /** This member's message to itself has arrived, so delivery works and the missing members are at fault. */
+  /** Fails an overdue request once this member's message to itself arrives, which rules out a delivery stall. */
   private timeOut(ticket: number): void {
     for (const { missing } of this.confirmations.expire(ticket)) {
       const names = [...missing].map((key) => this.host.nodes.nameOfMember(key));
@@ -85,7 +85,7 @@ export class ClientRequests {
     }
   }
 
-  private answer(clients: readonly WaitingClient[]): void {
+  private replyTo(clients: readonly WaitingClient[]): void {
     for (const { ticket, client, until } of clients) {
       this.host.log('notice', `Alerting client ${client} for reached ${until} sync point`);
       this.host.emit({ kind: 'reply', ticket });

@@ -2,7 +2,7 @@ import type { SyncPoint } from '../../lib/clients/attributes/attributes.js';
 import type { MemberKey } from '../../lib/clients/membership/membership.js';
 import { invariant } from '../../lib/os/invariant.js';
 
-/** How long a client that waits for the whole cluster waits for its peers. It cannot expire during a stall. */
+/** Timeout for the peers to confirm a cluster-wide update. It cannot expire while message delivery is stalled. */
 const CONFIRMATION_TIMEOUT_MS = 15_000;
 
 export interface WaitingClient {
@@ -47,7 +47,7 @@ export class Confirmations {
     return [...this.waiting.keys()].flatMap((ticket) => this.confirmed(ticket, peer));
   }
 
-  /** The members have changed, so delivery may have been stalled until now. */
+  /** Restarts the timeouts after a membership change, which may have stalled message delivery. */
   restart(now: number): void {
     for (const waiting of this.waiting.values())
       if (waiting.missing.size > 0)

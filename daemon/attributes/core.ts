@@ -29,13 +29,13 @@ export interface AttributesSettings {
   readonly pid: number;
   /** Only this process has restarted, so the values that peers have for its node are still valid. */
   readonly isRespawned: boolean;
-  /** Without a cluster and its CIB. */
+  /** Run without a cluster, and do not write to the CIB. */
   readonly standAlone: boolean;
   /** Corosync's nodelist. */
   readonly nodes: readonly Member[];
 }
 
-/** Beyond this many, unset attributes are forgotten, with their dampening and set. */
+/** Maximum number of unset attributes to keep. Above it they are deleted, including their dampening and set id. */
 const MAX_UNSET = 100;
 
 /**
@@ -77,7 +77,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.writer.endDelays(({ until }) => until <= now, now);
     this.handle(event, now);
     invariant(this.sync.isUnderWay || this.held.length === 0, 'changes are held back only while peers synchronise');
-    this.writer.proceed(now);
+    this.writer.flushIfDue(now);
     return this.effects;
   }
 
@@ -97,8 +97,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       .sort((a, b) => (a.node < b.node ? -1 : 1));
   }
 
-  /** Whether it is a cluster node now. The name of a former one may be that of a remote node today. */
-  knows(node: string): boolean {
+  /** Whether the node is currently a cluster node. A removed node's name may have been reused for a remote node. */
+  isClusterNode(node: string): boolean {
     const id = Number(this.idOf(this.hostOf(node)));
     return this.present.has(id) || this.nodes.from('nodelist').some((listed) => listed.id === id);
   }
@@ -127,7 +127,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.receive(event.message, event.from, now);
         break;
       case 'written':
-        this.written(event.error, now);
+        this.handleWriteResult(event.error, now);
         break;
       case 'overwritten':
         if (!this.writer.isLocal) return;
@@ -208,7 +208,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         return;
       default:
         if (this.sync.isUnderWay) this.held.push({ message, from });
-        else this.change(message, from, now);
+        else this.applyChange(message, from, now);
     }
   }
 
@@ -217,19 +217,19 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const contributions = this.sync.receive(contribution, from);
     if (!contributions) return;
     this.hasSynchronised = true;
-    this.adopt(contributions, now);
+    this.applyMerge(contributions, now);
     this.writer.watch.restart(now);
     this.applyHeld(now);
     this.declareLost();
   }
 
   /** Replaces the local state with the merged contributions. */
-  private adopt(contributions: readonly Contribution[], now: number): void {
+  private applyMerge(contributions: readonly Contribution[], now: number): void {
     const { table, changes, writer, departed } = merge(contributions);
     this.writer.delays.merge(contributions, this.table, table, now);
     this.table = table;
     this.quota.reset();
-    // A merge counts as a change: the CIB may be another one now.
+    // A merge counts as a change, because the CIB may have been replaced.
     this.changes = changes + 1;
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
     this.writer.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
@@ -245,25 +245,25 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.writer.writeAll(now);
   }
 
-  private written(error: string | undefined, now: number): void {
+  private handleWriteResult(error: string | undefined, now: number): void {
     this.writer.written(error, now);
-    // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
+    // If the writer has changed or may be changing, this write may have overwritten the new writer's values.
     if (!this.writer.isLocal || this.sync.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
     else if (this.writer.isFlushed && this.table.size > MAX_UNSET && unsetNames(this.table).length > MAX_UNSET)
       this.send({ kind: 'erased', nodes: [], writtenUpTo: this.changes });
   }
 
-  private forgetUnset(): void {
+  private pruneUnset(): void {
     for (const name of unsetNames(this.table)) this.table.delete(name);
     this.quota.reset();
   }
 
   /** Applies the changes that were held during a synchronisation. */
   private applyHeld(now: number): void {
-    for (const { message, from } of this.held.splice(0)) this.change(message, from, now);
+    for (const { message, from } of this.held.splice(0)) this.applyChange(message, from, now);
   }
 
-  private change(message: ChangeMessage, from: GroupMember, now: number): void {
+  private applyChange(message: ChangeMessage, from: GroupMember, now: number): void {
     this.changes++;
     if (message.kind === 'update' && message.ticket === PROBE_TICKET) {
       this.writer.probed(memberKey(from), now);
@@ -282,12 +282,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
           this.recordChanges(applyUpdate(this.table, update), from, now);
         break;
       case 'forget-node':
-        this.forget(message.node, message.source);
+        this.removeNodeValues(message.node, message.source);
         if (message.purge && !this.present.has(Number(this.idOf(message.node)))) this.nodes.purge(message.node);
         break;
       case 'lost':
         if (!this.departed.delete(message.node)) return;
-        this.forget(this.nodes.nameOf(message.node) ?? '', 'loss');
+        this.removeNodeValues(this.nodes.nameOf(message.node) ?? '', 'loss');
         break;
       case 'refresh':
         if (message.replaces !== undefined && message.replaces === this.writer.key) {
@@ -300,7 +300,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         break;
       case 'erased':
         for (const node of message.nodes) this.writer.stale.delete(node);
-        if (message.writtenUpTo === this.changes - 1) this.forgetUnset();
+        if (message.writtenUpTo === this.changes - 1) this.pruneUnset();
     }
     if (!('ticket' in message) || message.ticket === undefined) return;
     if (memberKey(from) === this.self) this.clients.applied(message.ticket, this.members, now);
@@ -317,9 +317,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     }
   }
 
-  private forget(node: string, source: string): void {
+  private removeNodeValues(node: string, source: string): void {
     this.log('notice', `Removing all ${node} attributes for node ${node} | ${source}`);
-    // Unset, not deleted: if this writer exits before the write, the next one knows what to delete from the CIB.
+    // Keep the entries as unset: if the writer exits before writing, its successor must know what to delete.
     for (const attribute of this.table.values()) {
       const key = keyOf(attribute, node);
       const known = attribute.values.get(key);

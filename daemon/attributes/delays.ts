@@ -3,7 +3,7 @@ import { earliest } from '../../lib/os/machine.js';
 import type { Attribute, AttributeChange, AttributeTable } from './attribute.js';
 import type { Contribution, SentDelay } from './messages.js';
 
-/** A value that keeps changing is written after this many times its dampening. */
+/** A value that keeps changing is written after at most this many dampening periods. */
 const MAX_PERIODS = 3;
 
 /** A node's value that must not be written to the CIB yet. Times are monotonic. */
@@ -16,7 +16,7 @@ export interface Delay {
   until: number;
 }
 
-/** The running delays of dampened attributes. Every member keeps them, so that they outlast a writer. */
+/** The pending delays of dampened attributes. Every member tracks them, so that they survive a change of writer. */
 export class Delays {
   private running: Delay[] = [];
 
@@ -44,7 +44,7 @@ export class Delays {
     return this.running.some(({ name, node }) => table.get(name)?.values.get(node)?.value === undefined);
   }
 
-  /** @returns the delays that this has ended */
+  /** Removes and returns the matching delays. */
   end(isOver: (delay: Delay) => boolean): Delay[] {
     const ended = this.running.filter(isOver);
     if (ended.length > 0) this.running = this.running.filter((delay) => !isOver(delay));
@@ -58,13 +58,13 @@ export class Delays {
     });
   }
 
-  /** Keeps and takes over the delays of the values that have survived a merge. */
+  /** Combines the local delays with the peers' delays, keeping only those whose value survived the merge. */
   merge(contributions: readonly Contribution[], before: AttributeTable, table: AttributeTable, now: number): void {
     const all = [...this.toSent(before, now), ...contributions.flatMap(({ delays = [] }) => delays)];
     this.running = [];
     for (const { name, node, previous, value, leftMs, maxLeftMs } of all) {
       const hasRestarted = contributions.some(({ isFresh, host }) => isFresh && isSameName(host, node));
-      // The values of a restarted node's former run are deleted at once.
+      // Values from before a node's restart are deleted without delay.
       if (
         (hasRestarted && value === undefined) ||
         this.find(name, node) ||

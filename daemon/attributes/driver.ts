@@ -51,7 +51,7 @@ export class AttributesDriver implements Service {
     const manager = new AttributeManager({ self, pid, isRespawned, standAlone, nodes });
     const driver = new AttributesDriver(host, manager);
     const { running } = driver;
-    const view = () => {
+    const postView = () => {
       const { members, quorate } = membership.view;
       // A member without a configured name may just have announced one, which the next group change relies on.
       nodes = nodes.map((node) => members.find(({ id }) => id === node.id) ?? node);
@@ -59,7 +59,7 @@ export class AttributesDriver implements Service {
       running.post({ kind: 'view', nodes: members.map(({ id }) => id), quorate });
     };
     membership.onView(() => {
-      view();
+      postView();
       membership.nodes().then(
         (current) => {
           nodes = current;
@@ -69,7 +69,7 @@ export class AttributesDriver implements Service {
         (error: Error) => host.log('info', `Could not read the node list: ${error.message}`),
       );
     });
-    view();
+    postView();
     await driver.group.join(membership, host.log, {
       changed: (members, joined, left) => running.post({ kind: 'group', members, joined, left }),
       received: (message, from) => running.post({ kind: 'message', from, message }),
@@ -125,21 +125,21 @@ export class AttributesDriver implements Service {
       if (!values) throw new CibError('ENXIO');
       return values;
     }
-    if (request.kind === 'update' && request.updates.some((update) => this.isUnknown(update))) {
-      return this.identify(request.updates).then((updates) =>
+    if (request.kind === 'update' && request.updates.some((update) => this.targetsUnknownNode(update))) {
+      return this.resolveRemoteNodes(request.updates).then((updates) =>
         this.submit({ ...request, updates }, client, isPrivileged),
       );
     }
     return this.submit(request, client, isPrivileged);
   }
 
-  private isUnknown = ({ node, remote }: AttributeUpdate): boolean =>
-    node !== undefined && remote === undefined && !this.manager.knows(node);
+  private targetsUnknownNode = ({ node, remote }: AttributeUpdate): boolean =>
+    node !== undefined && remote === undefined && !this.manager.isClusterNode(node);
 
-  private identify(updates: readonly AttributeUpdate[]): Promise<AttributeUpdate[]> {
+  private resolveRemoteNodes(updates: readonly AttributeUpdate[]): Promise<AttributeUpdate[]> {
     return Promise.all(
       updates.map(async (update) => {
-        const node = this.isUnknown(update) ? await this.host.findRemote(update.node ?? '') : undefined;
+        const node = this.targetsUnknownNode(update) ? await this.host.findRemote(update.node ?? '') : undefined;
         return node === undefined ? update : { ...update, node, remote: true };
       }),
     );

@@ -35,7 +35,7 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     const runAlerts = async (change: AttributeAlert) => {
       for (const run of alertsFor({ kind: 'attribute', ...change }, recipients, new Date(systemClock.now()))) {
         const send = async () => (await executor()).alert(run);
-        // If the executor dies with the request, its successor gets it.
+        // If the executor exits during the request, retry once on a new connection.
         await send().catch((error: unknown) => {
           if (error instanceof CibError && error.code === 'ENOTCONN') return send();
           throw error;

@@ -23,7 +23,7 @@ export function merge(contributions: readonly Contribution[]): Merged {
   const departed = new Set(contributions.flatMap((contribution) => contribution.departed));
   const ownedNodes = ({ isFresh, host, names, speaksFor }: Contribution) =>
     isFresh && !names.some(([id, name]) => name === host && departed.has(id)) ? [] : speaksFor;
-  // A node's own contribution overrides one that claims to cover it from an earlier round.
+  // A node's own contribution overrides a peer's claim to represent it, which dates from an earlier round.
   const authorities = new Map(
     byRank
       .filter((contribution) => ownedNodes(contribution).includes(contribution.host))

@@ -21,25 +21,25 @@ export type ChangeMessage =
       readonly purge?: boolean;
     } & Awaited)
   | { readonly kind: 'lost'; readonly node: number }
-  /** The writer writes everything again. The sender becomes the writer if that is still the one that it `replaces`. */
+  /** Makes the writer rewrite all attributes. If `replaces` names the current writer, the sender takes over. */
   | {
       readonly kind: 'refresh';
       readonly replaces?: MemberKey | undefined;
-      /** No client has asked for it, so it does not override dampening. */
+      /** Set for an internal refresh, which respects dampening. A client's refresh overrides it. */
       readonly keepsDelays?: boolean | undefined;
     }
   /** The writer has deleted all transient attributes of these nodes from the CIB. */
   | {
       readonly kind: 'erased';
       readonly nodes: readonly string[];
-      /** The CIB holds this many changes. If none has followed, unset attributes can be forgotten. */
+      /** The number of changes written to the CIB. Unset attributes can be pruned if no change has followed. */
       readonly writtenUpTo?: number | undefined;
     };
 
 /** A partition's state, sent when members join. One member sends it for all that are in sync. */
 export interface Contribution {
   readonly kind: 'contribution';
-  /** The round that it belongs to. It is ignored in any other. */
+  /** The key of the synchronisation round. Contributions to other rounds are ignored. */
   readonly members: string;
   /** The members that have this state. */
   readonly covers: readonly MemberKey[];
@@ -53,10 +53,10 @@ export interface Contribution {
   readonly isFresh: boolean;
   /** No other partition can have written the CIB since the last full write. */
   readonly knowsCib: boolean;
-  /** How many changes it has seen. */
+  /** The number of changes that the sender has applied. */
   readonly changes: number;
   readonly writer: MemberKey | undefined;
-  /** Nodes without a manager that may come back, by id. */
+  /** Ids of the nodes whose manager has left but may respawn. */
   readonly departed: readonly number[];
   /** Nodes whose attributes must be erased from the CIB. */
   readonly stale: readonly string[];
@@ -71,7 +71,7 @@ export interface SentDelay {
   readonly previous?: string | undefined;
   readonly value?: string | undefined;
   readonly leftMs: number;
-  /** The upper bound, however often the attribute changes again. */
+  /** The maximum remaining delay, even if further changes restart the timer. */
   readonly maxLeftMs: number;
 }
 

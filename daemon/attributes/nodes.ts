@@ -4,7 +4,7 @@ import type { Contribution } from './messages.js';
 
 /** The cluster nodes that an attribute manager knows, from the node list and from its peers. */
 export class KnownNodes extends NodeRegistry {
-  /** A peer is the authority on the nodes that it speaks for. Its other names may be out of date. */
+  /** Records a peer's node names. They are authoritative for the members that it covers; the rest may be stale. */
   learn({ names, covers }: Pick<Contribution, 'names' | 'covers'>): void {
     const nodes = names.map(([id, name]) => ({ id, name }));
     const covered = new Set(covers.map((key) => Number.parseInt(key, 10)));

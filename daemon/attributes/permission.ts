@@ -12,7 +12,7 @@ import { writeRequest } from './status.js';
 
 /** No attribute has this value, so setting it is always a change. */
 const OTHER_VALUE = 'f3b1c7e4-may-this-be-changed';
-/** Stands for all attributes of a node, and for all nodes. */
+/** Placeholder name for checking access to all attributes of a node, or to all nodes. */
 const ANY = 'any';
 
 /** The attribute manager's state that decides what a request affects. */
@@ -45,45 +45,45 @@ class Permissions {
     switch (request.kind) {
       case 'query': {
         const { node, name } = request;
-        if (node === undefined) yield reading(undefined, name);
+        if (node === undefined) yield readRequest(undefined, name);
         for (const each of node === undefined ? this.nodesWith(name) : [node])
-          for (const id of this.idsOf(each)) yield reading(id, name);
+          for (const id of this.idsOf(each)) yield readRequest(id, name);
         return;
       }
       case 'update':
-        for (const update of request.updates) yield* this.updating(update);
+        for (const update of request.updates) yield* this.neededForUpdate(update);
         return;
       case 'clear-failures': {
         const { node, resource = ANY } = request.filter;
-        // Without a node it affects all nodes, including those that no permission names.
-        yield* writing(this.idsOf(node ?? ANY), this.targetOf(`fail-count-${resource}`));
-        for (const { name } of clearedFailures(table, request.filter)) yield* this.deleting(name, node);
+        // A request without a node affects all nodes, including nodes that no ACL permission mentions.
+        yield* writeRequests(this.idsOf(node ?? ANY), this.targetOf(`fail-count-${resource}`));
+        for (const { name } of clearedFailures(table, request.filter)) yield* this.neededForDeletion(name, node);
         return;
       }
       case 'forget-node':
-        yield* writing(this.idsOf(request.node), this.targetOf(ANY));
-        for (const name of table.keys()) yield* this.deleting(name, request.node);
+        yield* writeRequests(this.idsOf(request.node), this.targetOf(ANY));
+        for (const name of table.keys()) yield* this.neededForDeletion(name, request.node);
         return;
       case 'refresh':
-        yield* writing(this.idsOf('localhost'), this.targetOf(ANY));
+        yield* writeRequests(this.idsOf('localhost'), this.targetOf(ANY));
     }
   }
 
-  private *updating(update: AttributeUpdate): Iterable<Request> {
+  private *neededForUpdate(update: AttributeUpdate): Iterable<Request> {
     const { table } = this.known;
     // A pattern may also match attributes that are created after this check.
     if (update.pattern) yield WRITING_STATUS;
     for (const name of namesOf(table, update)) {
-      const others = affectsAllNodes(update, table.get(name)) ? this.nodes.flatMap(({ id }) => id ?? []) : [];
-      yield* writing([...this.idsOf(update.node ?? 'localhost'), ...others], this.targetOf(name, update.set));
+      const allNodeIds = affectsAllNodes(update, table.get(name)) ? this.nodes.flatMap(({ id }) => id ?? []) : [];
+      yield* writeRequests([...this.idsOf(update.node ?? 'localhost'), ...allNodeIds], this.targetOf(name, update.set));
     }
   }
 
   /** @param node undefined for all nodes */
-  private deleting(name: string, node: string | undefined): readonly Request[] {
+  private neededForDeletion(name: string, node: string | undefined): readonly Request[] {
     const ids = this.nodesWith(name).flatMap((each) => this.idsOf(each));
     const selected = node === undefined ? ids : this.idsOf(node).filter((id) => ids.includes(id));
-    return writing(selected, this.targetOf(name));
+    return writeRequests(selected, this.targetOf(name));
   }
 
   private nodesWith(name: string): string[] {
@@ -91,7 +91,7 @@ class Permissions {
     return values.filter(([, { value }]) => value !== undefined).map(([node]) => node);
   }
 
-  /** The ids that a name may stand for. A remote node's id is its name, which the manager accepts in any case. */
+  /** The possible ids for a node name. A remote node's id is its name, which is matched case-insensitively. */
   private idsOf(node: string): string[] {
     const remote = this.nodes.map(({ id }) => id).filter((id = '') => isSameName(id, node));
     const ids = [this.known.idOf(node), ...remote].filter((id) => id !== undefined);
@@ -111,12 +111,12 @@ function affectsAllNodes(update: AttributeUpdate, existing: Attribute | undefine
   return Boolean(dampening || update.private || set?.id || set?.type === 'utilization');
 }
 
-function writing(nodeIds: readonly string[], { name, setType, setId }: Target): readonly Request[] {
+function writeRequests(nodeIds: readonly string[], { name, setType, setId }: Target): readonly Request[] {
   const values = [...new Set(nodeIds)].map((nodeId) => ({ nodeId, setType, setId, name, value: OTHER_VALUE }));
   return writeRequest({ erased: [], values, alerts: [] }).requests ?? [];
 }
 
-function reading(nodeId: string | undefined, name: string): Request {
+function readRequest(nodeId: string | undefined, name: string): Request {
   const state = nodeId === undefined ? '' : `[@id=${xpathLiteral(nodeId)}]`;
   const xpath = `/cib/status/node_state${state}/transient_attributes/*/nvpair[@name=${xpathLiteral(name)}]`;
   return { operation: 'query', xpath };

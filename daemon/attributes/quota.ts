@@ -2,11 +2,11 @@ import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js
 import { type AttributeTable, namesOf } from './attribute.js';
 
 const MEBIBYTE = 1024 * 1024;
-/** Size of all attributes beyond which users cannot add to them, and root cannot add private ones. */
+/** Limits on the table's total size: for unprivileged updates, and for root's updates of private attributes. */
 const USER_LIMIT_MIB = 8;
 const PRIVATE_LIMIT_MIB = 16;
 const ENTRY_OVERHEAD_BYTES = 100;
-/** Deleted private values are remembered, as in Pacemaker, until they take this much. */
+/** Entries for deleted private values are kept, as in Pacemaker, until deletions add up to this size. */
 const DELETED_LIMIT_BYTES = MEBIBYTE;
 
 const sizeOf = (name: string, node = '', value = ''): number =>
@@ -17,7 +17,7 @@ const sizeOf = (name: string, node = '', value = ''): number =>
  * refused: fail counts and shutdown requests are among them.
  */
 export class Quota {
-  /** An upper bound of the table's size, so that it is rarely measured. */
+  /** An upper bound on the table's size. The exact size is measured only if this bound would exceed a limit. */
   private size = Number.POSITIVE_INFINITY;
   private deletedSize = 0;
 
@@ -27,7 +27,7 @@ export class Quota {
     this.deletedSize = 0;
   }
 
-  /** @returns why these updates are refused, if they are */
+  /** @returns an error message if the updates would exceed the quota */
   check(table: AttributeTable, updates: readonly AttributeUpdate[], isPrivileged: boolean): string | undefined {
     const isPrivate = (update: AttributeUpdate) => table.get(update.name)?.isPrivate ?? update.private;
     if (isPrivileged && !updates.some(isPrivate)) return undefined;

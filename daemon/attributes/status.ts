@@ -10,10 +10,10 @@ import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Write, WrittenValue } from './writes.js';
 
 const ALERTS = 'configuration/alerts';
-/** Where attributes are kept. */
-const VALUES = ['status', 'configuration/nodes'];
+/** The CIB sections that hold node attributes. */
+const ATTRIBUTE_SECTIONS = ['status', 'configuration/nodes'];
 
-/** Where the CIB names remote and guest nodes. */
+/** The XPath and XML attribute of each place where the CIB names a remote or guest node. */
 const REMOTE_NAMES = [
   ["/cib/status/node_state[@remote_node='true']", 'id'],
   ["//primitive[@class='ocf' and @provider='pacemaker' and @type='remote']", 'id'],
@@ -29,7 +29,7 @@ export function writeRequest({ erased, values }: Write): Request {
   }));
   const states = new Map<string, Element>();
   for (const written of values) {
-    if (written.value === undefined) requests.push(removal(written));
+    if (written.value === undefined) requests.push(deleteRequest(written));
     else append(states, written, written.value);
   }
   if (states.size > 0) {
@@ -39,12 +39,12 @@ export function writeRequest({ erased, values }: Write): Request {
   return { operation: 'transaction', requests };
 }
 
-/** Pacemaker names both types of sets alike. */
+/** As in Pacemaker, instance attributes and utilization have the same default set id. */
 const setIdOf = ({ setId, nodeId }: WrittenValue): string => sanitizeId(setId ?? `status-${nodeId}`);
 const pairIdOf = ({ setId, nodeId, name }: WrittenValue): string =>
   sanitizeId(`${setId ?? `status-${nodeId}`}-${name}`);
 
-function removal(written: WrittenValue): Request {
+function deleteRequest(written: WrittenValue): Request {
   const { nodeId, setType, name } = written;
   const id = (text: string) => `[@id=${xpathLiteral(text)}]`;
   const set = `transient_attributes${id(nodeId)}/${setType}${id(setIdOf(written))}`;
@@ -100,9 +100,9 @@ export class StatusSection {
     await client.subscribe(
       (change) => {
         if (touches(change.patch, [ALERTS])) void read();
-        if (!isFromDaemon(change) && touches(change.patch, VALUES)) overwritten(change.client);
+        if (!isFromDaemon(change) && touches(change.patch, ATTRIBUTE_SECTIONS)) overwritten(change.client);
       },
-      { parts: [ALERTS, ...VALUES], skipsRoutine: true },
+      { parts: [ALERTS, ...ATTRIBUTE_SECTIONS], skipsRoutine: true },
     );
     client.onClosed(closed);
     await read();

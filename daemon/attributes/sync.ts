@@ -2,8 +2,8 @@ import { type GroupMember, type MemberKey, memberKey } from '../../lib/clients/m
 import type { Contribution } from './messages.js';
 
 /**
- * How long members may take to send their attributes. The timeout takes effect through a group message, which a stall
- * delays too, and which is void if the members have changed by then.
+ * Timeout for members to send their attributes. It takes effect through a group message, so it cannot expire while
+ * delivery is stalled. That message is ignored if the membership has changed in the meantime.
  */
 const SYNC_TIMEOUT_MS = 5000;
 
@@ -47,9 +47,9 @@ export class Synchronisation {
     const joinedKeys = new Set(joined.map(memberKey));
     this.inSyncKeys = new Set([...this.inSyncKeys].filter((key) => present.has(key) && !joinedKeys.has(key)));
     this.inSyncKeys.add(this.self);
-    // A member that is left alone finishes by itself: it may have no writer yet.
-    const isLeftAlone = this.isUnderWay && members.length === 1;
-    if (joined.length > 0 || isLeftAlone || members.some((member) => !this.inSyncKeys.has(memberKey(member)))) {
+    // The last remaining member must still complete a round, because it may have no writer yet.
+    const isLastMember = this.isUnderWay && members.length === 1;
+    if (joined.length > 0 || isLastMember || members.some((member) => !this.inSyncKeys.has(memberKey(member)))) {
       return this.begin(members, now);
     }
     this.members = members;
@@ -68,9 +68,9 @@ export class Synchronisation {
   /** @returns all contributions, once they cover every member */
   receive(contribution: Contribution, from: GroupMember): readonly Contribution[] | undefined {
     if (!this.contributions || contribution.members !== this.key) return undefined;
-    // A member that has not noticed a partition yet believes that it holds this side's values, too.
-    const isMistaken = !this.inSyncKeys.has(memberKey(from)) && contribution.covers.includes(this.self);
-    const covers = contribution.covers.filter((key) => !isMistaken || !this.inSyncKeys.has(key));
+    // A sender that has not noticed the split wrongly claims to cover this partition's members too.
+    const hasStaleView = !this.inSyncKeys.has(memberKey(from)) && contribution.covers.includes(this.self);
+    const covers = contribution.covers.filter((key) => !hasStaleView || !this.inSyncKeys.has(key));
     const speaksFor = contribution.speaksFor.filter((_, at) => covers.includes(contribution.covers[at] as MemberKey));
     this.contributions.set(memberKey(from), { ...contribution, covers, speaksFor });
     if (this.silent().length > 0) return undefined;
@@ -90,7 +90,7 @@ export class Synchronisation {
   dropSilent(members: string, now: number): boolean {
     if (!this.contributions || members !== this.key) return false;
     const silent = new Set(this.silent().map(memberKey));
-    // Of members that are in sync, only their sender is known to be silent, so the next one sends instead.
+    // Drop only the first silent member. The rest may have relied on it to send for them, so the next one sends now.
     const senders = this.members.filter((member) => silent.has(memberKey(member))).slice(0, 1);
     return this.begin(
       this.members.filter((member) => !senders.includes(member)),

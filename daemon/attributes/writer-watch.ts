@@ -1,12 +1,12 @@
 /** The delay between a change and the probe, so that one probe covers many changes. */
 const PROBE_DELAY_MS = 5000;
 /**
- * It counts from the delivery of the probe. A stall that begins just then causes a needless change of writer, which
- * loses nothing.
+ * Timeout for the writer's answer, measured from the delivery of the probe. A delivery stall in that period causes an
+ * unnecessary but harmless change of writer.
  */
 const ANSWER_TIMEOUT_MS = 10_000;
 
-/** Marks an empty update as a probe. Managers of every release confirm it as they would a client's. */
+/** Marks an empty update as a probe. Managers of every release confirm it like a client's update. */
 export const PROBE_TICKET = -1;
 
 /**

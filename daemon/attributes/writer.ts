@@ -54,7 +54,7 @@ export class Writer {
     this.writeAll(now);
   }
 
-  /** Other members queue nothing, since a new writer starts by writing everything. */
+  /** Queues or delays a change. Only the writer queues writes, since a new writer starts by writing everything. */
   changed(change: AttributeChange, now: number): void {
     const { attribute } = change;
     if (change.kind === 'dampening') {
@@ -85,8 +85,8 @@ export class Writer {
     }
   }
 
-  /** Called after every event. */
-  proceed(now: number): void {
+  /** Starts the next CIB write if one is due. Called after every event. */
+  flushIfDue(now: number): void {
     const write = this.isLocal ? this.writes.next(this.host.table, now) : undefined;
     if (write) this.host.emit({ kind: 'write', write });
   }
@@ -97,7 +97,7 @@ export class Writer {
     if (erased.length > 0) this.host.send({ kind: 'erased', nodes: erased });
   }
 
-  /** @param isSynchronising probes are held meanwhile, and the watch restarts afterwards */
+  /** @param isSynchronising suspends the watch, because probes are not answered during a synchronisation */
   tick(isSynchronising: boolean, now: number): void {
     if (this.isLocal) return;
     const due = this.watch.tick(now);

@@ -7,7 +7,7 @@ import type { Delays } from './delays.js';
 
 /** A value to write to the CIB; undefined deletes it. */
 export interface WrittenValue {
-  /** Id of the node's state. */
+  /** Id of the `node_state` element. */
   readonly nodeId: string;
   readonly setType: AttributeSetType;
   readonly setId: string | undefined;
@@ -42,14 +42,14 @@ export class Writes {
   /** Nodes whose values have changed, by attribute. */
   private readonly changed = new Map<string, Set<string>>();
   private readonly erased = new Set<string>();
-  private underWay: ({ readonly names: readonly string[] } & Pick<Write, 'erased' | 'alerts'>) | undefined;
+  private inFlight: ({ readonly names: readonly string[] } & Pick<Write, 'erased' | 'alerts'>) | undefined;
   private retryAt: number | undefined;
 
   constructor(
     private readonly log: (level: LogLevel, text: string) => void,
     /** Undefined if the node is not known (yet). */
     private readonly nodeId: (name: string) => string | undefined,
-    /** Without a cluster there is nowhere to write to. */
+    /** In standalone mode nothing is written to the CIB. */
     private readonly standAlone: boolean,
     private readonly delays: Delays,
   ) {}
@@ -58,7 +58,7 @@ export class Writes {
     this.due.set(attribute.name, now);
   }
 
-  /** As `add`, and the change raises an alert. */
+  /** Queues a write of the attribute, and an alert for this node's value. */
   change(attribute: Attribute, node: string, now: number): void {
     this.markChanged(attribute.name, node);
     this.add(attribute, now);
@@ -72,7 +72,7 @@ export class Writes {
     if (!this.standAlone) this.erased.add(node);
   }
 
-  /** The writer has changed. */
+  /** Discards the queue when the writer changes. */
   clear(): void {
     this.due.clear();
     this.changed.clear();
@@ -81,11 +81,11 @@ export class Writes {
   }
 
   get isUnderWay(): boolean {
-    return this.underWay !== undefined;
+    return this.inFlight !== undefined;
   }
 
   get deadline(): number | undefined {
-    if (this.underWay) return undefined;
+    if (this.inFlight) return undefined;
     const times = [...this.due.values(), ...(this.erased.size > 0 ? [0] : [])];
     return times.length === 0
       ? undefined
@@ -99,7 +99,7 @@ export class Writes {
   next(table: AttributeTable, now: number): Write | undefined {
     const { deadline } = this;
     if (deadline === undefined || deadline > now) return undefined;
-    invariant(!this.underWay, 'one write is under way at a time');
+    invariant(!this.inFlight, 'one write is under way at a time');
     this.retryAt = undefined;
     const ready = [...this.due]
       .filter(([, at]) => at <= now)
@@ -114,7 +114,7 @@ export class Writes {
     const erased = [...this.erased];
     this.erased.clear();
     if (values.length === 0 && erased.length === 0) return this.due.size > 0 ? this.next(table, now) : undefined;
-    this.underWay = { names: ready.map(({ name }) => name), erased, alerts };
+    this.inFlight = { names: ready.map(({ name }) => name), erased, alerts };
     return { erased, values, alerts };
   }
 
@@ -132,7 +132,7 @@ export class Writes {
   private valuesOf(attribute: Attribute): WrittenValue[] {
     const { name, setType, setId, values } = attribute;
     const set = `(set ${setId ?? 'unspecified'})`;
-    const count = (many: number, what = '') => `${many} ${what}change${many === 1 ? '' : 's'}`;
+    const count = (total: number, qualifier = '') => `${total} ${qualifier}change${total === 1 ? '' : 's'}`;
     if (this.standAlone || attribute.isPrivate) {
       this.log('info', `Processed ${count(values.size, 'private ')} for ${name} ${set}`);
       return [];
@@ -143,8 +143,11 @@ export class Writes {
       const nodeId = remote ? node : this.nodeId(node);
       if (nodeId !== undefined) written.push({ nodeId, setType, setId, name, value });
       else {
-        const shown = `${name}[${node}]='${maskedValue(name, value ?? '(unset)', SECRET_NAMES)}'`;
-        this.log('notice', `Cannot write ${shown} to CIB because the node's ID is unknown (will retry if learned)`);
+        const assignment = `${name}[${node}]='${maskedValue(name, value ?? '(unset)', SECRET_NAMES)}'`;
+        this.log(
+          'notice',
+          `Cannot write ${assignment} to CIB because the node's ID is unknown (will retry if learned)`,
+        );
       }
     }
     this.log('info', `Writing ${count(written.length)} for ${name} ${set}`);
@@ -153,16 +156,16 @@ export class Writes {
 
   /** The write in flight has ended. @returns the nodes whose attributes it erased */
   done(error: string | undefined, table: AttributeTable, now: number): readonly string[] {
-    const { underWay } = this;
-    this.underWay = undefined;
-    invariant(underWay, 'a result belongs to the write under way');
-    if (error === undefined) return underWay.erased;
-    this.log('warning', `Could not write ${underWay.names.join(', ') || 'to the CIB'}: ${error}`);
+    const { inFlight } = this;
+    this.inFlight = undefined;
+    invariant(inFlight, 'a result belongs to the write under way');
+    if (error === undefined) return inFlight.erased;
+    this.log('warning', `Could not write ${inFlight.names.join(', ') || 'to the CIB'}: ${error}`);
     this.retryAt = now + RETRY_INTERVAL_MS;
-    for (const node of underWay.erased) this.erased.add(node);
-    // Their alerts are sent after the write that succeeds.
-    for (const { name, node } of underWay.alerts) this.markChanged(name, node);
-    for (const name of underWay.names) {
+    for (const node of inFlight.erased) this.erased.add(node);
+    // Requeue the alerts, so that they are sent after a successful retry.
+    for (const { name, node } of inFlight.alerts) this.markChanged(name, node);
+    for (const name of inFlight.names) {
       const attribute = table.get(name);
       if (attribute && !this.due.has(name)) this.add(attribute, now);
     }

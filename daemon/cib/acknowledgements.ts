@@ -3,15 +3,15 @@ import { unstoredError } from '../../lib/clients/cib/unstored.js';
 import type { Effect, Performed } from './effects.js';
 import type { Job } from './ordering.js';
 
-/** Ticks of a second within which the disks must store a change. */
+/** Timeout for storing a change on disk, in one-second ticks. */
 export const STORE_TIMEOUT_TICKS = 5;
 
-const DOUBTFUL = 'the change was applied but may be rolled back: too few nodes have stored it';
+const MAY_ROLL_BACK_MESSAGE = 'the change was applied but may be rolled back: too few nodes have stored it';
 
 type Success = Extract<Performed, { kind: 'ok' }>;
 
-/** A reply that needs the changes up to `sequence` committed. */
-interface Held {
+/** A reply that is withheld until the changes up to `sequence` are committed. */
+interface HeldReply {
   readonly sequence: number;
   readonly job: Job;
   readonly result: Success;
@@ -29,22 +29,26 @@ export const doubtfulReplyTo = ({ client, id }: Job): Effect => ({
   kind: 'fail',
   client,
   id,
-  error: new CibError('no_quorum', DOUBTFUL),
+  error: new CibError('no_quorum', MAY_ROLL_BACK_MESSAGE),
 });
 
-/** Cluster daemons get success: they repeat a lost change, and must keep working when disks fail. */
+/**
+ * The reply for a change that was applied but not stored. Tools get an error. Cluster daemons get success, because they
+ * repeat lost changes and must keep working when disks fail.
+ */
 export function unstoredReplyTo(job: Job, result: Success): Effect {
   if (job.request.origin?.client.startsWith('pacemaker-')) return replyTo(job, result);
   return { kind: 'fail', client: job.client, id: job.id, error: unstoredError(result.version) };
 }
 
 /**
- * In a cluster a change takes effect at once, and only its reply waits for the disks. Once they are overdue with any
- * change, no reply waits until they have caught up: an agent may write several attributes within one timeout.
+ * Withholds replies until their changes are stored; in a cluster the changes themselves take effect at once. After one
+ * change times out, replies are sent immediately until the disks catch up. Otherwise the delays would add up for an
+ * agent that writes several attributes within one operation timeout.
  */
 export class Acknowledgements {
-  private held: Held[] = [];
-  /** The last change at each of the latest ticks, oldest first. */
+  private held: HeldReply[] = [];
+  /** The latest sequence number at each recent tick, oldest first. */
   private readonly recent: number[] = [];
 
   constructor(private committed: number) {}
@@ -84,7 +88,7 @@ export class Acknowledgements {
     return this.recent.length === STORE_TIMEOUT_TICKS && !this.isCommitted(this.recent[0] as number);
   }
 
-  private releaseUpTo(sequence: number): Held[] {
+  private releaseUpTo(sequence: number): HeldReply[] {
     this.committed = Math.max(this.committed, sequence);
     if (this.isEmpty) return [];
     const released = this.held.filter((held) => this.isCommitted(held.sequence));

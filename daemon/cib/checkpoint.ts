@@ -58,28 +58,28 @@ export async function writeCheckpoint(
   current: string | undefined,
 ): Promise<string> {
   const { files, directory } = target;
-  const at = (name: string) => `${directory}/${name}`;
-  const { digest, slices } = await prepare(snapshot.document, target.pause);
+  const pathOf = (name: string) => `${directory}/${name}`;
+  const { digest, slices } = await encodeAndHash(snapshot.document, target.pause);
   const { sequence, boot, term, configurationTerm, lineage, attributes, status } = snapshot;
   const state = await encodeSliced(
     { sequence, boot, digest, term, configurationTerm, lineage, attributes },
     status,
     target.pause,
   );
-  await replaceFile(files, at(stateName(sequence, digest)), [state]);
+  await replaceFile(files, pathOf(stateName(sequence, digest)), [state]);
   await files.syncDirectory(directory);
   if (digest !== current) {
     await checkParsable(slices, target.pause);
     await backUp(files, directory);
-    await replaceFile(files, at(CIB_FILE), slices);
-    await replaceFile(files, at(signatureOf(CIB_FILE)), [Buffer.from(digest)]);
+    await replaceFile(files, pathOf(CIB_FILE), slices);
+    await replaceFile(files, pathOf(signatureOf(CIB_FILE)), [Buffer.from(digest)]);
     await files.syncDirectory(directory);
   }
   await prune(target);
   return digest;
 }
 
-async function prepare(
+async function encodeAndHash(
   pieces: readonly string[],
   pause: () => Promise<void>,
 ): Promise<{ digest: string; slices: Buffer[] }> {
@@ -135,7 +135,7 @@ function* inSlices(pieces: readonly string[]): Generator<string[]> {
   if (slice.length > 0) yield slice;
 }
 
-/** Keep the CIB file as the next backup, under hard links. */
+/** Back up the CIB file and its signature by hard-linking them to the next backup name. */
 async function backUp(files: Files, directory: string): Promise<void> {
   const names = await files.list(directory);
   if (!names.includes(CIB_FILE)) return;
@@ -156,16 +156,16 @@ async function backUp(files: Files, directory: string): Promise<void> {
 async function prune({ files, directory, historyBytes }: CheckpointTarget): Promise<void> {
   const names = await files.list(directory);
   const digests = new Set<string>();
-  let needed = 0;
+  let oldestNeeded = 0;
   for (const [age, { name, sequence, digest }] of statesNewestFirst(names).entries()) {
     // The second newest is always kept, in case the newest is corrupt.
     if (age > 1 && (digests.has(digest) || digests.size > COMPLETE_BACKUPS)) await files.remove(`${directory}/${name}`);
-    else needed = sequence;
+    else oldestNeeded = sequence;
     digests.add(digest);
   }
   const segments: { name: string; size: number }[] = [];
   for (const name of names.filter(isSegmentName)) {
     segments.push({ name, size: await files.size(`${directory}/${name}`) });
   }
-  for (const name of prunableSegments(segments, needed, historyBytes)) await files.remove(`${directory}/${name}`);
+  for (const name of prunableSegments(segments, oldestNeeded, historyBytes)) await files.remove(`${directory}/${name}`);
 }

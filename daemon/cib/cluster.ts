@@ -42,10 +42,10 @@ type PerformEffect = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 /** The driver of the `Replication` state machine. */
 class ClusterOrdering implements Ordering {
   private readonly replication: Replication<Update>;
-  /** Changes of this node's clients that have not been performed. */
-  private readonly own = new Map<number, Job>();
+  /** Changes from local clients that await delivery, by update number. */
+  private readonly localJobs = new Map<number, Job>();
   private lastNumber = 0;
-  private isCountDue = false;
+  private shouldRetryNodeCount = false;
   private ticks = 0;
   private readonly delivery = new DeliveryClock();
   private readonly group = new MessageGroup(CIB_PROTOCOL);
@@ -100,7 +100,7 @@ class ClusterOrdering implements Ordering {
   }
 
   tick(): void {
-    if (this.isCountDue) void this.countNodes();
+    if (this.shouldRetryNodeCount) void this.countNodes();
     this.delivery.advance(++this.ticks * TICK_MS);
     if (this.delivery.needsEcho(this.replication.isWaiting)) this.group.echo();
     if (!this.isStalled) this.step({ kind: 'tick' });
@@ -113,7 +113,7 @@ class ClusterOrdering implements Ordering {
   submit(job: Job): void {
     const { request, now, rollback } = job;
     const number = ++this.lastNumber;
-    this.own.set(number, job);
+    this.localJobs.set(number, job);
     const { origin } = request;
     const update = { number, now, request: writeRequest(request), ...(origin && { origin }) };
     this.step({ kind: 'submit', update: rollback ? { ...update, rollback } : update });
@@ -133,7 +133,7 @@ class ClusterOrdering implements Ordering {
 
   private join(): void {
     const { membership } = this;
-    // First, so that no peer sees this daemon in the other group alone.
+    // Join the capability group first: a peer that saw this daemon only in the CIB group would assume an older release.
     const announcing = membership.join(TIMEOUTS_GROUP, {
       changed: (members) => this.step({ kind: 'capable', members }),
       received() {},
@@ -152,10 +152,10 @@ class ClusterOrdering implements Ordering {
   }
 
   private async countNodes(): Promise<void> {
-    this.isCountDue = false;
+    this.shouldRetryNodeCount = false;
     const nodes = await this.membership.nodes().catch((error: Error) => {
       this.log('warning', `Could not read the node list (will retry): ${error.message}`);
-      this.isCountDue = true;
+      this.shouldRetryNodeCount = true;
     });
     if (nodes) this.step({ kind: 'configured', nodes: nodes.length });
   }
@@ -184,7 +184,7 @@ class ClusterOrdering implements Ordering {
         this.emit({ kind: 'entry', entry: this.entryOf(effect) });
         return;
       case 'uncertain': {
-        const job = this.takeOwn(effect.update);
+        const job = this.removeLocalJob(effect.update);
         if (job) this.emit({ kind: 'uncertain', job });
         return;
       }
@@ -199,13 +199,13 @@ class ClusterOrdering implements Ordering {
 
   private entryOf({ update, from, sequence, quorate, established, isProvisional }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
-    const job = (isOwn && this.takeOwn(update)) || readUpdate(update, this.log);
+    const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
     return { kind: 'request', job, sequence, quorate, established, isProvisional };
   }
 
-  private takeOwn({ number }: Update): Job | undefined {
-    const job = this.own.get(number);
-    this.own.delete(number);
+  private removeLocalJob({ number }: Update): Job | undefined {
+    const job = this.localJobs.get(number);
+    this.localJobs.delete(number);
     return job;
   }
 }

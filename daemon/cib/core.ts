@@ -10,7 +10,7 @@ import { type Entry, type Job, NO_CLIENT } from './ordering.js';
 import { failureOf, isOutdated } from './rollback.js';
 
 /** A result that a standalone daemon withholds until the journal is synced up to `sequence`. */
-interface Waiting {
+interface WithheldResult {
   readonly sequence: number;
   readonly job: Job;
   readonly result: Exclude<Performed, { kind: 'early' }>;
@@ -39,11 +39,11 @@ const INSTALLATION: Job = { client: NO_CLIENT, id: 0, request: { operation: 'syn
  * once, so that no disk can block the cluster.
  */
 export class Core {
-  /** Delivered, not performed yet; consumed from `next` on. */
+  /** Delivered entries. The entries from index `next` on have not been performed yet. */
   private queue: Entry[] = [];
   private next = 0;
   private performing: Performing | undefined;
-  private waiting: Waiting[] = [];
+  private waiting: WithheldResult[] = [];
   private readonly subscribers = new Set<number>();
   /** Why changes are refused. */
   private writeError: CibError | undefined;
@@ -52,7 +52,7 @@ export class Core {
   private appended: number;
   private durable: number;
   private readonly acknowledgements: Acknowledgements;
-  /** The last change whose reply needed the disks. */
+  /** The sequence number of the last change that must be stored before it is acknowledged. */
   private lastHeld = 0;
   /** Why a replica's journal is not complete. */
   private failure: string | undefined;
@@ -63,13 +63,13 @@ export class Core {
   private journal: 'complete' | 'interrupted' | 'resumed' = 'complete';
   private checkpointing = false;
   /** The sequence number of the checkpoint in progress. */
-  private saving = 0;
+  private checkpointSequence = 0;
   private unsavedBytes = 0;
   /** When the configuration first differed from the file; undefined if it does not. */
   private unsavedSince: number | undefined;
   /** A rollback of the unconfirmed change is in progress. */
   private reverting = false;
-  /** When an administrator last asked for the slot of a user's unconfirmed change. */
+  /** When an administrator last requested a commit with confirmation while an unprivileged user's was pending. */
   private reservedAt: number | undefined;
 
   constructor(
@@ -109,14 +109,14 @@ export class Core {
         this.reverting = false;
         break;
       case 'performed':
-        this.performed(event.result, event.now, effects);
+        this.handleResult(event.result, event.now, effects);
         break;
       case 'flushed':
         this.durable = event.sequence;
         if (this.journal === 'complete') effects.push({ kind: 'stored', sequence: event.sequence });
         break;
       case 'failed':
-        this.failed(event.error, effects);
+        this.handleJournalFailure(event.error, effects);
         break;
       case 'writable':
         this.writeError = undefined;
@@ -128,18 +128,18 @@ export class Core {
         this.resumeJournal(effects);
         break;
       case 'checkpointed':
-        this.checkpointed(event, effects);
+        this.handleCheckpointResult(event, effects);
         break;
       case 'subscribe':
         this.subscribers.add(event.client);
         break;
       case 'gone':
-        this.forget(event.client);
+        this.removeClient(event.client);
         break;
       case 'tick':
         this.tick(event, effects);
     }
-    this.proceed(effects);
+    this.processQueue(effects);
     return effects;
   }
 
@@ -154,7 +154,7 @@ export class Core {
   }
 
   /** Perform the next entries, unless one is being performed. */
-  private proceed(effects: Effect[]): void {
+  private processQueue(effects: Effect[]): void {
     while (!this.performing && this.next < this.queue.length) {
       const entry = this.queue[this.next++] as Entry;
       if (this.next === this.queue.length || this.next > 4096) {
@@ -173,7 +173,7 @@ export class Core {
     }
   }
 
-  /** The unconfirmed change comes with the CIB: any node may have to roll it back. */
+  /** Adopts the cluster's unconfirmed change along with its CIB, because any node may have to roll it back. */
   private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
     this.begin(sequence - 1, term, effects);
     if (!this.pending && !document.pending) return;
@@ -202,7 +202,8 @@ export class Core {
   }
 
   /**
-   * Only one trial can be pending. If root requests another, an unprivileged user's is rolled back at the next tick.
+   * Only one trial (a change that awaits confirmation) can be pending. If a privileged user requests a trial while an
+   * unprivileged user's trial is pending, the pending one is rolled back at the next tick.
    */
   private rejectSecondTrial(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
     if (!isPrivileged(job.request.origin?.user) || isPrivileged(pending.user)) {
@@ -220,8 +221,8 @@ export class Core {
   }
 
   /**
-   * Whether a request would take the slot that an administrator is waiting for. Asked before the request is ordered,
-   * because a node that has just joined does not know of the reservation.
+   * Whether to refuse an unprivileged user's trial because an administrator is waiting to start one. This is checked
+   * before the request is ordered, because a node that has just joined does not know of the reservation.
    */
   isSlotReserved({ request, now }: Job): boolean {
     if (request.confirmWithin === undefined || this.reservedAt === undefined) return false;
@@ -232,7 +233,7 @@ export class Core {
     return this.pending !== undefined && now >= this.pending.deadline;
   }
 
-  private performed(result: Performed, now: number, effects: Effect[]): void {
+  private handleResult(result: Performed, now: number, effects: Effect[]): void {
     const entry = this.performing;
     invariant(entry, 'a result belongs to the entry being performed');
     this.performing = undefined;
@@ -260,8 +261,8 @@ export class Core {
       if (replicated) this.publish(entry, job, result, effects);
       else this.waiting.push({ sequence: this.appended, job, result });
     }
-    // The slot must become free at the same place in the order on all nodes, and commits have no such place.
-    if (job.rollback && replicated) this.reverted(job, result, effects);
+    // End the trial now, at the same position in the message order on all nodes. The time of the commit varies by node.
+    if (job.rollback && replicated) this.handleRollbackResult(job, result, effects);
     this.releaseReplies(effects);
     if (this.failing) this.undoUnstored(effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
@@ -277,7 +278,7 @@ export class Core {
   private releaseReplies(effects: Effect[]): void {
     const blocked = this.waiting.findIndex(({ sequence }) => !this.acknowledgements.isCommitted(sequence));
     for (const { job, result } of this.waiting.splice(0, blocked < 0 ? this.waiting.length : blocked)) {
-      if (job.rollback) this.reverted(job, result, effects);
+      if (job.rollback) this.handleRollbackResult(job, result, effects);
       else if (result.kind === 'error') fail(job, result.error, effects);
       else effects.push(replyTo(job, result));
       this.notify(job, result, effects);
@@ -285,16 +286,16 @@ export class Core {
   }
 
   /**
-   * The reply to a change of the configuration waits for the disks. So does that to a change of a ticket, because booth
-   * grants it to another site as soon as the revocation is acknowledged.
+   * Replies to the client and notifies subscribers. Configuration changes are acknowledged only once they are stored.
+   * So are ticket changes, because booth grants a ticket to another site as soon as its revocation is acknowledged.
    */
-  private publish(entry: Performing, job: Job, result: Waiting['result'], effects: Effect[]): void {
+  private publish(entry: Performing, job: Job, result: WithheldResult['result'], effects: Effect[]): void {
     const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
     if (job.client !== NO_CLIENT) {
       if (result.kind === 'error') fail(job, result.error, effects);
-      else if (!needsDisks(job, change)) effects.push(replyTo(job, result));
+      else if (!requiresDurability(job, change)) effects.push(replyTo(job, result));
       else if (isDoubtful) effects.push(doubtfulReplyTo(job));
       else if (isProvisional && change?.configuration) effects.push(unstoredReplyTo(job, result));
       else effects.push(...this.acknowledgements.hold(this.lastHeld, job, result));
@@ -317,7 +318,7 @@ export class Core {
   }
 
   /** Notify subscribers of a change from any node. */
-  private notify(job: Job, result: Waiting['result'], effects: Effect[]): void {
+  private notify(job: Job, result: WithheldResult['result'], effects: Effect[]): void {
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change && this.subscribers.size > 0) {
       effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
@@ -346,26 +347,26 @@ export class Core {
     const { pending } = this;
     const user = job.request.origin?.user ?? 'root';
     if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
-    // In a cluster only the leader knows of a rollback on its way, so the order alone decides.
+    // In a cluster only the leader knows that a rollback is in flight, so the message order decides which comes first.
     else if (this.reverting && !this.settings.replicated)
       fail(job, new CibError('ETIME', 'Cannot confirm: the change is already being rolled back'), effects);
     else if (user !== pending.user && !isPrivileged(user)) fail(job, new CibError('EACCES'), effects);
     else {
-      this.forgetPending(effects);
-      // Older releases apply it without quorum too, so only the reply may differ.
+      this.clearPending(effects);
+      // Older releases apply a confirmation without quorum, so this replica must too. Only the reply may differ.
       if (!quorate && !job.request.options?.withoutQuorum)
         fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
       else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
     }
   }
 
-  private forgetPending(effects: Effect[]): void {
+  private clearPending(effects: Effect[]): void {
     this.pending = undefined;
     this.reverting = false;
     effects.push({ kind: 'pending', pending: undefined });
   }
 
-  private reverted({ request, now }: Job, result: Performed, effects: Effect[]): void {
+  private handleRollbackResult({ request, now }: Job, result: Performed, effects: Effect[]): void {
     const error = result.kind === 'error' ? result.error : undefined;
     const { pending } = this;
     if (!pending) return;
@@ -386,11 +387,11 @@ export class Core {
         `Rolled back the unconfirmed change to ${version}${overlapNotes(pending, request.origin)}`,
       );
     }
-    this.forgetPending(effects);
+    this.clearPending(effects);
   }
 
   /** Handle a failed journal write. */
-  private failed(error: CibError, effects: Effect[]): void {
+  private handleJournalFailure(error: CibError, effects: Effect[]): void {
     this.writeError = new CibError(error.code, `the CIB is read-only: ${error.message}`);
     if (this.settings.replicated) {
       this.journal = 'interrupted';
@@ -415,19 +416,22 @@ export class Core {
     }
     for (const { job } of lost) this.refuse(job, effects);
     this.appended = this.durable;
-    if (this.pending && this.pending.sequence > this.durable) this.forgetPending(effects);
+    if (this.pending && this.pending.sequence > this.durable) this.clearPending(effects);
   }
 
-  /** If that is not possible yet, or fails, the next tick tries again. */
+  /** Resumes an interrupted journal with a checkpoint. Retried at each tick until it succeeds. */
   private resumeJournal(effects: Effect[]): void {
     if (this.journal !== 'interrupted' || this.writeError || this.checkpointing || this.performing) return;
     this.journal = 'resumed';
-    // The file may hold a change that has been confirmed since.
+    // Rewrite the stored unconfirmed change, which may have been confirmed during the interruption.
     effects.push({ kind: 'pending', pending: this.pending });
     this.checkpoint(effects);
   }
 
-  private checkpointed({ ok, now, error }: Extract<Event, { kind: 'checkpointed' }>, effects: Effect[]): void {
+  private handleCheckpointResult(
+    { ok, now, error }: Extract<Event, { kind: 'checkpointed' }>,
+    effects: Effect[],
+  ): void {
     this.checkpointing = false;
     if (!ok) this.unsavedSince ??= now;
     if (this.journal !== 'resumed') return;
@@ -438,7 +442,7 @@ export class Core {
     }
     if (this.failure !== undefined) log(effects, 'notice', 'Journal is writable again');
     this.failure = undefined;
-    effects.push({ kind: 'stored', sequence: Math.max(this.saving, this.durable) });
+    effects.push({ kind: 'stored', sequence: Math.max(this.checkpointSequence, this.durable) });
   }
 
   private tick({ now, leads, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
@@ -467,14 +471,14 @@ export class Core {
   private checkpoint(effects: Effect[]): void {
     invariant(!this.checkpointing && !this.performing, 'checkpoints are taken one at a time, between requests');
     this.checkpointing = true;
-    this.saving = this.appended;
+    this.checkpointSequence = this.appended;
     this.unsavedBytes = 0;
     this.unsavedSince = undefined;
     effects.push({ kind: 'checkpoint', sequence: this.appended });
   }
 
   /** Drop a disconnected client's queries. Its ordered requests remain, because the other nodes perform them. */
-  private forget(client: number): void {
+  private removeClient(client: number): void {
     this.subscribers.delete(client);
     const wanted = (entry: Entry) =>
       entry.kind !== 'request' || entry.job.client !== client || entry.sequence !== undefined;
@@ -483,8 +487,11 @@ export class Core {
   }
 }
 
-/** A tool's request that changes nothing may repeat an earlier one that is not on disk yet. */
-function needsDisks({ request }: Job, change: CommittedUpdate | undefined): boolean {
+/**
+ * Whether the reply must wait until changes are stored. This includes a tool's no-op write, which may repeat an earlier
+ * change that is not on disk yet.
+ */
+function requiresDurability({ request }: Job, change: CommittedUpdate | undefined): boolean {
   if (change) return change.configuration || change.changesTickets === true;
   return isChange(request.operation) && request.origin?.client.startsWith('pacemaker-') !== true;
 }

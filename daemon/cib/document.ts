@@ -123,13 +123,13 @@ export class LiveDocument {
     if (request.operation === 'ping')
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
     if (request.operation === 'trial') return this.answerTrial(entry.job, pending);
-    const done = (outcome: OperationOutput) => this.conclude(outcome, entry);
+    const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
       const outcome = performNow(this.cib, request, daemonEnvironment(this.validation, now));
-      return outcome instanceof Promise ? outcome.then(done).catch((error) => this.failed(error)) : done(outcome);
+      return outcome instanceof Promise ? outcome.then(done).catch((error) => this.errorResult(error)) : done(outcome);
     } catch (error) {
-      return this.failed(error);
+      return this.errorResult(error);
     }
   }
 
@@ -140,7 +140,7 @@ export class LiveDocument {
     editor.become(this.cib.root, ownStrings(parseXml(text)));
     this.validation.reset();
     this.term = term;
-    return this.describe({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
+    return this.buildResult({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
       configurationTerm,
       lineage,
     });
@@ -150,7 +150,7 @@ export class LiveDocument {
     const { version } = this.cib;
     const { configurationTerm, lineage } = this.rank;
     const hash = this.hashText();
-    // Replicas that differ in these would treat the same request differently.
+    // Hash the pending trial and provisional state too, because they affect how a replica handles requests.
     if (pending) hash.update(`pending ${pending.deadline}`);
     if (lineage.quorateEpoch !== undefined) hash.update(`provisional ${lineage.quorateEpoch}`);
     const { quorateEpoch = version.epoch } = lineage;
@@ -164,13 +164,13 @@ export class LiveDocument {
     };
   }
 
-  /** Piece by piece, so that a large CIB is not copied. Each node writes `cib-last-written` in its own time zone. */
+  /** Hashes the CIB incrementally to avoid a copy. Omits `cib-last-written`, which is in each node's time zone. */
   private hashText(): ReturnType<typeof md5> {
     const pieces = this.serialized.document();
-    const dated = pieces.findIndex((piece) => LAST_WRITTEN.test(piece));
+    const timestampIndex = pieces.findIndex((piece) => LAST_WRITTEN.test(piece));
     const hash = md5();
     for (const [index, piece] of pieces.entries())
-      hash.update(index === dated ? piece.replace(LAST_WRITTEN, '') : piece);
+      hash.update(index === timestampIndex ? piece.replace(LAST_WRITTEN, '') : piece);
     return hash;
   }
 
@@ -198,10 +198,10 @@ export class LiveDocument {
     if (!pending) return answer();
     const describe = (access?: Access): Performed => answer(describeTrial(this.cib.root, pending, request, access));
     const access = request.origin ? accessOf(this.cib, request.origin, now) : Promise.resolve(undefined);
-    return access.then(describe).catch((error) => this.failed(error));
+    return access.then(describe).catch((error) => this.errorResult(error));
   }
 
-  private failed(error: unknown): Performed {
+  private errorResult(error: unknown): Performed {
     if (error instanceof CibError) return { kind: 'error', error };
     this.log('error', `internal error: ${(error as Error).stack}`);
     return { kind: 'error', error: new CibError('EIO', 'internal error') };
@@ -213,7 +213,7 @@ export class LiveDocument {
     return pong;
   }
 
-  private conclude(outcome: OperationOutput, entry: RequestEntry): Performed {
+  private finishRequest(outcome: OperationOutput, entry: RequestEntry): Performed {
     const { quorate, established, isProvisional } = entry;
     const { request, now } = entry.job;
     const { edits } = outcome;
@@ -225,7 +225,7 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'early' };
     }
-    const performed = this.describe(outcome, request, now, this.rankAfter(outcome, entry));
+    const performed = this.buildResult(outcome, request, now, this.rankAfter(outcome, entry));
     const change = performed.kind === 'ok' ? performed.change : undefined;
     if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.undo(change);
@@ -235,7 +235,7 @@ export class LiveDocument {
     };
   }
 
-  /** Undefined if the request leaves the rank as it is. */
+  /** The CIB's rank after a request; undefined if it is unchanged. */
   private rankAfter(outcome: OperationOutput, { job, sequence = 0, established }: RequestEntry): Rank | undefined {
     const { configurationTerm, lineage } = this.rank;
     if (!changesConfiguration(outcome)) {
@@ -265,7 +265,7 @@ export class LiveDocument {
     return this.options(now).get('no-quorum-policy') === 'ignore';
   }
 
-  private describe(
+  private buildResult(
     outcome: OperationOutput,
     { origin, confirmWithin }: Pick<Request, 'origin' | 'confirmWithin'>,
     now: number,

@@ -45,7 +45,7 @@ export interface Client {
 /** Carries out the core's effects, on the document, the disk and the clients. */
 export class Driver {
   private readonly clients = new Map<number, Client>();
-  private readonly touched = new Set<Client>();
+  private readonly clientsToFlush = new Set<Client>();
   private readonly interests = new Interests();
   private readonly core: Core;
   private readonly dropped: NoticeFile<JournalEntry>;
@@ -58,7 +58,7 @@ export class Driver {
   private events: Event[] = [];
   /** Changes that arrived before the term allowed them. They are resubmitted at the next tick. */
   private readonly postponed: Job[] = [];
-  /** Read for the next attempt at a rollback. */
+  /** The journal entries since the unconfirmed change, loaded for the next rollback attempt. */
   private trialJournal: readonly JournalEntry[] | undefined;
   private onIdle: (() => void) | undefined;
   /** Called when an asynchronous request starts and ends. Other requests wait meanwhile. */
@@ -140,7 +140,7 @@ export class Driver {
   }
 
   tick(): void {
-    // A daemon that stops waits no longer than this for its peers' disks.
+    // During shutdown, wait at most one tick for peers to store outstanding changes.
     if (this.onIdle) this.step({ kind: 'doubtful', sequence: this.performed });
     else this.doPeriodicWork();
   }
@@ -154,21 +154,21 @@ export class Driver {
       else this.ordering.submit(job);
     }
     this.step({ kind: 'tick', now: this.host.now(), leads, isStalled });
-    this.announce(this.dropped);
-    this.announce(this.failedRollbacks);
+    this.publishNotices(this.dropped);
+    this.publishNotices(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
-  /** At every tick, since the status section does not survive a merge or a restart of the cluster. */
-  private announce<Entry>(notices: NoticeFile<Entry>): void {
+  /** Publishes notices in the status section. Runs at every tick, because a merge or cluster restart erases them. */
+  private publishNotices<Entry>(notices: NoticeFile<Entry>): void {
     const request = notices.reconcile(this.document.element);
     if (!notices.isSaved) this.writer.append({ run: () => notices.save() });
     if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
   /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
-  private keepDropped(winner: Lineage | undefined): void {
+  private saveDroppedChanges(winner: Lineage | undefined): void {
     if (!winner || !hasDiverged(this.document.lineage, winner)) return;
     const run = async () => {
       const history = await this.writer.history({ configuration: true, last: MAX_NOTICES });
@@ -182,7 +182,7 @@ export class Driver {
   /** @throws CibError `EIO` if the journal lacks changes: an undo would then revert the wrong one */
   async history(range: HistoryRange): Promise<JournalEntry[]> {
     if (range.dropped) return [...this.dropped.entries];
-    // A replica shows changes before it has stored them.
+    // A replica publishes changes before storing them, so wait for the journal to catch up.
     if (this.host.settings.replicated) await this.writer.catchUp();
     const failure = this.core.storageFailure;
     if (failure === undefined) return this.writer.history(range);
@@ -196,7 +196,8 @@ export class Driver {
       this.onIdle = resolve;
       this.checkIdle();
     });
-    // Recovery would apply the rest of an interrupted journal to a CIB file that is ahead of it.
+    // After a storage failure, record the last performed sequence number. Otherwise recovery would replay old journal
+    // records onto a CIB file that already includes them.
     const sequence = this.core.storageFailure === undefined ? this.writer.lastStored : this.performed;
     await this.writer.save(this.document.snapshot(this.host.boot, sequence)).catch((error: Error) => {
       if (!this.host.settings.replicated) throw error;
@@ -218,9 +219,9 @@ export class Driver {
   }
 
   private flush(): void {
-    if (this.touched.size === 0) return;
-    for (const client of this.touched) client.flush();
-    this.touched.clear();
+    if (this.clientsToFlush.size === 0) return;
+    for (const client of this.clientsToFlush) client.flush();
+    this.clientsToFlush.clear();
   }
 
   private checkIdle(): void {
@@ -273,7 +274,7 @@ export class Driver {
         return;
       case 'rollback-failed':
         this.failedRollbacks.add([effect.failure]);
-        this.announce(this.failedRollbacks);
+        this.publishNotices(this.failedRollbacks);
         return;
       case 'probe':
         void this.writer.probe(effect.after);
@@ -313,7 +314,7 @@ export class Driver {
 
   private client(id: number): Client | undefined {
     const client = this.clients.get(id);
-    if (client) this.touched.add(client);
+    if (client) this.clientsToFlush.add(client);
     return client;
   }
 
@@ -332,7 +333,7 @@ export class Driver {
       case 'install':
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
-        this.keepDropped(entry.document.lineage);
+        this.saveDroppedChanges(entry.document.lineage);
         report(this.document.install(entry.document, entry.term, this.host.now()));
         return;
       case 'request': {
@@ -357,8 +358,8 @@ export class Driver {
       const text = `Configuration changed by client ${client} (user ${user})`;
       this.host.log('debug', text, { ...event, changed: changedIds(patch) });
     }
-    // A tool that waits for its reply gets it first.
-    if (this.touched.size === 1) this.flush();
+    // Flush the waiting client's reply before notifying subscribers.
+    if (this.clientsToFlush.size === 1) this.flush();
     const concerned = this.interests.concerned(clients, patch, isRoutine);
     if (concerned.length === 0) return;
     const head = JSON.stringify({ user, client, isTakeover: job.isTakeover });

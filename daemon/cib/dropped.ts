@@ -6,17 +6,17 @@ import { type JournalEntry, type Lineage, verbOf } from '../../lib/store/entry.j
 import { versionText } from '../../lib/store/record.js';
 import type { NoticeKind } from './notice-file.js';
 
-/** Whether a CIB has configuration changes that the one replacing it lacks. */
+/** Whether the local CIB has configuration changes that the winning CIB lacks. */
 export const hasDiverged = (own: Lineage, winner: Lineage): boolean =>
   Object.entries(own.lastChanges).some(([node, sequence]) => sequence > (winner.lastChanges[node] ?? 0));
 
-/** The changes of a history that are in effect at its end, but not in the CIB that replaces it. */
+/** The journal entries that are still in effect locally but are missing from the winning CIB. */
 export function droppedFrom(history: readonly JournalEntry[], winner: Lineage): JournalEntry[] {
   return history.filter(({ node, client, lineage }, at) => {
     // The daemons repeat their own changes as needed.
     if (node === undefined || !lineage || client.startsWith('pacemaker-')) return false;
-    const includesIt = (other?: Lineage) => (other?.lastChanges[node] ?? 0) >= (lineage.lastChanges[node] ?? 0);
-    return !includesIt(winner) && history.slice(at + 1).every((later) => includesIt(later.lineage));
+    const includesChange = (other?: Lineage) => (other?.lastChanges[node] ?? 0) >= (lineage.lastChanges[node] ?? 0);
+    return !includesChange(winner) && history.slice(at + 1).every((later) => includesChange(later.lineage));
   });
 }
 

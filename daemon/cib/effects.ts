@@ -9,7 +9,7 @@ import type { Entry, Job, Ordered } from './ordering.js';
 export interface CommittedUpdate {
   /** Its journal record. */
   readonly payload: string;
-  /** It changed the configuration, which the CIB file holds. */
+  /** Whether the configuration changed, so that the CIB file must be rewritten. */
   readonly configuration: boolean;
   /** A cluster daemon changed only status, which it writes again after a crash. */
   readonly isRoutine?: boolean;
@@ -42,7 +42,7 @@ export type Event =
   /** The journal could not be written. Records after the last flush are lost. */
   | { readonly kind: 'failed'; readonly error: CibError }
   | { readonly kind: 'writable' }
-  /** A replica has started. It serves at once, and opens its journal as after a failure: with a checkpoint. */
+  /** A replica has started. It serves requests at once, and opens its journal by writing a checkpoint. */
   | { readonly kind: 'started' }
   /** The rollback has not been submitted yet: retry at the next tick. */
   | { readonly kind: 'rollback-deferred' }
@@ -99,7 +99,7 @@ export type Effect =
 export interface Settings {
   /** Journal bytes after which the CIB file is written. */
   readonly checkpointBytes: number;
-  /** Milliseconds that a change of the configuration may be in the journal only. */
+  /** Maximum delay in milliseconds between a configuration change and writing the CIB file. */
   readonly checkpointDelay: number;
   /**
    * The daemon is a replica in a cluster. It acknowledges status changes before they are on disk, and keeps running if

@@ -16,26 +16,26 @@ import { checkStorable } from './storable.js';
 /** Validates changes against the schema. Once the document is known to be valid, only edited elements are checked. */
 export class Validation {
   /** Schema that the document is known to conform to. */
-  private valid: string | undefined;
-  /** Becomes `valid` when the checked change is committed. */
-  private next: string | undefined;
+  private validatedSchema: string | undefined;
+  /** Becomes `validatedSchema` when the checked change is committed. */
+  private pendingSchema: string | undefined;
   private references: ReferenceIndex | undefined;
 
   constructor(private readonly cib: Cib) {}
 
   /** @throws CibError `schema_validation` with a line per finding */
   check(editor: Editor): void | Promise<void> {
-    this.next = undefined;
+    this.pendingSchema = undefined;
     if (editor.changesStatusOnly) return undefined;
     return this.checkConfiguration(editor);
   }
 
   /** Call when the last checked change has taken effect. */
   commit(): void {
-    if (this.next === undefined) return;
-    this.valid = this.next;
-    this.next = undefined;
-    const version = isKnown(this.valid) ? versionOf(this.valid) : undefined;
+    if (this.pendingSchema === undefined) return;
+    this.validatedSchema = this.pendingSchema;
+    this.pendingSchema = undefined;
+    const version = isKnown(this.validatedSchema) ? versionOf(this.validatedSchema) : undefined;
     if (this.references) this.cib.unobserve(this.references);
     this.references = version === undefined ? undefined : ReferenceIndex.of(this.cib.root, version);
     if (this.references) this.cib.observe(this.references);
@@ -43,12 +43,12 @@ export class Validation {
 
   /** Validate the whole document next time, because it was replaced or rolled back. */
   reset(): void {
-    this.valid = undefined;
+    this.validatedSchema = undefined;
   }
 
   private checkConfiguration(editor: Editor): void | Promise<void> {
     const { root, schema } = this.cib;
-    if (!isKnown(schema) || schema !== this.valid) return this.checkWhole();
+    if (!isKnown(schema) || schema !== this.validatedSchema) return this.checkWhole();
     const changes = [...changesOf(editor)];
     if (passesFastValidation(versionOf(schema), this.references, root, changes)) return undefined;
     return this.explain(schema, changes);
@@ -56,17 +56,17 @@ export class Validation {
 
   private async checkWhole(): Promise<void> {
     const { root, schema } = this.cib;
-    report(await validateConfigured(root));
-    this.next = schema;
+    throwIfInvalid(await validateConfigured(root));
+    this.pendingSchema = schema;
   }
 
   /** Get the error messages from libxml2, which is loaded lazily because most daemons never need it. */
   private async explain(schema: SchemaName, changes: readonly EditedElement[]): Promise<void> {
-    report(validatePartial(await loadValidator(schema), this.references, this.cib.root, changes));
+    throwIfInvalid(validatePartial(await loadValidator(schema), this.references, this.cib.root, changes));
   }
 }
 
-function report(findings: readonly Finding[]): void {
+function throwIfInvalid(findings: readonly Finding[]): void {
   if (findings.length === 0) return;
   const lines = findings.map(({ path, message }) => `${path}: ${message}`);
   throw new CibError('schema_validation', undefined, {}, lines);

@@ -13,25 +13,25 @@ import { NAME } from './settings.js';
  * synchronised with its peers, the node can write no status, and so runs no transition.
  */
 
-/** The launcher then stops the other daemons and Corosync, so the peers see this node as offline. */
+/** Exits with a fatal status. The launcher then stops the other daemons and Corosync, so this node goes offline. */
 export function standDown(problem: string, log: Log): never {
   log('crit', problem);
   writeCompatibility(process.env, { problems: [problem] });
   process.exit(FATAL);
 }
 
-/** Release 0.1.0 does not stand down by itself, and would block the CIB's synchronisation. */
+/** Stops Corosync on an incompatible node. Release 0.1.0 does not exit by itself, and would block the CIB sync. */
 async function evict(node: number): Promise<void> {
   const engine = await openAdministration(process.env, NAME);
   await engine.kill(node).finally(() => engine.close());
 }
 
 export function enforcingAgreements(membership: Membership, log: Log): (agreement: Agreement) => void {
-  /** By node id, until the node returns with a compatible build. */
+  /** Incompatibility messages by node id. Each is kept until the node rejoins with a compatible build. */
   const problems = new Map<number, string>();
   let current: number | undefined;
   return ({ version, members }) => {
-    // One node evicts: a second request could stay queued, and stop the Corosync that starts there next.
+    // Only one node requests the eviction: a duplicate could stay queued and stop the target's restarted Corosync.
     const evictor = Math.min(...members.filter((member) => speaks(member, version)).map(({ node }) => node));
     for (const member of members) {
       const { node } = member;

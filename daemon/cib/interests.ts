@@ -22,7 +22,7 @@ export class Interests {
 
   /**
    * @param text a v2 patchset
-   * @param isRoutine a daemon has changed only the status; most changes are such, and need no parsing here
+   * @param isRoutine a daemon has changed only the status; this common case can often be filtered without parsing
    */
   concerned(clients: readonly number[], text: string, isRoutine = false): readonly number[] {
     let patch: Element | undefined;

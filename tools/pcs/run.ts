@@ -86,12 +86,12 @@ export async function runLine(
 }
 
 /** The names of read-only commands. */
-const READING = /^(?:cib|config|describe|get|list|query|ref|relations|show|status|verify|view)$/;
+const READ_ONLY_COMMAND = /^(?:cib|config|describe|get|list|query|ref|relations|show|status|verify|view)$/;
 
 /** A shadow copy counts as edited even if the command fails or changes nothing. */
 async function noteEditAttempt({ command, path }: Route, context: PcsContext): Promise<void> {
   if (!context.env['CIB_shadow'] || !command?.options?.includes('f') || context.has('dry-run')) return;
-  if (path.some((word) => READING.test(word))) return;
+  if (path.some((word) => READ_ONLY_COMMAND.test(word))) return;
   (await import('../../lib/clients/cib/shadow.js')).markEditAttempt(context.env);
 }
 
@@ -130,7 +130,7 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
   const [first = '', ...others] = words;
   if (!Object.hasOwn(nouns, first)) return { path: [], command: undefined, words };
   const path = [first];
-  const taken: string[] = [];
+  const placeholderValues: string[] = [];
   let entry: Noun | PcsCommand = (await nouns[first]?.load()) as Noun;
   let rest: readonly string[] = others;
   while (isNoun(entry)) {
@@ -141,12 +141,12 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
       ? word
       : Object.keys(commands).find((each) => matchesPlaceholder(each, word));
     if (name === undefined) return { path: [...path, ''], command: undefined, words: rest };
-    if (name !== word) taken.push(word);
+    if (name !== word) placeholderValues.push(word);
     path.push(word);
     entry = commands[name] as Noun | PcsCommand;
     rest = rest.slice(1);
   }
-  return { path, command: entry, words: [...taken, ...rest] };
+  return { path, command: entry, words: [...placeholderValues, ...rest] };
 }
 
 export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: GivenOptions): void {
@@ -154,7 +154,7 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
   if (formats.length > 0) known.add('output-format');
   // Every command that takes -f supports a dry run.
   if (known.has('f')) known.add('dry-run');
-  // On a live cluster it may also have to be forced, for lack of quorum.
+  // On a live cluster these commands also accept --force, which overrides a lack of quorum.
   if (known.has('f') && !given.has('f')) known.add('force');
   const others = [...given.keys()].filter((name) => !known.has(name)).map(withDashes);
   if (others.length > 0) {
@@ -180,13 +180,13 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
 const formatOf = (given: GivenOptions): OutputFormat => (given.get('output-format') ?? 'text') as OutputFormat;
 
 function print({ text, json, pretty, cmd, exit = 0 }: Answer, format: OutputFormat, streams: Streams): number {
-  const shown =
+  const lines =
     format === 'json' && json
       ? [pretty ? prettyJson(json()) : jsonText(json())]
       : format === 'cmd' && cmd
         ? [cmd().join(';\n')]
         : text();
-  const whole = shown.filter((line, at) => line !== '' || at > 0).join('\n');
+  const whole = lines.filter((line, at) => line !== '' || at > 0).join('\n');
   if (whole !== '') streams.stdout(`${whole}\n`);
   return exit;
 }

@@ -186,7 +186,7 @@ async function history(
   return { value: { kind: 'history', notes, actions: shown === 'all' ? actions : last, shown } };
 }
 
-/** One line for each item, and their count, also if it is 0. */
+/** One line per item, followed by the item count, even if it is 0. */
 export const countedList = (items: readonly string[], noun: string): string =>
   [...items, `${items.length} ${noun}${items.length === 1 ? '' : 's'} found\n`].join('\n');
 

@@ -29,7 +29,7 @@ export interface CommandOutput {
  * @throws CibError with its messages if it fails, or `EPERM` if the web UI does not allow it
  */
 export async function runOn(file: string, words: readonly string[], now: () => number): Promise<CommandOutput> {
-  await check(words).catch((error: unknown) => {
+  await assertAllowed(words).catch((error: unknown) => {
     throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
   });
   return run(['-f', file, ...words], undefined, now);
@@ -63,15 +63,15 @@ export async function run(
   const { status, output, errorOutput } = await capture(embedder, (make, streams) =>
     runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
   ).finally(() => Promise.all(connections.map((connection) => connection.close())));
-  const printed = errorOutput
+  const errorLines = errorOutput
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);
-  if (status !== 0) throw new CibError('EINVAL', printed.join('\n') || output || `pcs exited with status ${status}`);
-  return { output, remarks: printed };
+  if (status !== 0) throw new CibError('EINVAL', errorLines.join('\n') || output || `pcs exited with status ${status}`);
+  return { output, remarks: errorLines };
 }
 
-async function check(words: readonly string[]): Promise<void> {
+async function assertAllowed(words: readonly string[]): Promise<void> {
   const line = parseLine(translateLegacyLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
   const options = [...line.given.keys()];

@@ -2,12 +2,12 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Edits } from '../../lib/editing/commit/conflicts.js';
 
-const elementsIn = (cib: Element, section: string): Element[] => [
+const sectionElements = (cib: Element, section: string): Element[] => [
   ...(cib.child('configuration')?.child(section)?.walk() ?? []),
 ];
 
 /**
- * For users without pcsd's `grant` permission. An ACL permission may still be deleted with the element that it names.
+ * Restricts users who lack pcsd's `grant` permission. They may delete an ACL permission only along with its target.
  * @throws CibError `EACCES` if the edits change, enable or disable the ACLs
  */
 export function refuseAclChanges({ base, cib }: Edits): void {
@@ -18,8 +18,8 @@ export function refuseAclChanges({ base, cib }: Edits): void {
   const aclsOf = (root: Element): string =>
     JSON.stringify(
       [
-        ...elementsIn(root, 'acls'),
-        ...elementsIn(root, 'crm_config').filter((pair) => pair.get('name') === 'enable-acl'),
+        ...sectionElements(root, 'acls'),
+        ...sectionElements(root, 'crm_config').filter((pair) => pair.get('name') === 'enable-acl'),
       ]
         .filter((element) => !deleted.has(element.get('reference') ?? ''))
         .map((element) => [element.name, ...element.attributes()]),

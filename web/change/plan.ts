@@ -37,7 +37,7 @@ export interface Approval {
   readonly force?: boolean;
 }
 
-/** The commands run on a file. These warnings would mislead, because the review and the commit use the cluster. */
+/** Warnings that pcs prints because it runs on a file. They are hidden, since the commit goes to the live cluster. */
 const MISLEADING_WARNING =
   /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
 
@@ -77,9 +77,9 @@ export async function applyChange(
     await run(operationOf(request).words, client, now);
     return { revision: '' };
   }
-  const shown = previews.take(digest);
-  const isShown = shown !== undefined && digestOf(shown.commands) === digestOf(commandsOf(request));
-  const draft = isShown ? shown : await draftOf(client, request, now);
+  const previewed = previews.take(digest);
+  const matchesPreview = previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
+  const draft = matchesPreview ? previewed : await draftOf(client, request, now);
   if (!planner.mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, now);
   if (reviewed.plan.digest !== digest) {
@@ -135,7 +135,7 @@ async function draftOf(
       );
     }
   });
-  // The forms show secrets masked, also within a longer value.
+  // Forms send secrets back masked, possibly inside a longer value, so restore the originals.
   if (request.lines.some((line) => MASK.test(line)))
     restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
   return { commands, remarks, edits: { base, cib } };

@@ -17,7 +17,7 @@ const MAX_PREVIEWS = 16;
 
 /** The latest previews, by the digest of their plan, so that exactly the previewed edits are applied. */
 export class Previews {
-  /** As text, which takes a fraction of the memory of a tree. */
+  /** The CIBs are stored as text, which takes much less memory than a tree. */
   private readonly drafts = new Map<string, Omit<Draft, 'edits'> & { readonly base: string; readonly cib: string }>();
 
   keep(digest: string, { edits, ...draft }: Draft): void {
@@ -27,7 +27,7 @@ export class Previews {
     if (this.drafts.size > MAX_PREVIEWS && oldest !== undefined) this.drafts.delete(oldest);
   }
 
-  /** A preview is applied once. */
+  /** Removes and returns a preview, so that it is applied only once. */
   take(digest: string): Draft | undefined {
     const kept = this.drafts.get(digest);
     this.drafts.delete(digest);

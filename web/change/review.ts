@@ -1,4 +1,4 @@
-/** The web UI's part in a commit. The preview is a dry run of the steps that apply the change. */
+/** Reviews and commits changes from the web UI. The preview is a dry run of the commit. */
 
 import { createHash } from 'node:crypto';
 import { configurationOf } from '../../cib/merge/configuration.js';
@@ -23,7 +23,7 @@ import { defaultChecks, type Verdict } from '../../lib/editing/workspace/verify.
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 
-/** The user approves these together with the edits. */
+/** The verification result and predicted impact, which the user approves together with the edits. */
 interface Outcome {
   readonly verdict: Verdict;
   readonly impact: Impact;

@@ -13,7 +13,7 @@ export interface SessionState {
 }
 
 /** A single-use login link has its key in the fragment, which reaches no server or log. */
-function takeKey(): string | undefined {
+function consumeLoginKey(): string | undefined {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];
   if (key !== undefined) history.replaceState(null, '', '/');
   return key;
@@ -23,17 +23,17 @@ export function App({ initial }: { readonly initial: SessionState }) {
   const [session, setSession] = useState(initial);
   const [notice, setNotice] = useState('');
   useEffect(() => {
-    const followLink = (): void => {
-      const key = takeKey();
+    const logInFromLink = (): void => {
+      const key = consumeLoginKey();
       if (key === undefined || session.user !== undefined) return;
       logIn<SessionState>({ key }).then(setSession, () => {
         setNotice("This login link has already been used. For a new one, run 'crm lab page' or 'crm web' again.");
       });
     };
-    followLink();
+    logInFromLink();
     // A link that differs only in its fragment does not reload the page.
-    addEventListener('hashchange', followLink);
-    return () => removeEventListener('hashchange', followLink);
+    addEventListener('hashchange', logInFromLink);
+    return () => removeEventListener('hashchange', logInFromLink);
   }, [session.user]);
   const { user, update } = session;
   if (user === undefined || !update) return <Login notice={notice} onLogin={setSession} />;

@@ -84,14 +84,14 @@ async function loadClusters(): Promise<ClusterState[]> {
   );
   const isNode = (host: string | undefined): boolean =>
     answers.some(({ state }) => state.kind === 'view' && state.view.nodes.some(({ id }) => id === host));
-  const shown = new Map<string, ClusterState>();
+  const byCluster = new Map<string, ClusterState>();
   for (const answer of answers) {
     const key =
       answer.state.kind === 'view'
         ? JSON.stringify([answer.state.view.summary[0]?.name, ...answer.state.view.nodes.map(({ id }) => id)])
         : `${answer.host}`;
     // An unreachable node already appears in its cluster's status.
-    if (!shown.has(key) && (answer.state.kind === 'view' || !isNode(answer.host))) shown.set(key, answer);
+    if (!byCluster.has(key) && (answer.state.kind === 'view' || !isNode(answer.host))) byCluster.set(key, answer);
   }
-  return [...shown.values()];
+  return [...byCluster.values()];
 }

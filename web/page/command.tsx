@@ -6,7 +6,7 @@ export function CommandBar() {
   const run = useCommands();
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
+    const onKeyDown = (event: KeyboardEvent): void => {
       const isTyping = /^(?:INPUT|SELECT|TEXTAREA)$/.test((event.target as HTMLElement).tagName);
       if (event.key === 'Escape' && !document.querySelector('dialog[open]')) location.hash = '#/cluster';
       if (isTyping) return;
@@ -15,8 +15,8 @@ export function CommandBar() {
       event.preventDefault();
       field.focus();
     };
-    addEventListener('keydown', press);
-    return () => removeEventListener('keydown', press);
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
   }, []);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();

@@ -1,6 +1,6 @@
 import type { Effect } from '../../lib/editing/impact/impact.js';
 
-/** A longer list begins with its total. */
+/** Lists with more effects than this begin with a summary line. */
 const SUMMARY_THRESHOLD = 5;
 
 /** The predicted actions, with service interruptions first. */

@@ -4,7 +4,7 @@ import { type Component, componentsOf, type Edge, type Vertex } from '../view/gr
 import type { ClusterView } from '../view/view.js';
 import { linkTo } from './route.js';
 
-/** Pixels. A box's size does not depend on its state, so a failover moves nothing. */
+/** Box dimensions in pixels. They do not depend on a resource's state, so a failover keeps the layout. */
 const BOX = { minWidth: 150, maxWidth: 260, padding: 10, title: 22, line: 16, character: 8.5 };
 /** A graph that is still too wide at this zoom scrolls. */
 const MIN_ZOOM = 0.75;

@@ -17,7 +17,7 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
   const isFolded = ({ id, state }: ResourceView): boolean =>
     folds.get(id) ?? (isLarge && (state === 'running' || state === 'off'));
   const folded = new Set<string | undefined>();
-  const shown = resources.filter((resource) => {
+  const visibleRows = resources.filter((resource) => {
     if (search !== '') return matchesSearch(resource, search);
     if (folded.has(resource.parent) || isFolded(resource)) folded.add(resource.id);
     return !folded.has(resource.parent);
@@ -40,7 +40,7 @@ export function Grid({ view: { nodes, resources } }: { readonly view: ClusterVie
           </tr>
         </thead>
         <tbody>
-          {shown.map((resource) => (
+          {visibleRows.map((resource) => (
             <Row
               key={resource.id}
               resource={resource}
@@ -119,7 +119,7 @@ interface RowProps {
 
 function Row({ resource, names, folding }: RowProps) {
   const { id, depth, agent, kind, state, places, flags, excluded = [] } = resource;
-  const at = new Map(places.map((place) => [place.node, place]));
+  const placeByNode = new Map(places.map((place) => [place.node, place]));
   return (
     <tr class={`resource ${state} depth${Math.min(depth, 3)}`}>
       <th scope="row">
@@ -136,7 +136,11 @@ function Row({ resource, names, folding }: RowProps) {
         </td>
       ) : (
         [...names].map(([node, name]) => (
-          <Cell key={node} name={name} place={at.get(node) ?? (excluded.includes(node) ? EXCLUDED : undefined)} />
+          <Cell
+            key={node}
+            name={name}
+            place={placeByNode.get(node) ?? (excluded.includes(node) ? EXCLUDED : undefined)}
+          />
         ))
       )}
     </tr>

@@ -30,16 +30,16 @@ const FIELD_PREFIX = 'parameter.';
 /** A field for each parameter. Optional parameters are collapsed unless they are set. */
 export function ParameterFields({ parameters, values }: Props) {
   const isProminent = ({ required, name }: ParameterDescription): boolean => required || name in values;
-  const others = parameters.filter((parameter) => !isProminent(parameter));
+  const collapsed = parameters.filter((parameter) => !isProminent(parameter));
   return (
     <>
       {parameters.filter(isProminent).map((parameter) => (
         <Field key={parameter.name} parameter={parameter} value={values[parameter.name]} />
       ))}
-      {others.length > 0 && (
+      {collapsed.length > 0 && (
         <details>
-          <summary>More parameters ({others.length})</summary>
-          {others.map((parameter) => (
+          <summary>More parameters ({collapsed.length})</summary>
+          {collapsed.map((parameter) => (
             <Field key={parameter.name} parameter={parameter} value={undefined} />
           ))}
         </details>

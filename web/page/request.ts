@@ -43,7 +43,7 @@ export const post = <Body>(path: string, body: unknown): Promise<Body> => send(a
 /** The session belongs to this server, whichever cluster is selected. */
 export const logIn = <Body>(form: unknown): Promise<Body> => send(`${pathTo(undefined)}/login`, form);
 export const logOut = (): Promise<unknown> => send(`${pathTo(undefined)}/logout`, {});
-/** A server that cannot be reached may still have the session. */
+/** Whether the session is still valid. Assumes that it is if the server is unreachable. */
 export const hasSession = (): Promise<boolean> =>
   fetch(`${pathTo(undefined)}/hosts`).then(
     ({ status }) => status !== 401,

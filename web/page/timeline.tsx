@@ -74,7 +74,7 @@ function extent(axis: Axis, start: number, end: number) {
 
 const labelOf = ({ kind, action, resource }: Step): string => (action === undefined ? kind : `${action} ${resource}`);
 
-/** Most bars are too narrow for their labels. */
+/** Lists the steps as text, because most bars are too narrow for their labels. */
 function StepList({ steps }: { readonly steps: readonly Step[] }) {
   const labels = steps.toSorted((a, b) => a.start.localeCompare(b.start)).map(labelOf);
   const text = labels.slice(0, MAX_LABELS).join(', ') + (labels.length > MAX_LABELS ? ', …' : '');
@@ -95,8 +95,8 @@ function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
 function DowntimeLane({ interruption, axis }: { readonly interruption: Interruption; readonly axis: Axis }) {
   const { resource, downtime } = interruption;
   const start = Date.parse(interruption.start);
-  const unended = interruption.deleted ? start : Number.POSITIVE_INFINITY;
-  const end = interruption.end === undefined ? unended : Date.parse(interruption.end);
+  const fallbackEnd = interruption.deleted ? start : Number.POSITIVE_INFINITY;
+  const end = interruption.end === undefined ? fallbackEnd : Date.parse(interruption.end);
   const detection = downtime?.detection ?? 0;
   const text = downText(interruption);
   return (

@@ -8,13 +8,13 @@ const attributesOf = (element: Element): Record<string, string> => Object.fromEn
 /** Constraints by element name. Set constraints have `sets` instead of resources. */
 export function constraintsIn(cib: Element): Record<string, readonly Attributes[]> {
   const all = cib.child('configuration')?.child('constraints')?.elements() ?? [];
-  const of = (name: string, show: (element: Element) => readonly Attributes[]): readonly Attributes[] =>
-    all.filter((element) => element.name === name).flatMap(show);
+  const entriesFor = (name: string, toEntries: (element: Element) => readonly Attributes[]): readonly Attributes[] =>
+    all.filter((element) => element.name === name).flatMap(toEntries);
   return {
-    rsc_location: of('rsc_location', locations),
-    rsc_colocation: of('rsc_colocation', (element) => [withSets(element)]),
-    rsc_order: of('rsc_order', (element) => [withSets(element)]),
-    rsc_ticket: of('rsc_ticket', (element) => [withSets(element)]),
+    rsc_location: entriesFor('rsc_location', locations),
+    rsc_colocation: entriesFor('rsc_colocation', (element) => [withSets(element)]),
+    rsc_order: entriesFor('rsc_order', (element) => [withSets(element)]),
+    rsc_ticket: entriesFor('rsc_ticket', (element) => [withSets(element)]),
   };
 }
 

@@ -19,7 +19,7 @@ import { readCib } from '../access.js';
 import { run } from '../change/commands.js';
 import { clusterStatus, unknownStatus } from './status.js';
 
-/** The sessions and cluster access that it shares with the built-in web UI. */
+/** The sessions and cluster access that pcs-web-ui shares with the built-in web UI. */
 export interface SiteServices {
   userOf(exchange: Exchange): User | undefined;
   /** @returns the session cookie, or an error response */
@@ -31,7 +31,7 @@ export interface SiteServices {
   now(): number;
 }
 
-/** Where packages put its files. */
+/** The directories in which distributions install pcs-web-ui. */
 const DIRECTORIES = ['/usr/share/pcsd/public/ui', '/usr/lib/pcsd/public/ui'];
 const TYPES: Readonly<Record<string, string>> = {
   ...{ '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.json': 'application/json' },
@@ -70,7 +70,7 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
           : reply;
     }
     if (path === 'logout') return { status: 200, body: 'OK', headers: { 'Set-Cookie': services.logOut(exchange) } };
-    return fileIn(directory, path);
+    return serveFile(directory, path);
   };
 
   return {
@@ -108,15 +108,15 @@ async function statusFor(services: SiteServices, host: PcsdHost, user: User) {
   }
 }
 
-const named = (code: string, label: string, description = '') => ({ code, label, description });
+const labelledCode = (code: string, label: string, description = '') => ({ code, label, description });
 
 const permissionsFor = (host: PcsdHost) => ({
-  user_types: [named('user', 'User'), named('group', 'Group')],
+  user_types: [labelledCode('user', 'User'), labelledCode('group', 'Group')],
   permission_types: [
-    named('read', 'Read', 'View the cluster'),
-    named('write', 'Write', 'Modify the cluster'),
-    named('grant', 'Grant', 'Manage permissions'),
-    named('full', 'Full', 'Full access, including keys'),
+    labelledCode('read', 'Read', 'View the cluster'),
+    labelledCode('write', 'Write', 'Modify the cluster'),
+    labelledCode('grant', 'Grant', 'Manage permissions'),
+    labelledCode('full', 'Full', 'Full access, including keys'),
   ],
   permissions_dependencies: { also_allows: { write: ['read'], full: ['read', 'write', 'grant'] } },
   users_permissions: effectivePermissions(host.read(PATHS.settings)?.toString('utf8')),
@@ -125,7 +125,7 @@ const permissionsFor = (host: PcsdHost) => ({
 const isAjax = ({ request }: Exchange): boolean => request.headers['x-requested-with'] === 'XMLHttpRequest';
 
 /** A static file. All other paths under `/ui` are client-side routes, and get index.html. */
-function fileIn(directory: string | undefined, path: string): HttpResponse {
+function serveFile(directory: string | undefined, path: string): HttpResponse {
   if (directory === undefined) return { status: 404, body: 'pcs-web-ui is not installed; the built-in web UI is at /' };
   const isFile = /^(?:[\w-][\w.-]*\/)*[\w-]+\.[\w.]+$/.test(path) && existsSync(join(directory, path));
   const file = join(directory, isFile ? path : 'index.html');

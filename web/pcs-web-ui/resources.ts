@@ -88,19 +88,19 @@ function instanceStatus(instance: Primitive): readonly object[] {
 }
 
 /** The attributes of a history entry, as pcs-web-ui names them. */
-const TEXTS =
+const TEXT_ATTRIBUTES =
   'crm_debug_origin crm_feature_set exit_reason op_digest operation_key operation op_force_restart op_restart_digest transition_key transition_magic'.split(
     ' ',
   );
-const NUMBERS = 'call_id exec_time interval last_rc_change last_run op_status queue_time rc_code'.split(' ');
+const NUMERIC_ATTRIBUTES = 'call_id exec_time interval last_rc_change last_run op_status queue_time rc_code'.split(' ');
 
 function operationOf(operation: Element, node: string): Record<string, unknown> {
   const value = (name: string) => operation.get(name.replaceAll('_', '-')) ?? operation.get(name);
   return {
     id: operation.id ?? '',
     on_node: node,
-    ...Object.fromEntries(TEXTS.map((name) => [name, value(name) ?? null])),
-    ...Object.fromEntries(NUMBERS.map((name) => [name, int(value(name), 0)])),
+    ...Object.fromEntries(TEXT_ATTRIBUTES.map((name) => [name, value(name) ?? null])),
+    ...Object.fromEntries(NUMERIC_ATTRIBUTES.map((name) => [name, int(value(name), 0)])),
   };
 }
 
@@ -111,7 +111,7 @@ export const pairsIn = (element: Element, block: string) =>
     .flatMap((set) => set.elements('nvpair'))
     .map((pair) => ({ id: pair.id ?? '', name: pair.get('name') ?? '', value: pair.get('value') ?? '' }));
 
-/** Ids of all groups, also of those that are cloned. */
+/** The ids of all groups, including cloned groups. */
 export const groupsIn = (resources: readonly Resource[]): string[] => [
   ...new Set(resources.flatMap((top) => [...within(top)].filter(isGroup).map(({ xml, id }) => xml.id ?? id))),
 ];

@@ -11,7 +11,7 @@ export function clusterStatus(cluster: Cluster, user: string) {
   const { cib, options, quorate, resources, haveFencing } = cluster;
   const configuration = cib.child('configuration');
   const nodes = cluster.nodes.filter(({ kind }) => kind === 'cluster');
-  const named = (is: (node: Node) => boolean): string[] => nodes.filter(is).map(({ name }) => name);
+  const nodeNames = (matches: (node: Node) => boolean): string[] => nodes.filter(matches).map(({ name }) => name);
   const byName = (block: string) =>
     Object.fromEntries(
       (configuration?.child('nodes')?.elements('node') ?? []).map((node) => [
@@ -19,25 +19,26 @@ export function clusterStatus(cluster: Cluster, user: string) {
         pairsIn(node, block),
       ]),
     );
-  const set = pairsIn(configuration?.child('crm_config') ?? cib, 'cluster_property_set');
-  const shown = resourcesOf(resources);
+  const properties = pairsIn(configuration?.child('crm_config') ?? cib, 'cluster_property_set');
+  const resourceList = resourcesOf(resources);
   const warnings = haveFencing && options.fencingEnabled ? [] : [{ message: 'No fencing configured in the cluster' }];
-  const isBad = !quorate || nodes.some(({ online }) => !online) || shown.some(({ status }) => status === 'failed');
+  const hasError =
+    !quorate || nodes.some(({ online }) => !online) || resourceList.some(({ status }) => status === 'failed');
   return {
     ...{ cluster_name: options.text.get('cluster-name') ?? '', username: user, status_version: '2', quorate },
-    status: isBad ? 'error' : warnings.length > 0 ? 'warning' : 'ok',
+    status: hasError ? 'error' : warnings.length > 0 ? 'warning' : 'ok',
     ...{ error_list: [], warning_list: warnings, pcsd_capabilities: [], available_features: [] },
     node_list: nodes.map((node) => nodeStatus(node, quorate)),
-    resource_list: shown,
+    resource_list: resourceList,
     groups: groupsIn(resources),
-    cluster_settings: Object.fromEntries(set.map(({ name, value }) => [name, value])),
+    cluster_settings: Object.fromEntries(properties.map(({ name, value }) => [name, value])),
     constraints: constraintsIn(cib),
-    ...{ known_nodes: named(() => true), node_attr: byName('instance_attributes') },
+    ...{ known_nodes: nodeNames(() => true), node_attr: byName('instance_attributes') },
     ...{ nodes_utilization: byName('utilization'), fence_levels: {}, alerts: [], acls: {} },
-    ...{ corosync_online: named(({ online }) => online), corosync_offline: named(({ online }) => !online) },
-    pacemaker_online: named((node) => node.online && !node.standby),
-    pacemaker_standby: named((node) => node.online && node.standby),
-    pacemaker_offline: named(({ online }) => !online),
+    ...{ corosync_online: nodeNames(({ online }) => online), corosync_offline: nodeNames(({ online }) => !online) },
+    pacemaker_online: nodeNames((node) => node.online && !node.standby),
+    pacemaker_standby: nodeNames((node) => node.online && node.standby),
+    pacemaker_offline: nodeNames(({ online }) => !online),
   };
 }
 

@@ -3,7 +3,7 @@ import type { HealthFinding } from '../../lib/health/codes.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 
 /**
- * The findings of `crm cluster health`. It runs as a process, so that its scheduler runs do not block pcsd.
+ * The findings of `crm cluster health`. Runs in a child process, so that the scheduler does not block pcsd.
  * @param user whose ACLs apply; undefined for this process's own rights
  */
 export async function healthOf(

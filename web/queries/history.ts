@@ -13,7 +13,7 @@ export interface PastChange {
   readonly node?: string;
   /** The IDs of the first few changed elements. */
   readonly ids: readonly string[];
-  /** Such as `created primitive web`. Absent where the history cannot be rewound, and from an older pcsd. */
+  /** Summaries such as `created primitive web`. Absent if the old CIB cannot be rebuilt, or if pcsd is older. */
   readonly objects?: readonly string[];
   readonly comment?: string;
   readonly canUndo: boolean;

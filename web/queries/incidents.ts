@@ -14,8 +14,8 @@ const MAX_INCIDENTS = 50;
 const running = new WeakMap<PcsdHost, Promise<IncidentList>>();
 
 /**
- * The result of `crm history incidents`, with the rights of pcsd. It runs as a process, so that its scheduler runs
- * do not block pcsd, and one at a time, because all runs share a cache directory.
+ * Runs `crm history incidents` with pcsd's privileges, in a child process so that the scheduler does not block pcsd.
+ * Concurrent requests share one run, because all runs use the same cache directory.
  */
 export function incidentsOf(host: PcsdHost): Promise<IncidentList> {
   const list = running.get(host) ?? collect(host).finally(() => running.delete(host));

@@ -69,14 +69,14 @@ export function constraintViews(cib: Element): ConstraintView[] {
         constraint_id,
         `${withRole(resource_id, role)} needs ticket ${ticket}`,
         [resource_id],
-        needs(ticket),
+        ticketNote(ticket),
       ),
     ),
     ...withSets(
       'ticket',
       found.ticket_set,
       ', ',
-      (_, { ticket }) => needs(ticket),
+      (_, { ticket }) => ticketNote(ticket),
       ({ ticket }) => ` need ticket ${ticket}`,
     ),
   ];
@@ -124,16 +124,16 @@ function order({ attributes, ...constraint }: Constraints['order'][number]) {
   return view('order', attributes.constraint_id, text + optional, [first, then], { links });
 }
 
-/** @param between the separator of the sets */
+/** @param separator the separator of the sets */
 const withSets = <Attributes extends { readonly constraint_id: string }>(
   kind: Kind,
   constraints: readonly WithSets<Attributes>[],
-  between: string,
+  separator: string,
   draw: (sets: readonly SetOfResources[], attributes: Attributes) => GraphData,
-  more: (attributes: Attributes) => string = () => '',
+  suffix: (attributes: Attributes) => string = () => '',
 ): ConstraintView[] =>
   constraints.map(({ attributes, resource_sets: sets }) => {
-    const text = sets.map(setText).join(between) + more(attributes);
+    const text = sets.map(setText).join(separator) + suffix(attributes);
     return view(
       kind,
       attributes.constraint_id,
@@ -143,7 +143,7 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
     );
   });
 
-const needs = (ticket: string): GraphData => ({ note: `needs ticket ${ticket}` });
+const ticketNote = (ticket: string): GraphData => ({ note: `needs ticket ${ticket}` });
 
 const colocationLabel = (score: string | null, role: string | null = null): string =>
   `runs ${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${scoreSuffix(score)}`;

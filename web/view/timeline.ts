@@ -6,14 +6,14 @@ import type { Incident, Step } from '../../lib/history/incidents/incident.js';
 export interface Axis {
   /** Labelled with the time since the first resource went down. */
   readonly ticks: readonly { readonly time: number; readonly label: string }[];
-  /** Where a time lies, from 0 to 100. */
+  /** The position of a time on the axis, from 0 to 100. */
   percent(time: number): number;
 }
 
 const MIN_LENGTH_MS = 500;
 const MAX_TICKS = 6;
 const TICKS_MS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600].map((seconds) => 1000 * seconds);
-/** The share of the width that the time before the first interruption may take. */
+/** The maximum fraction of the axis that precedes the first interruption. */
 const MAX_LEAD = 0.25;
 
 export function axisOf({ start, cause, steps, interruptions }: Incident): Axis {

@@ -67,11 +67,11 @@ export type ResourceState =
   /** An action is pending. */
   | 'busy'
   | 'failed'
-  /** It was on a node that is lost. */
+  /** The resource was active on a node that is now lost. */
   | 'unknown'
-  /** It should run, and does not. */
+  /** The resource is enabled but not running. */
   | 'stopped'
-  /** It is disabled. */
+  /** The resource is disabled. */
   | 'off';
 
 export interface ResourceView extends Entry {
@@ -87,9 +87,9 @@ export interface ResourceView extends Entry {
   readonly excluded?: readonly string[];
   /** `disabled`, `unmanaged`, `blocked` … */
   readonly flags: readonly string[];
-  /** It runs and should be promoted, but no instance is. */
+  /** A running promotable clone that should have a promoted instance, but has none. */
   readonly lacksPrimary?: boolean;
-  /** It is a group. */
+  /** True for a group. */
   readonly takesMembers?: boolean;
   /** For a cloned primitive, the primitive's ID. */
   readonly child?: string;
@@ -127,7 +127,7 @@ export interface ConstraintView extends Entry {
   readonly note?: string;
 }
 
-/** From a resource to one that depends on it. */
+/** A dependency: resource `to` depends on resource `from`. */
 export interface ConstraintLink {
   readonly from: string;
   readonly to: string;

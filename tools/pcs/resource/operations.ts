@@ -13,7 +13,7 @@ import { secondsIn } from '../validation/values.js';
 /** An operation's options, including `name` and OCF_CHECK_LEVEL, which the CIB stores as an instance attribute. */
 export type Operation = ReadonlyMap<string, string>;
 
-const LEVEL = 'OCF_CHECK_LEVEL';
+const CHECK_LEVEL = 'OCF_CHECK_LEVEL';
 const OPTIONS = [
   'id',
   'description',
@@ -23,7 +23,7 @@ const OPTIONS = [
   'name',
   'on-fail',
   'record-pending',
-].concat(['role', 'start-delay', 'timeout', LEVEL]);
+].concat(['role', 'start-delay', 'timeout', CHECK_LEVEL]);
 const ROLES = ['Promoted', 'Started', 'Stopped', 'Unpromoted'];
 const ON_FAIL = ['block', 'demote', 'fence', 'ignore', 'restart', 'restart-container', 'standby', 'stop'];
 const LOWER_CASE = new Set(['on-fail', 'record-pending', 'enabled']);
@@ -84,8 +84,8 @@ export function completeOperations(
     if (!operation.has('interval')) operation.set('interval', defaultInterval(operation.get('name') ?? ''));
   }
   const names = new Set(given.map((operation) => operation.get('name')));
-  const others = advisedOperations(agent, all).filter((operation) => !names.has(operation.get('name')));
-  return [...given, ...withUniqueIntervals(reports, others)];
+  const defaults = advisedOperations(agent, all).filter((operation) => !names.has(operation.get('name')));
+  return [...given, ...withUniqueIntervals(reports, defaults)];
 }
 
 /** The default operations from an agent's metadata. */
@@ -102,7 +102,7 @@ export function advisedOperations(agent: Agent, all: boolean): Operation[] {
       ['start-delay', advice.get('start-delay')],
       ['timeout', advice.get('timeout')],
       ['role', advice.get('role')],
-      [LEVEL, depth === '0' ? undefined : depth],
+      [CHECK_LEVEL, depth === '0' ? undefined : depth],
     ];
     return new Map(options.filter((option): option is [string, string] => Boolean(option[1])));
   });
@@ -160,9 +160,10 @@ export function operationElement(editor: ConfigurationEditor, owner: string, ope
   editor.ids.add(id);
   const element = new Element('op', { id });
   for (const [option, value] of operation) {
-    if (option !== LEVEL && value !== '') element.set(option, option === 'role' ? roleIn(editor.cib, value) : value);
+    if (option !== CHECK_LEVEL && value !== '')
+      element.set(option, option === 'role' ? roleIn(editor.cib, value) : value);
   }
-  const level = operation.get(LEVEL);
-  if (level) newSet(editor, element, 'instance_attributes', new Map([[LEVEL, level]]));
+  const level = operation.get(CHECK_LEVEL);
+  if (level) newSet(editor, element, 'instance_attributes', new Map([[CHECK_LEVEL, level]]));
   return element;
 }

@@ -26,7 +26,7 @@ interface Branch {
   readonly entity: Entity;
   readonly ancestors: readonly string[];
   readonly members: Branch[];
-  /** Its members are shown at an earlier occurrence. */
+  /** The entity is not expanded here, because it already appears earlier in the tree. */
   isLeaf: boolean;
 }
 
@@ -91,7 +91,7 @@ function relationsOf(cib: Element, resource: Element): Entity[] {
   const plain = orders.filter((order) => !order.child('resource_set'));
   const found = [
     ...plain.filter((order) => order.get('first') === id || order.get('then') === id).map(orderEntity),
-    ...orders.filter((order) => membersIn(order).includes(id)).map(setEntity),
+    ...orders.filter((order) => setMemberIds(order).includes(id)).map(setEntity),
   ];
   const inside = resource.elements().filter(({ name }) => RESOURCES.includes(name));
   const members = inside.map((member) => member.id ?? '');
@@ -107,9 +107,9 @@ function relationsOf(cib: Element, resource: Element): Entity[] {
   return found;
 }
 
-const relation = (id: string, title: string, shown: string) => ({ id, title, suffix: ` (${shown})` });
+const relation = (id: string, title: string, cibId: string) => ({ id, title, suffix: ` (${cibId})` });
 
-const membersIn = (order: Element): string[] =>
+const setMemberIds = (order: Element): string[] =>
   order.elements('resource_set').flatMap((set) => set.elements('resource_ref').map(({ id = '' }) => id));
 
 /** Format the selected attributes of an order or set. */
@@ -139,7 +139,7 @@ function setEntity(order: Element): Entity {
     return `   set ${members.join(' ')}${text === '' ? '' : ` (${text})`}`;
   });
   const id = order.id ?? '';
-  const members = [...new Set(membersIn(order))].sort(byCharacters);
+  const members = [...new Set(setMemberIds(order))].sort(byCharacters);
   return { ...relation(id, 'order set', id), details: [...orderDetails(order), ...sets], members };
 }
 

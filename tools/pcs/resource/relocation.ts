@@ -39,7 +39,7 @@ export async function withoutStickiness(context: PcsContext, ids: readonly strin
   );
 }
 
-/** Where these resources would move; without ids, all resources. */
+/** The destinations of the given resources (default: all) that would move without stickiness. */
 export async function destinations(context: PcsContext, ids: readonly string[]): Promise<Destination[]> {
   const [client, now] = [await context.cib(), context.world.now()];
   const { cluster: wanted } = await foresee(client, await withoutStickiness(context, ids), now.getTime());

@@ -29,13 +29,13 @@ export async function removeResources(
     removal = removeElements(editor, ids, reports);
     return [];
   });
-  // The removed elements are detached from their templates.
+  // Look up the removed resources in the original CIB, where their templates can still be resolved.
   const find = finderIn(before);
   const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.includes(name) && find(id)) || []);
   for (const resource of resources) checkNotRemoteNode(context, resource);
   checkFencingRemains(context, before, resources);
-  const others = resources.filter((resource) => !isFenceDevice(resource));
-  await checkStopped(context, others.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
+  const ordinaryResources = resources.filter((resource) => !isFenceDevice(resource));
+  await checkStopped(context, ordinaryResources.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
   reports.check();
   reportRemoval(reports, removal);
   await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);

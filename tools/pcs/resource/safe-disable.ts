@@ -12,7 +12,7 @@ import { simulation } from './simulation.js';
 /** Disables resources only if no other resource is affected. */
 
 /** @throws CommandLineError if `option` is combined with any of `others` */
-function incompatible(context: PcsContext, option: OptionName, others: readonly OptionName[]): void {
+function rejectIncompatible(context: PcsContext, option: OptionName, others: readonly OptionName[]): void {
   const found = others.filter((name) => context.has(name)).map(withDashes);
   if (context.has(option) && found.length > 0) {
     throw new CommandLineError(`'--${option}' cannot be used with ${listed(found)}`);
@@ -21,9 +21,9 @@ function incompatible(context: PcsContext, option: OptionName, others: readonly 
 
 /** `pcs resource disable` */
 export async function disableCommand(ids: readonly string[], context: PcsContext): Promise<void> {
-  incompatible(context, 'simulate', ['f', 'safe', 'wait']);
-  incompatible(context, 'safe', ['f', 'simulate']);
-  incompatible(context, 'no-strict', ['f']);
+  rejectIncompatible(context, 'simulate', ['f', 'safe', 'wait']);
+  rejectIncompatible(context, 'safe', ['f', 'simulate']);
+  rejectIncompatible(context, 'no-strict', ['f']);
   if (context.has('simulate') || context.has('safe') || context.has('no-strict')) return disableIfSafe(ids, context);
   if (context.has('brief')) throw new CommandLineError("'--brief' cannot be used without '--simulate' or '--safe'");
   return disable(ids, context);
@@ -31,7 +31,7 @@ export async function disableCommand(ids: readonly string[], context: PcsContext
 
 /** `pcs resource safe-disable` */
 export async function safeDisable(ids: readonly string[], context: PcsContext): Promise<void> {
-  incompatible(context, 'force', ['no-strict', 'simulate']);
+  rejectIncompatible(context, 'force', ['no-strict', 'simulate']);
   if (!context.has('force')) return disableIfSafe(ids, context);
   context.reports.warning(
     "option '--force' is specified therefore checks for disabling resource safely will be skipped",
@@ -48,7 +48,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   wait.check();
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   const disabled = await stageDisable(context, workspace, ids);
-  const others = await affected(context, workspace, ids);
+  const others = await affectedResources(context, workspace, ids);
   const brief = context.has('brief');
   if (context.has('simulate')) {
     const text = brief ? others.join('\n') : await simulation(context, workspace.cib);
@@ -67,7 +67,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
 }
 
 /** The other affected resources. With --no-strict, only stops and demotions count. */
-async function affected(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
+async function affectedResources(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
   const { impactOfEdits } = await import('../../../lib/editing/impact/edits.js');
   const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
   const own = findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()]);

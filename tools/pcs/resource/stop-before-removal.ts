@@ -12,7 +12,10 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
   stopping: (ids) => context.reports.info(`Stopping ${plural(ids, 'resource')} ${listed(ids)}`),
 });
 
-/** Try a write on a copy of the CIB. If it removes running resources, stop them and commit that change instead. */
+/**
+ * Runs `push` on a copy of the CIB first. If it removes running resources, stops them and then commits the copy's
+ * changes. Otherwise runs `push` on the cluster.
+ */
 export async function pushInOrder<T>(context: PcsContext, push: (on: PcsContext) => Promise<T>): Promise<T> {
   const client = await context.cib();
   if (client.backend !== 'live') return push(context);

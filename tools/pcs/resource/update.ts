@@ -26,7 +26,7 @@ const isPair = (word: string): boolean => word.includes('=');
 interface UpdateArguments {
   readonly parameters: readonly string[];
   readonly meta: readonly string[];
-  /** Each begins with its name. */
+  /** The arguments of each operation, starting with the operation's name. */
   readonly operations: readonly (readonly string[])[];
 }
 
@@ -75,7 +75,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
   const parameters = looseOptions(wanted.parameters);
   const known = await checkParameters(context, cib, resource, parameters);
   const meta = pairs(wanted.meta.filter(isPair));
-  await checkNode(context, cib, resource, meta);
+  await checkGuestNodeChange(context, cib, resource, meta);
   if ([...meta.values()].some((value) => value !== '')) {
     const noun = isFenceDevice(resource) ? 'stonith' : 'resource';
     reports.warning(
@@ -118,7 +118,7 @@ async function checkParameters(
   return agent.problem === undefined ? agent.actions.map(({ name }) => name) : undefined;
 }
 
-async function checkNode(
+async function checkGuestNodeChange(
   context: PcsContext,
   cib: Element,
   resource: Element,

@@ -96,13 +96,13 @@ const DATE_PARTS: Readonly<Record<string, readonly [min: number, max: number] | 
 
 function checkDateSpec(reports: Reports, assignments: readonly Assignment[]): void {
   const parts = new Map(assignments);
-  for (const [name, limits] of Object.entries(DATE_PARTS)) checkValue(reports, parts, name, numbers(limits));
+  for (const [name, limits] of Object.entries(DATE_PARTS)) checkValue(reports, parts, name, numberOrRange(limits));
   checkNames(reports, parts, Object.keys(DATE_PARTS), { type: 'datespec' });
   checkRepeated(reports, assignments);
 }
 
 /** `5` or `5-7` */
-function numbers(limits: readonly [number, number] | undefined): Form {
+function numberOrRange(limits: readonly [number, number] | undefined): Form {
   const [min, max] = limits ?? [-Infinity, Infinity];
   return {
     fits(value) {

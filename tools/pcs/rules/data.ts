@@ -81,21 +81,22 @@ export const effectLabel = (rule: RuleData | null | undefined): string => (rule 
 /** @param ids whether ids are shown */
 export function ruleLines(rule: RuleData, ids: boolean): string[] {
   const { type, options, date_spec, duration } = rule;
-  const idOf = (of: DateData | RuleData): string[] => (ids ? [`(id: ${of.id})`] : []);
-  const all = (of: DateData | RuleData): string[] => sortedPairs(Object.entries(of.options)).map(pairText);
-  const below = (title: string, of: DateData): string[] => indented([[title, ...all(of), ...idOf(of)].join(' ')]);
+  const idOf = (item: DateData | RuleData): string[] => (ids ? [`(id: ${item.id})`] : []);
+  const optionTexts = (item: DateData | RuleData): string[] => sortedPairs(Object.entries(item.options)).map(pairText);
+  const nestedLine = (title: string, item: DateData): string[] =>
+    indented([[title, ...optionTexts(item), ...idOf(item)].join(' ')]);
   if (type === 'RULE') {
-    const heading = [`Rule${effectLabel(rule)}:`, ...all(rule), ...idOf(rule)].join(' ');
+    const heading = [`Rule${effectLabel(rule)}:`, ...optionTexts(rule), ...idOf(rule)].join(' ');
     return [heading, ...indented(rule.expressions.flatMap((part) => ruleLines(part, ids)))];
   }
   if (type === 'DATE_EXPRESSION' && options.operation === 'date_spec') {
-    const spec = date_spec ? below('Date Spec:', date_spec) : indented(['Date Spec:']);
+    const spec = date_spec ? nestedLine('Date Spec:', date_spec) : indented(['Date Spec:']);
     return [['Expression:', ...idOf(rule)].join(' '), ...spec];
   }
   if (type === 'DATE_EXPRESSION' && options.operation === 'in_range' && duration) {
     const start = options.start === undefined ? [] : [options.start];
     const heading = ['Expression:', 'date', 'in_range', ...start, 'to', 'duration', ...idOf(rule)].join(' ');
-    return [heading, ...below('Duration:', duration)];
+    return [heading, ...nestedLine('Duration:', duration)];
   }
   return [['Expression:', rule.as_string, ...idOf(rule)].join(' ')];
 }

@@ -23,7 +23,7 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
     throw new Refused("When '-f' is specified, '--corosync_conf' must be specified as well");
   }
   // Query the service manager and the cluster concurrently.
-  const [services, { text, errorOutput }] = await Promise.all([isLive ? daemonLines(context) : [], monitor(context)]);
+  const [services, { text, errorOutput }] = await Promise.all([isLive ? daemonLines(context) : [], runCrmMon(context)]);
   const cib = (await (await context.cib()).call({ operation: 'query' })).output as Element;
   const root = !isLive || hasConfiguration(context) ? readCorosync(context) : undefined;
   const name = root ? optionOf(root, 'totem', 'cluster_name') : nameInCib(cib);
@@ -58,7 +58,7 @@ const nameInCib = (cib: Element): string | undefined =>
     .find((pair) => pair.get('name') === 'cluster-name')
     ?.get('value');
 
-async function monitor(context: PcsContext): Promise<{ text: string; errorOutput: string[] }> {
+async function runCrmMon(context: PcsContext): Promise<{ text: string; errorOutput: string[] }> {
   const { status, output, errorOutput } = await runTool(context, 'crm_mon', [
     '--one-shot',
     ...(context.has('hide-inactive') ? [] : ['--inactive']),

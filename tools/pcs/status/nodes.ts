@@ -16,7 +16,7 @@ export async function nodeStatus(words: readonly string[], context: PcsContext):
   return { text: () => [...corosync, ...pacemaker] };
 }
 
-const listedAfter = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
+const nodeListLine = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
 
 async function configured(context: PcsContext): Promise<Answer> {
   const members = localNodeNames(context);
@@ -36,8 +36,8 @@ async function corosyncLines(context: PcsContext): Promise<string[]> {
   const sorted = [...members].sort(byCharacters);
   return [
     'Corosync Nodes:',
-    listedAfter('Online', sorted.filter(isOnline)),
-    listedAfter(
+    nodeListLine('Online', sorted.filter(isOnline)),
+    nodeListLine(
       'Offline',
       sorted.filter((name) => !isOnline(name)),
     ),
@@ -63,7 +63,7 @@ function pacemakerLines(nodes: readonly Element[]): string[] {
   const section = (title: string, members: readonly Element[]): string[] => [
     title,
     ...STATES.map((state) =>
-      listedAfter(
+      nodeListLine(
         state,
         members.filter((node) => statesOf(node).includes(state)).map((node) => node.get('name') ?? ''),
       ),

@@ -5,7 +5,7 @@ import { pairs } from '../cli/words.js';
 import { runTool } from '../system/tool.js';
 
 /** The kind of resources to list if no resource or tag is named. */
-export type Shown = 'resources' | 'stonith';
+export type ResourceCategory = 'resources' | 'stonith';
 
 const TITLES = ['Full List of Resources:', 'Active Resources:'];
 
@@ -13,11 +13,11 @@ const TITLES = ['Full List of Resources:', 'Active Resources:'];
 export async function resourceStatus(
   words: readonly string[],
   context: PcsContext,
-  shown: Shown = 'resources',
+  category: ResourceCategory = 'resources',
 ): Promise<Answer> {
   if (words.length > 2) throw new CommandLineError();
   const id = words.find((word) => !word.includes('='));
-  const node = nodeIn(words.filter((word) => word !== id));
+  const node = parseNodeOption(words.filter((word) => word !== id));
   const { status, output, errorOutput } = await runTool(context, 'crm_mon', [
     '--one-shot',
     ...(context.has('hide-inactive') ? [] : ['--inactive']),
@@ -29,11 +29,11 @@ export async function resourceStatus(
     const what = id === undefined ? 'cluster status' : `status of '${id}'`;
     throw new Refused(`unable to get ${what} from crm_mon\n${`${output}${errorOutput}`.trimEnd()}`);
   }
-  return { text: () => linesOf(output.split('\n'), id, node, shown) };
+  return { text: () => linesOf(output.split('\n'), id, node, category) };
 }
 
 /** The node of `node=NAME`. */
-function nodeIn(words: readonly string[]): string | undefined {
+function parseNodeOption(words: readonly string[]): string | undefined {
   const options = pairs(words);
   const other = [...options.keys()].find((name) => name !== 'node');
   if (other !== undefined) throw new CommandLineError(`Unknown option '${other}'`);
@@ -47,9 +47,9 @@ function linesOf(
   lines: readonly string[],
   id: string | undefined,
   node: string | undefined,
-  shown: Shown,
+  category: ResourceCategory,
 ): readonly string[] {
-  const none = shown === 'stonith' ? 'NO stonith devices configured' : 'NO resources configured';
+  const none = category === 'stonith' ? 'NO stonith devices configured' : 'NO resources configured';
   if (lines.includes('  * No active resources')) return ['No active resources'];
   if (lines.includes('  * No resources')) {
     if (node !== undefined) return ['No active resources'];
@@ -60,6 +60,6 @@ function linesOf(
   if (begin < 0) return [];
   const end = lines.indexOf('', begin);
   const listed = lines.slice(begin + 1, end < 0 ? undefined : end);
-  const wanted = listed.filter((line) => id !== undefined || line.includes('stonith:') === (shown === 'stonith'));
+  const wanted = listed.filter((line) => id !== undefined || line.includes('stonith:') === (category === 'stonith'));
   return wanted.length === 0 ? [none] : wanted;
 }

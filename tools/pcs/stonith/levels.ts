@@ -30,14 +30,14 @@ const TARGETS: Readonly<Record<string, (value: string) => Target>> = {
 };
 
 /** `node1`, `regexp%node\d`, `attrib%rack=1`. @throws CommandLineError */
-function targetIn(word: string): Target {
+function parseTarget(word: string): Target {
   const at = word.indexOf('%');
   const type = at < 0 ? '' : word.slice(0, at);
   if (Object.hasOwn(TARGETS, type)) return (TARGETS[type] as (value: string) => Target)(word.slice(at + 1));
   throw new CommandLineError(`'${type}' is not an allowed type for '${word}', use attrib, node, regexp`);
 }
 
-const levelsIn = (cib: Element): Element[] =>
+const fencingLevels = (cib: Element): Element[] =>
   cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
 
 interface LevelFilter {
@@ -83,7 +83,7 @@ const add: PcsCommand = {
       ['id'],
     ).get('id');
     const devices = rest.filter((each) => !each.includes('='));
-    const target = targetIn(word);
+    const target = parseTarget(word);
     const workspace = await context.workspace();
     const { cib } = workspace;
     refuseResources(cib, devices);
@@ -94,7 +94,7 @@ const add: PcsCommand = {
     if (node !== undefined && !nodeNamesIn(cib).includes(node)) reports.forceableError(missingNode(node));
     checkDevices(context, cib, devices);
     reports.check();
-    if (levelsIn(cib).some(matches({ index, target, devices }))) {
+    if (fencingLevels(cib).some(matches({ index, target, devices }))) {
       reports.error(
         `Fencing level for '${targetText(target)}' at level '${index}' with device(s) ${listed(devices)} already exists`,
       );
@@ -116,11 +116,11 @@ const add: PcsCommand = {
 };
 
 /** `[target <target>] [stonith <stonith id>...]` @throws CommandLineError */
-function filterIn(words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
+function parseFilter(words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
   const groups = byKeyword(words, ['target', 'stonith'], false);
   const [targets, devices] = [groups.get('target')?.flat(), groups.get('stonith')?.flat()];
   if (targets && targets.length > 1) throw new CommandLineError('At most one target can be specified');
-  const target = targets?.[0] === undefined ? undefined : targetIn(targets[0]);
+  const target = targets?.[0] === undefined ? undefined : parseTarget(targets[0]);
   const empty = [...groups].filter(([, lists]) => lists.flat().length === 0).map(([keyword]) => `'${keyword}'`);
   if (empty.length > 0) throw new CommandLineError(`Missing value after ${empty.sort().reverse().join(' and ')}`);
   return { target, devices };
@@ -132,7 +132,7 @@ async function removeLevels(context: PcsContext, expected: LevelFilter): Promise
   const workspace = await context.workspace();
   for (const device of devices) for (const problem of idProblems(device, 'stonith id')) reports.error(problem);
   const isAll = !index && !target && devices.length === 0;
-  if (!isAll && !levelsIn(workspace.cib).some(matches(expected))) {
+  if (!isAll && !fencingLevels(workspace.cib).some(matches(expected))) {
     const about = [
       ...(target ? [`for '${targetText(target)}'`] : []),
       ...(index ? [`at level '${index}'`] : []),
@@ -142,7 +142,7 @@ async function removeLevels(context: PcsContext, expected: LevelFilter): Promise
   }
   reports.check();
   workspace.edit((editor) => {
-    for (const level of levelsIn(editor.cib).filter(matches(expected))) level.remove();
+    for (const level of fencingLevels(editor.cib).filter(matches(expected))) level.remove();
     return [];
   });
   await context.commit(workspace);
@@ -153,7 +153,7 @@ const clear: PcsCommand = {
   help: 'Remove the fencing levels of a target or of devices (default: all levels).',
   options: ['f'],
   async run(words, context) {
-    const filter = filterIn(words);
+    const filter = parseFilter(words);
     if (filter.target && filter.devices) throw new CommandLineError("Only one of 'target' and 'stonith' can be used");
     await removeLevels(context, filter);
   },
@@ -166,7 +166,7 @@ const remove: PcsCommand = {
   async run([index, ...words], context) {
     if (index === undefined) throw new CommandLineError();
     if (index === '') throw new CommandLineError('level cannot be empty, use 1..9');
-    await removeLevels(context, { index, ...filterIn(words) });
+    await removeLevels(context, { index, ...parseFilter(words) });
   },
 };
 
@@ -174,7 +174,7 @@ const remove: PcsCommand = {
 export async function verifyLevels(context: PcsContext): Promise<void> {
   const { reports } = context;
   const { cib } = await context.workspace();
-  const levels = levelsIn(cib);
+  const levels = fencingLevels(cib);
   const devices = new Set(levels.flatMap((level) => (level.get('devices') ?? '').split(',')));
   if (devices.size > 0) checkDevices(context, cib, [...devices].sort(), false);
   const nodes = new Set(nodeNamesIn(cib));

@@ -56,7 +56,7 @@ interface PerNode {
   readonly of: ReadonlyMap<string, readonly string[]>;
 }
 
-function perNode(words: readonly string[], name: string): PerNode {
+function parsePerNode(words: readonly string[], name: string): PerNode {
   const all: string[] = [];
   const of = new Map<string, string[]>();
   for (const word of words) {
@@ -78,8 +78,8 @@ interface SbdRequest {
   readonly options: Options;
 }
 
-function requestIn(words: readonly string[]): SbdRequest {
-  const [watchdogs, devices] = [perNode(words, 'watchdog'), perNode(words, 'device')];
+function parseRequest(words: readonly string[]): SbdRequest {
+  const [watchdogs, devices] = [parsePerNode(words, 'watchdog'), parsePerNode(words, 'device')];
   if (watchdogs.all.length > 1) throw new CommandLineError('Multiple watchdog definitions.');
   for (const [node, paths] of watchdogs.of) {
     if (paths.length > 1) throw new CommandLineError(`Multiple watchdog definitions for node '${node}'`);
@@ -111,8 +111,8 @@ function checkRequest(
       reports.error(`Device path '${path}' on node '${name}' is not absolute`);
     }
   }
-  const own = DERIVED_SETTINGS.filter((name) => options.has(name));
-  if (own.length > 0) reports.error(`Cannot set ${listed(own)}: derived from the other options`);
+  const derived = DERIVED_SETTINGS.filter((name) => options.has(name));
+  if (derived.length > 0) reports.error(`Cannot set ${listed(derived)}: derived from the other options`);
   checkNames(reports, new Map([...options].filter(([name]) => !DERIVED_SETTINGS.includes(name))), OPTIONS, {
     forceable: true,
   });
@@ -124,9 +124,9 @@ function checkRequest(
 
 export const isSbdWord = (word: string): boolean => /^(watchdog|device)=/.test(word);
 
-/** The SBD words of `pcs cluster node add`. @throws Refused */
+/** Parses and validates the SBD arguments of `pcs cluster node add`. @throws Refused */
 export function newNodeDevices(context: PcsContext, name: string, words: readonly string[]) {
-  const wanted = requestIn(words);
+  const wanted = parseRequest(words);
   checkRequest(context, [name], wanted);
   return { watchdog: valuesFor(wanted.watchdogs, name)[0], disks: valuesFor(wanted.devices, name) };
 }
@@ -135,7 +135,7 @@ const usesDisks = ({ all, of }: PerNode): boolean => all.length > 0 || of.size >
 
 /** `pcs stonith sbd enable`: changes nothing unless all nodes pass the checks. */
 async function enable(words: readonly string[], context: PcsContext): Promise<void> {
-  const wanted = requestIn(words);
+  const wanted = parseRequest(words);
   const { reports } = context;
   const root = readCorosync(context);
   const names = nodeNames(root);
@@ -187,7 +187,10 @@ async function disable(words: readonly string[], context: PcsContext): Promise<v
   await changeHosts(context, 'sbd', { nodes: online }, (engine) => switchSteps(engine, online, change));
 }
 
-/** While only peers run, this host's CIB may be outdated, and their pcsd can only reset the watchdog timeout. */
+/**
+ * If Pacemaker runs on peers but not locally, the local CIB may be stale. The CIB is then updated through a peer's
+ * pcsd, which supports only resetting the watchdog timeout.
+ */
 async function peerCibStep(engine: PcsdEngine, nodes: readonly string[]): Promise<Step | undefined> {
   const { pcs, request } = engine;
   const live = await nodesRunning(engine, nodes, 'pacemaker');
@@ -245,12 +248,12 @@ async function status(words: readonly string[], context: PcsContext): Promise<An
 }
 
 async function describeDisk(context: PcsContext, disk: string): Promise<string[]> {
-  const ask = async (verb: string): Promise<string> => {
+  const runSbd = async (verb: string): Promise<string> => {
     const { status: code, stdout } = await localRunner(context).run(undefined, ['sbd', '-d', disk, verb]);
     return code === 0 ? stdout.trimEnd() : '<unknown>';
   };
-  const header = context.has('full') ? ['', `SBD header on device '${disk}':`, await ask('dump')] : [];
-  return ['', `Messages list on device '${disk}':`, await ask('list'), ...header];
+  const header = context.has('full') ? ['', `SBD header on device '${disk}':`, await runSbd('dump')] : [];
+  return ['', `Messages list on device '${disk}':`, await runSbd('list'), ...header];
 }
 
 /** `pcs stonith sbd config`: the shared settings, then each node's watchdog and devices. */

@@ -26,7 +26,10 @@ import { SBD_CLUSTER } from './sbd-cluster.js';
 
 const TIMEOUTS = TIMEOUT_NAMES.map((name) => `${name}-timeout`);
 
-/** After a disk's removal, fencing writes to it for the nodes that have not restarted. */
+/**
+ * Whether the cluster uses any of these devices. A disk that was removed from the SBD configuration may still be in
+ * use, to fence the nodes that have not restarted since.
+ */
 async function isUsedByCluster(context: PcsContext, devices: readonly string[]): Promise<boolean> {
   if (!hasConfiguration(context) || isSampleConfiguration(textOf(context))) return false;
   const host = accessTo(await localHost(context));

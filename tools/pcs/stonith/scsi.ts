@@ -59,7 +59,7 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
   return [...left].sort();
 }
 
-const unable = (reason: string): Refused =>
+const updateError = (reason: string): Refused =>
   new Refused(`Unable to perform restartless update of scsi devices: ${reason}`);
 
 const diskPairs = (device: Element): Element[] =>
@@ -69,7 +69,7 @@ const diskPairs = (device: Element): Element[] =>
     .filter((pair) => pair.get('name') === 'devices');
 
 /** The device, if its disks can be changed. @throws Refused */
-function deviceIn(cib: Element, id: string): Element {
+function requireScsiDevice(cib: Element, id: string): Element {
   const device = findElement(cib, id);
   if (device?.name !== 'primitive') throw new Refused(searchProblem(cib, id, undefined, 'primitive'));
   const type = device.get('type') ?? '';
@@ -79,11 +79,11 @@ function deviceIn(cib: Element, id: string): Element {
     );
   }
   if (!valueIn(device, 'instance_attributes', 'devices')) {
-    throw unable(`no devices option configured for stonith device '${id}'`);
+    throw updateError(`no devices option configured for stonith device '${id}'`);
   }
   // Rules can give each node its own paths, which one list would overwrite.
   if (new Set(diskPairs(device).map((pair) => pair.get('value'))).size > 1)
-    throw unable(`stonith device '${id}' has more than one devices option`);
+    throw updateError(`stonith device '${id}' has more than one devices option`);
   return device;
 }
 
@@ -92,7 +92,7 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   if (id === undefined || words.length === 0) throw new CommandLineError();
   const before = await queryCib(context);
   const after = before.clone();
-  const device = deviceIn(after, id);
+  const device = requireScsiDevice(after, id);
   const current = (valueIn(device, 'instance_attributes', 'devices') as string).match(/[^\s,]+/g) ?? [];
   const wanted = wantedDisks(words, current, id, context);
   for (const pair of diskPairs(device)) pair.set('value', wanted.join(','));
@@ -103,7 +103,7 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   const change = {
     apply: () => patchCib(context, before, after),
     isInEffect: async () =>
-      valueIn(deviceIn(await queryCib(context), id), 'instance_attributes', 'devices') === wanted.join(','),
+      valueIn(requireScsiDevice(await queryCib(context), id), 'instance_attributes', 'devices') === wanted.join(','),
   };
   // Ctrl-C must not leave attributes that differ from the configuration.
   await new Interruption().during(() => withAttributes(context, attributes, change));
@@ -144,8 +144,8 @@ function rewriteUnfencing(cib: Element, cluster: Cluster, id: string): NodeAttri
 function rewriteHistory(cib: Element, cluster: Cluster, id: string): void {
   const resource = cluster.resourcesById.get(id);
   const [node, ...others] = resource?.activeNodes ?? [];
-  if (!resource || !node) throw unable(`resource '${id}' is not running on any node`);
-  if (others.length > 0) throw unable(`resource '${id}' is running on more than 1 node`);
+  if (!resource || !node) throw updateError(`resource '${id}' is not running on any node`);
+  if (others.length > 0) throw updateError(`resource '${id}' is running on more than 1 node`);
   const state = cib
     .child('status')
     ?.elements('node_state')

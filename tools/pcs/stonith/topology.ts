@@ -30,19 +30,19 @@ export interface Topology {
 
 export function levelsData(cib: Element): Topology {
   const levels = cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
-  const of = <T>(attribute: string, more: (get: (name: string) => string) => T): (Level & T)[] =>
+  const levelsWith = <T>(attribute: string, targetFields: (get: (name: string) => string) => T): (Level & T)[] =>
     levels
       .filter((level) => level.has(attribute))
       .map((level) => ({
         id: level.id ?? '',
         index: Number(level.get('index')),
         devices: (level.get('devices') ?? '').split(',').map((device) => device.trim()),
-        ...more((name) => level.get(name) ?? ''),
+        ...targetFields((name) => level.get(name) ?? ''),
       }));
   return {
-    target_node: of('target', (get) => ({ target: get('target') })),
-    target_regex: of('target-pattern', (get) => ({ target_pattern: get('target-pattern') })),
-    target_attribute: of('target-attribute', (get) => ({
+    target_node: levelsWith('target', (get) => ({ target: get('target') })),
+    target_regex: levelsWith('target-pattern', (get) => ({ target_pattern: get('target-pattern') })),
+    target_attribute: levelsWith('target-attribute', (get) => ({
       target_attribute: get('target-attribute'),
       target_value: get('target-value'),
     })),

@@ -14,13 +14,14 @@ interface CibChange {
   isInEffect(): Promise<boolean>;
 }
 
-/** Longer than a change of the CIB takes. */
+/** Long enough for the CIB change to finish before the attributes are written. */
 const DAMPENING_MS = 120_000;
 
 /**
- * The attribute manager rewrites its values as soon as a command has changed the status. So it gets the new ones
- * first, with a dampening that keeps them out of the CIB until then. It writes an attribute for all nodes at once, so
- * they must change in one request. Pacemaker's commands cannot make such a request.
+ * Applies a CIB change together with new attribute values. The attribute manager rewrites its values whenever a command
+ * changes the status section, so it must receive the new values first. Dampening keeps them out of the CIB until the
+ * change is applied. All nodes' values go in one request, because the manager writes an attribute for all nodes at
+ * once. Pacemaker's tools cannot send such a request, so on Pacemaker only the CIB is changed.
  */
 export async function withAttributes(
   context: PcsContext,

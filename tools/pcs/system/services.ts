@@ -14,7 +14,7 @@ export function localServices(context: PcsContext): Services {
   const runner = localRunner(context);
   if (!isLab(context.env)) return servicesBy(runner);
   const services = daemonsOfNode(runner, context.env['METRONOME_DIR'] as string);
-  // Connecting to the daemons is faster than starting a program that does.
+  // Probe the daemons directly, which is faster than spawning a tool to do it.
   const state: Services['state'] = async (host, service) => {
     const connect = DAEMONS[service];
     if (host !== undefined || !connect) return services.state(host, service);

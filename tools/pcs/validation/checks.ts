@@ -38,8 +38,9 @@ export function checkNames(
   settings: CheckSettings = {},
 ): void {
   const known = new Set(allowed);
-  const others = [...options.keys()].filter((name) => !known.has(name));
-  if (others.length > 0) reportError(reports, unknownOptions(others, known, settings.type), settings.forceable);
+  const unknownNames = [...options.keys()].filter((name) => !known.has(name));
+  if (unknownNames.length > 0)
+    reportError(reports, unknownOptions(unknownNames, known, settings.type), settings.forceable);
 }
 
 export function checkRequired(

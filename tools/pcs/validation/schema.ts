@@ -5,7 +5,7 @@ import type { Reports } from '../output/reports.js';
 
 /** Checks and upgrades the CIB's schema version. */
 
-/** `3.9` of `pacemaker-3.9`, as a number to compare: 3009. */
+/** Converts a schema version to a comparable number: `3.9` becomes 3009. */
 const numberOf = (version: string): number => {
   const [, major = '0', minor = '0'] = /(\d+)\.(\d+)/.exec(version) ?? [];
   return Number(major) * 1000 + Number(minor);

@@ -67,7 +67,7 @@ const booleanQuery = (help: string, run: Run, syntax?: string): PcsCommand => ({
 });
 
 /** A query without further arguments. */
-const plain =
+const withoutArguments =
   (run: (query: Query, context: PcsContext) => Answer): Run =>
   (query, words, context) => {
     if (words.length > 0) throw new CommandLineError();
@@ -87,13 +87,13 @@ const getter = (help: string, lines: (query: Query) => readonly string[]): PcsCo
   },
 });
 
-/** The container of a type that a resource is in, directly or in a group. */
+/** The resource's nearest ancestor of the given type. */
 function containerOf({ parent }: ResourceStatus, type: ResourceType): ResourceStatus | undefined {
   for (let at = parent; at; at = at.parent) if (at.type === type) return at;
   return undefined;
 }
 
-const within = (type: ResourceType, types: readonly ResourceType[]): PcsCommand =>
+const containmentQuery = (type: ResourceType, types: readonly ResourceType[]): PcsCommand =>
   booleanQuery(
     `Check whether the resource is in any ${type}, or in the given one, and print the ${type} ID.`,
     (query, [expected, ...more], context) => {
@@ -114,7 +114,7 @@ const hasFlag = ({ element }: ResourceStatus, flag: keyof typeof TYPES_BY_FLAG):
 
 const isType: Run = (query, words, context) => {
   const groups = byKeyword(words, Object.keys(TYPES_BY_FLAG));
-  unique(groups);
+  rejectRepeatedKeywords(groups);
   const [type, ...more] = groups.get('')?.flat() ?? [];
   if (type === undefined || more.length > 0) throw new CommandLineError();
   const expected = TYPES.find((each) => each === type.toLowerCase());
@@ -130,7 +130,7 @@ const isType: Run = (query, words, context) => {
   return answer(context, resource.type === expected && flags.every((flag) => hasFlag(resource, flag)));
 };
 
-function unique(groups: ReadonlyMap<string, readonly string[][]>): void {
+function rejectRepeatedKeywords(groups: ReadonlyMap<string, readonly string[][]>): void {
   for (const [keyword, given] of groups) {
     if (given.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
   }
@@ -138,7 +138,7 @@ function unique(groups: ReadonlyMap<string, readonly string[][]>): void {
 
 const QUANTIFIERS: readonly Quantifier[] = ['all', 'any', 'none'];
 
-function quantifierIn(groups: ReadonlyMap<string, readonly string[][]>, keyword: string): Quantifier | undefined {
+function parseQuantifier(groups: ReadonlyMap<string, readonly string[][]>, keyword: string): Quantifier | undefined {
   const words = groups.get(keyword)?.flat();
   if (!words) return undefined;
   const [word = '', ...more] = words;
@@ -150,7 +150,7 @@ function quantifierIn(groups: ReadonlyMap<string, readonly string[][]>, keyword:
 
 const isState: Run = (query, words, context) => {
   const groups = byKeyword(words, ['on-node', 'members', 'instances']);
-  unique(groups);
+  rejectRepeatedKeywords(groups);
   const [typed, value, ...more] = groups.get('')?.flat() ?? [];
   if (typed === undefined || more.length > 0) throw new CommandLineError();
   const name = typed.toLowerCase();
@@ -159,7 +159,7 @@ const isState: Run = (query, words, context) => {
   if (value !== undefined && name !== 'locked_to') throw new CommandLineError();
   const nodes = groups.get('on-node')?.flat();
   if (nodes && nodes.length !== 1) throw new CommandLineError();
-  const [members, instances] = [quantifierIn(groups, 'members'), quantifierIn(groups, 'instances')];
+  const [members, instances] = [parseQuantifier(groups, 'members'), parseQuantifier(groups, 'instances')];
   const resource = requireResource(query);
   const clone = resource.type === 'clone' ? resource : containerOf(resource, 'clone');
   if (clone && query.all.some(({ type }) => type === 'bundle')) {
@@ -211,12 +211,12 @@ function nodesOf(resource: ResourceStatus): readonly string[] {
 const QUERIES: Readonly<Record<string, PcsCommand>> = {
   exists: booleanQuery(
     'Check whether the resource exists.',
-    plain(({ found }, context) => answer(context, found.length > 0)),
+    withoutArguments(({ found }, context) => answer(context, found.length > 0)),
     '[--quiet]',
   ),
   'is-stonith': booleanQuery(
     'Check whether the resource is a fence device.',
-    plain((query, context) =>
+    withoutArguments((query, context) =>
       answer(context, requireResource(query).element.get('resource_agent')?.startsWith('stonith:') === true),
     ),
     '[--quiet]',
@@ -238,9 +238,9 @@ const QUERIES: Readonly<Record<string, PcsCommand>> = {
     isState,
     '<state> [<expected-value>] [on-node <node-id>] [members all|any|none] [instances all|any|none] [--quiet]',
   ),
-  'is-in-group': within('group', ['primitive']),
-  'is-in-clone': within('clone', ['primitive', 'group']),
-  'is-in-bundle': within('bundle', ['primitive']),
+  'is-in-group': containmentQuery('group', ['primitive']),
+  'is-in-clone': containmentQuery('clone', ['primitive', 'group']),
+  'is-in-bundle': containmentQuery('bundle', ['primitive']),
   'get-nodes': getter('Show the nodes on which the resource runs.', ({ name, found }) => {
     if (found.length === 0) throw new CommandLineError(`Resource '${name}' does not exist`);
     return found.flatMap(nodesOf).sort(byCharacters);

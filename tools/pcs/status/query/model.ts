@@ -36,14 +36,14 @@ const isConfigured = ({ parent, element }: ResourceStatus): boolean =>
 
 /** @param numbered whether ids of primitives end in the number of their instance */
 function read(element: Element, parent: ResourceStatus | undefined, numbered: boolean): ResourceStatus {
-  const [id = '', instance] = numbered || element.name === 'group' ? idOf(element) : [element.id];
+  const [id = '', instance] = numbered || element.name === 'group' ? splitInstanceId(element) : [element.id];
   const type = element.name === 'resource' ? 'primitive' : (element.name as ResourceType);
   const members: ResourceStatus[] = [];
   const nodes = element.elements('node').map((node) => node.get('name') ?? '');
   const status: ResourceStatus = { type, id, instance, element, nodes, members, parent };
   const isUnique = type === 'group' ? numbered : isTrue(element.get('unique'));
   if (type === 'bundle')
-    members.push(...element.elements('replica').map((replica) => inReplica(replica, status, isUnique)));
+    members.push(...element.elements('replica').map((replica) => replicaStatus(replica, status, isUnique)));
   else if (type !== 'primitive') {
     const inside = element.elements().filter(({ name }) => name === 'resource' || name === 'group');
     members.push(...inside.map((member) => read(member, status, isUnique)));
@@ -51,13 +51,13 @@ function read(element: Element, parent: ResourceStatus | undefined, numbered: bo
   return status;
 }
 
-function idOf({ id = '' }: Element): [id: string, instance: string | undefined] {
+function splitInstanceId({ id = '' }: Element): [id: string, instance: string | undefined] {
   const at = id.lastIndexOf(':');
   return at < 0 ? [id, undefined] : [id.slice(0, at), id.slice(at + 1)];
 }
 
 /** Report a replica's primitive on its container's host, rather than on the bundle's guest node. */
-function inReplica(replica: Element, bundle: ResourceStatus, isUnique: boolean): ResourceStatus {
+function replicaStatus(replica: Element, bundle: ResourceStatus, isUnique: boolean): ResourceStatus {
   const all = replica.elements('resource').map((resource) => read(resource, bundle, isUnique));
   const container = all.find(({ id }) => id === `${bundle.id}-${bundle.element.get('type')}-${replica.id}`);
   const member = all.find((each) => !isImplicitIn(bundle.id, each.id));
