@@ -37,7 +37,7 @@ export interface Console {
   page?(pager: string, text: string): Promise<boolean>;
   /** Syntax highlighting for the output. */
   paint: Paint;
-  /** Messages get colours. */
+  /** Whether messages are coloured. */
   color: boolean;
   /** Set the output style. @param display a value of `-D` @param colors looks up a `color.*` option */
   style?(display: string, colors: (what: string) => string): void;
@@ -78,7 +78,7 @@ export type Environment = Record<string, string | undefined>;
 const redirection = new AsyncLocalStorage<Console>();
 
 /** Run an action with another console. A cancelled command keeps it, and the next command does not inherit it. */
-export const redirected = <T>(console: Console, act: () => T): T => redirection.run(console, act);
+export const redirected = <T>(console: Console, action: () => T): T => redirection.run(console, action);
 
 /** The state of one shell: its level, CIB connection, staged edits and console. */
 export class Session implements SetupContext {
@@ -110,7 +110,7 @@ export class Session implements SetupContext {
   readonly onCommit = new Map<string, () => void>();
   private space: Workspace | undefined;
   private lastConflict: StagedConflict | undefined;
-  private following: Promise<unknown> = Promise.resolve();
+  private pendingRebase: Promise<unknown> = Promise.resolve();
   private parseContextFor: ((workspace: Workspace) => ParseContext) | undefined;
   private loadedPreferences: Promise<Preferences> | undefined;
 
@@ -159,7 +159,7 @@ export class Session implements SetupContext {
   /** The CIB that the environment names. */
   async cib(): Promise<CibClient> {
     throwIfInterrupted();
-    // The command may start the cluster, and connect again.
+    // Do not cache a failed connection: the command may start the cluster and then retry.
     this.client ??= this.openCib({ ...this.env }).catch((error) => {
       this.client = undefined;
       throw error;
@@ -176,7 +176,7 @@ export class Session implements SetupContext {
     const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
     const { watchingTrials } = await import('../lib/editing/trial/watch.js');
     const client = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
-    // The event log keeps only two words, which for `cib undo` inside `configure` would not include the verb.
+    // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
     const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
     const subcommand = () => (this.prompter || this.line > 0 ? words().join(' ') : undefined);
     return watchingTrials(
@@ -248,7 +248,7 @@ export class Session implements SetupContext {
   }
 
   /**
-   * The configuration being edited: the present one, with the staged edits on top unless they conflict with it.
+   * The current configuration with the staged edits applied. It is not rebased while the edits conflict.
    * @param showsConflicts false if the caller deals with `conflict` itself
    */
   async workspace({ showsConflicts = true } = {}): Promise<Workspace> {
@@ -266,12 +266,12 @@ export class Session implements SetupContext {
 
   /** Rebase the open workspace on the cluster's configuration, one call at a time. @returns messages for the user */
   follow(): Promise<Message[]> {
-    const followed = this.following.then(async () => {
+    const rebased = this.pendingRebase.then(async () => {
       const { space } = this;
       return space ? (await import('./following.js')).follow(this, space) : [];
     });
-    this.following = followed.catch(() => undefined);
-    return followed;
+    this.pendingRebase = rebased.catch(() => undefined);
+    return rebased;
   }
 
   /** The conflict that keeps the staged edits from being rebased, if there is one. */
@@ -335,7 +335,7 @@ export class Session implements SetupContext {
    */
   async useShadow(name: string | undefined): Promise<void> {
     const before = this.env['CIB_shadow'];
-    await this.following;
+    await this.pendingRebase;
     const edits = this.space?.isChanged ? this.space : undefined;
     const { commitFailed } = this;
     await this.switchTo(name);

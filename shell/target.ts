@@ -27,7 +27,7 @@ export async function targetOf(from: Level, line: string): Promise<Target> {
 export const argumentsIn = ({ words }: Target): string[] => words.slice(1).map(({ text }) => text);
 
 /** Commands with these names are read-only at every level, provided that they have an `output`. */
-const REPORTS = new Set([
+const READ_ONLY_COMMANDS = new Set([
   ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
   ...['diff', 'wdiff', 'impact', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
   ...['test', 'log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs'],
@@ -40,5 +40,5 @@ export function isReadOnly(target: Target): boolean {
   if (command?.name === 'verify') return true;
   if (!command?.output || args.includes('--fix')) return false;
   if (command.name === 'xpath') return args[0] === 'show';
-  return REPORTS.has(command.name) || (command.grammar.usage.includes('show') && args[1] === 'show');
+  return READ_ONLY_COMMANDS.has(command.name) || (command.grammar.usage.includes('show') && args[1] === 'show');
 }

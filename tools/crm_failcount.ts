@@ -116,7 +116,7 @@ async function show(target: Target, quiet: boolean, context: Context): Promise<C
   const legacy = `fail-count-${resource}`;
   const name = operation === undefined ? legacy : `${legacy}#${operation}_${interval}`;
   const errors: string[] = [];
-  const single = async (attribute: string): Promise<string> => {
+  const queryAttribute = async (attribute: string): Promise<string> => {
     const request = { command: 'query', type: 'status', default: '0', node, name: attribute } as const;
     const outcome = await performAttribute(request, context);
     errors.push(...(outcome.errors ?? []));
@@ -124,11 +124,14 @@ async function show(target: Target, quiet: boolean, context: Context): Promise<C
   };
   try {
     const client = await connect(context, 'crm_failcount');
-    const count = operation === undefined ? await sum(client, node, `${legacy}#`) : await single(name);
+    const count = operation === undefined ? await sum(client, node, `${legacy}#`) : await queryAttribute(name);
     if (count !== '0') return { value: withDisplayOptions({ name, count }, { quiet }), errors };
     // Before 1.1.17, Pacemaker kept one fail count for the whole resource.
-    const older = await single(legacy);
-    return { value: withDisplayOptions({ name: older === '0' ? name : legacy, count: older }, { quiet }), errors };
+    const legacyCount = await queryAttribute(legacy);
+    return {
+      value: withDisplayOptions({ name: legacyCount === '0' ? name : legacy, count: legacyCount }, { quiet }),
+      errors,
+    };
   } catch (error) {
     if (error instanceof Failure) return error.outcome;
     if (!(error instanceof CibError)) throw error;
@@ -167,8 +170,8 @@ async function cleanUp({ node, resource, operation, interval }: Target, quiet: b
     import('./crm_resource/main.js'),
     import('../lib/command/help.js'),
   ]);
-  const which = operation === undefined ? [] : ['--operation', operation, '--interval', `${interval}ms`];
-  const words = ['--cleanup', '--node', node, '--resource', resource, ...which, ...(quiet ? ['--quiet'] : [])];
+  const operationArgs = operation === undefined ? [] : ['--operation', operation, '--interval', `${interval}ms`];
+  const words = ['--cleanup', '--node', node, '--resource', resource, ...operationArgs, ...(quiet ? ['--quiet'] : [])];
   const args = parseArgs(allOptions(crmResource), words) as Parameters<typeof crmResource.run>[0];
   const { value, ...outcome } = await crmResource.run(args, { ...context, program: 'crm_resource' });
   return { ...outcome, value: withDisplayOptions({ notes: value?.text ? [value.text.trimEnd()] : [] }, { quiet }) };

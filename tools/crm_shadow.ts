@@ -33,7 +33,7 @@ interface Value {
   readonly content?: string;
   /** The differences from the cluster's CIB, as text. */
   readonly diff?: readonly string[];
-  /** The same as a patchset that programs can apply, so its secrets are not masked. */
+  /** The differences as a patchset. Secrets are not masked, because programs must be able to apply it. */
   readonly patchset?: string;
   /** Shown only in text output. */
   readonly notes?: readonly string[];
@@ -113,7 +113,7 @@ class Run {
     this.active = context.env['CIB_shadow'];
   }
 
-  /** The instance a command names, or the active one that a query is about. */
+  /** The instance named on the command line, or else the active instance. */
   get instance(): string {
     const instance = this.named ?? this.active;
     if (instance === undefined) throw new CibError('ENXIO', 'No active shadow configuration defined');
@@ -323,7 +323,7 @@ function edit(run: Run): CommandResult<Value> {
   const editor = run.context.env['EDITOR'];
   if (!editor) return { exit: 'NOT_CONFIGURED', errors: [`${run.context.program}: No value for EDITOR defined`] };
   markEdited(run.file);
-  // Through a shell, since an editor may be set with options of its own.
+  // Use a shell, because EDITOR may include options.
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', run.file], { stdio: 'inherit' });
   if (error || status === 127 || status === 126) {
     const why = error ? fromSystemError(error).rc.description : 'No such file or directory';

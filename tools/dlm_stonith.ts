@@ -2,7 +2,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import { nameOfNodeId } from '../lib/command/node-id.js';
 import { value } from '../lib/os/arguments/option.js';
 
-/** The limit for all devices together. The fencer enforces it, and excludes a stall of the cluster layer. */
+/** The total timeout for all devices. The fencer enforces it, not counting time that the cluster layer is stalled. */
 const FENCING_TIMEOUT_MS = 300_000;
 
 /**
@@ -22,20 +22,20 @@ export const dlmStonith = command({
   },
   async run(args, context): Promise<CommandResult<undefined>> {
     const input = args.has('node') ? '' : await context.stdin();
-    const from = (name: string): string | undefined => new RegExp(`^${name}=(.*)$`, 'm').exec(input)?.[1]?.trim();
-    const id = args.value('node') ?? from('node');
+    const inputField = (name: string): string | undefined => new RegExp(`^${name}=(.*)$`, 'm').exec(input)?.[1]?.trim();
+    const id = args.value('node') ?? inputField('node');
     if (id === undefined) return { exit: 'USAGE', errors: ['dlm_stonith: no node specified: use --node ID'] };
-    const failedAt = Number(args.value('time') ?? from('fail_time') ?? Number.NaN) * 1000;
+    const failedAt = Number(args.value('time') ?? inputField('fail_time') ?? Number.NaN) * 1000;
     const target = await nameOfNodeId(id, context);
     const fencer = await context.fencer();
     const history = await fencer.history(target);
     const isDown = history.some(
       ({ state, action, completedAt = 0 }) => state === 'success' && action !== 'on' && completedAt >= failedAt,
     );
-    const done = isDown ? undefined : await fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS });
+    const result = isDown ? undefined : await fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS });
     fencer.close();
-    if (done?.state === 'failed')
-      return { exit: 'ERROR', errors: [`dlm_stonith: ${target} was not fenced: ${done.reason ?? 'see the log'}`] };
+    if (result?.state === 'failed')
+      return { exit: 'ERROR', errors: [`dlm_stonith: ${target} was not fenced: ${result.reason ?? 'see the log'}`] };
     return {};
   },
   render: { text: () => '', xml: () => [] },

@@ -27,7 +27,7 @@ export interface ToolAnswer extends ToolRun {
 /** Run a program's entry point and capture its output. */
 export async function capture(
   embedder: Embedder,
-  run: (make: MakeContext, streams: Streams) => Promise<number>,
+  run: (makeContext: MakeContext, streams: Streams) => Promise<number>,
 ): Promise<ToolRun> {
   let [output, errorOutput] = ['', ''];
   const write = (text: string): void => {
@@ -36,7 +36,7 @@ export async function capture(
   const warn = (text: string): void => {
     errorOutput += text;
   };
-  const make: MakeContext = (invocation) => ({
+  const makeContext: MakeContext = (invocation) => ({
     ...embedder,
     ...invocation,
     invoked: invocation.program,
@@ -47,7 +47,7 @@ export async function capture(
     stdin: async () => embedder.input ?? '',
     cib: async () => withoutClose(await embedder.cib()),
   });
-  const status = await run(make, { stdout: write, stderr: warn, redirect: () => {} });
+  const status = await run(makeContext, { stdout: write, stderr: warn, redirect: () => {} });
   return { status, output, errorOutput };
 }
 
@@ -69,13 +69,13 @@ function load(name: string): Promise<Command> {
   return loader();
 }
 
-/** Run a tool for its text. @throws CibError `ENOTSUP` if there is no such tool */
+/** Run a tool and return its text output. @throws CibError `ENOTSUP` if there is no such tool */
 export async function runEmbedded(embedder: Embedder, name: string, args: readonly string[]): Promise<ToolRun> {
   const tool = await load(name);
-  return capture(embedder, (make, streams) => runCommand(tool, name, args, make, streams));
+  return capture(embedder, (makeContext, streams) => runCommand(tool, name, args, makeContext, streams));
 }
 
-/** Run a tool for its data, whether or not it has an option for XML output. */
+/** Run a tool and return its result as XML elements, even if it has no option for XML output. */
 export async function askEmbedded(embedder: Embedder, name: string, args: readonly string[]): Promise<ToolAnswer> {
   const tool = await load(name);
   let elements: readonly Element[] = [];
@@ -87,6 +87,8 @@ export async function askEmbedded(embedder: Embedder, name: string, args: readon
       errors.push(...(outcome.errors ?? []));
     },
   };
-  const ran = await capture(embedder, (make, streams) => runCommand(tool, name, args, make, streams, receiver));
-  return { ...ran, elements, errors };
+  const captured = await capture(embedder, (makeContext, streams) =>
+    runCommand(tool, name, args, makeContext, streams, receiver),
+  );
+  return { ...captured, elements, errors };
 }

@@ -1,4 +1,4 @@
-/** Runs a file of failover tests for `test`, and as the condition of a commit. */
+/** Runs a file of failover tests, for the `test` command or as a pre-commit check. */
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
@@ -36,7 +36,7 @@ export async function runTests(
   return results;
 }
 
-/** The file is read once, although a concurrent change makes the tests run again. `force` does not override them. */
+/** A pre-commit check that `force` does not override. It reruns after a concurrent change, but reads the file once. */
 export async function testGate(session: Session, file: string): Promise<NonNullable<Reviewer['test']>> {
   const tests = await loadTests(session, file);
   return async (cib, client) => {

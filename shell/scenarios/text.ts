@@ -4,7 +4,7 @@ import type { ScenarioResult } from '../../lib/scenarios/run.js';
 import type { Paint } from '../syntax/paint.js';
 
 export interface TestResult extends ScenarioResult {
-  /** Why a lab could not run the scenario, which has then neither passed nor failed. */
+  /** Why a lab could not run the scenario. A skipped scenario counts as neither passed nor failed. */
   readonly skipped?: string;
 }
 

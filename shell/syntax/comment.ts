@@ -6,6 +6,6 @@ export const storedComment = (line: string): string => toXmlText(line).replace(/
 export const shownComment = (text: string): string =>
   text.replace(/\u2010+(?=-|$)/g, (hyphens) => '-'.repeat(hyphens.length));
 
-/** Whether a comment reads back as comment lines. After a backslash, it would swallow the next line. */
+/** Whether a comment can be printed and parsed back. A trailing backslash would swallow the next line. */
 export const isShowable = (text: string): boolean =>
   text.split(/[\r\n]/).every((line) => line.trim().startsWith('#') && !line.trim().endsWith('\\'));

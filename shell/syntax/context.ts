@@ -4,7 +4,7 @@ import type { ParseContext } from './kind.js';
 import { ConfigurationPrinter } from './printer.js';
 import { vocabularyOf } from './vocabulary.js';
 
-/** A text names the same few agents thousands of times, and each search reads directories. */
+/** Caches provider lookups, which read directories. A configuration may name one agent thousands of times. */
 function memoized(provider: (type: string) => string): (type: string) => string {
   const providers = new Map<string, string>();
   return (type) => {

@@ -12,7 +12,7 @@ const NAME_ATTRIBUTES = new Set(['id', 'rsc', 'with-rsc', 'first', 'then', 'node
 /** The parser adapts the values of these attributes to the schema. */
 const ROLES = new Set(['role', 'target-role']);
 /** Object types that can occur by the thousand. */
-const COMMON = new Set(['primitive', 'group', 'clone', 'rsc_location', 'rsc_colocation', 'rsc_order']);
+const CACHED_TYPES = new Set(['primitive', 'group', 'clone', 'rsc_location', 'rsc_colocation', 'rsc_order']);
 const CONTAINERS = new Set(['group', 'clone']);
 const SIMPLE_CHILDREN = new Set([...ATTRIBUTE_SETS, 'operations', 'op', 'nvpair']);
 
@@ -21,7 +21,7 @@ const SIMPLE_CHILDREN = new Set([...ATTRIBUTE_SETS, 'operations', 'op', 'nvpair'
  * the same key, crm syntax can express both or neither. Undefined for more complex objects.
  */
 export function equivalenceKey(object: Element): string | undefined {
-  return COMMON.has(object.name) ? describe(object) : undefined;
+  return CACHED_TYPES.has(object.name) ? structureKey(object) : undefined;
 }
 
 /** Whether a resource appears in its container's statement only as an id. */
@@ -31,7 +31,7 @@ function isMember({ name, parent, id = '' }: Element): boolean {
 }
 
 /** The separators are control characters, which a CIB cannot contain. */
-function describe(element: Element): string | undefined {
+function structureKey(element: Element): string | undefined {
   const { flat, children } = element;
   let text = element.name;
   for (let i = 0; i < flat.length; i += 2) {
@@ -55,7 +55,7 @@ function describe(element: Element): string | undefined {
       continue;
     }
     plain = false;
-    const inner = describe(child);
+    const inner = structureKey(child);
     if (inner === undefined) return undefined;
     text += `\u0003${inner}`;
   }
@@ -84,7 +84,7 @@ function isPlainPair({ name, flat }: Element): boolean {
 }
 
 function isPassedThrough(element: Element, name: string, value: string): boolean {
-  // The id of `operations` is written, that of other parts is not.
+  // Unlike other nested ids, the id of `operations` is printed, so it must be part of the key.
   if (NAME_ATTRIBUTES.has(name)) return element.name !== 'operations' && PLAIN_NAME.test(value);
   if (name !== 'value' || element.name !== 'nvpair') return false;
   return PLAIN_VALUE.test(value) && !ROLES.has(element.get('name') ?? '');

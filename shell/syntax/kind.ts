@@ -15,7 +15,7 @@ export interface ParseContext {
   isOperationDefaults(id: string): boolean;
   /** The existing primitive with this id. The caller must not modify it. */
   primitive?(id: string): Element | undefined;
-  /** Gives the text of each object as it is configured now. */
+  /** Returns a function that looks up the current crm syntax of an object. */
   currentTexts?(): (kind: ObjectKind, id: string) => string | undefined;
   /** The statement is a command, not part of a file, so an option without a value is an error. */
   readonly typed?: boolean;

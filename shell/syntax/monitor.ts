@@ -17,25 +17,25 @@ export interface Monitor {
 const RESOURCE = fromSources('<resource>[:<role>]', (sources) => sources.ids('primitive'));
 const INTERVAL = free('<interval>[:<timeout>]');
 
-function pair(reader: Reader, expectation: Expectation): [string, string | undefined] {
+function readColonPair(reader: Reader, expectation: Expectation): [string, string | undefined] {
   const [first = '', second, ...more] = reader.any(expectation).split(':');
   if (more.length > 0) reader.fail('Expected value[:value]', reader.at - 1);
   return [first, second];
 }
 
 export function readMonitor(reader: Reader, { roles }: Pick<Vocabulary, 'roles'>): Monitor {
-  const [resource, given] = pair(reader, RESOURCE);
+  const [resource, given] = readColonPair(reader, RESOURCE);
   const role = given === undefined ? undefined : canonical(given, roles);
   if (given !== undefined && role === undefined) reader.fail(`Invalid role '${given}' for resource '${resource}'`);
-  const [interval, timeout] = pair(reader, INTERVAL);
+  const [interval, timeout] = readColonPair(reader, INTERVAL);
   return { resource, ...(role ? { role } : {}), interval, ...(timeout ? { timeout } : {}) };
 }
 
 /** The operation for a resource, without an id. @throws CibError `EEXIST` if the resource has it already */
 export function newMonitor(primitive: Element, { resource, ...attributes }: Monitor): Element {
   const op = new Element('op', { name: 'monitor', ...attributes });
-  const others = primitive.child('operations')?.elements('op') ?? [];
-  if (others.some((other) => sameOperation(other, op))) {
+  const existingOps = primitive.child('operations')?.elements('op') ?? [];
+  if (existingOps.some((other) => sameOperation(other, op))) {
     throw new CibError('EEXIST', `${resource} already has a monitor op with interval ${attributes.interval}`);
   }
   return op;

@@ -98,12 +98,12 @@ export function readPairs(reader: Reader, context: ParseContext, set: string, op
     if (next === undefined || until.includes(next.toLowerCase())) return pairs;
     const pair = readPair(reader, options.nonEmpty === true, until.length > 0);
     if (!pair) return pairs;
-    if (ROLE_SETS.includes(set)) respellRole(pair, context);
+    if (ROLE_SETS.includes(set)) normalizeRole(pair, context);
     pairs.push(pair);
   }
 }
 
-const NOTHING = free('');
+const NO_COMPLETION = free('');
 
 function nvpair(attributes: Readonly<Record<string, string | undefined>>): Element {
   const element = new Element('nvpair');
@@ -114,7 +114,7 @@ function nvpair(attributes: Readonly<Record<string, string | undefined>>): Eleme
 /** In other sets, `role` is a parameter or node attribute, whose value must stay as written. */
 const ROLE_SETS = ['meta_attributes', 'op', 'rsc_defaults', 'op_defaults'];
 
-function respellRole(pair: Element, { vocabulary }: ParseContext): void {
+function normalizeRole(pair: Element, { vocabulary }: ParseContext): void {
   const [name, value] = [pair.get('name'), pair.get('value')];
   if (value !== undefined && (name === 'role' || name === 'target-role'))
     pair.set('value', roleName(value, vocabulary));
@@ -126,26 +126,26 @@ function readPair(reader: Reader, nonEmpty: boolean, bare: boolean): Element | u
   if (next === '#') reader.fail('A comment needs a line of its own, before the statement');
   const [first] = next;
   if (first === '@') {
-    const match = reader.take(REFERENCE_PAIR, NOTHING);
+    const match = reader.take(REFERENCE_PAIR, NO_COMPLETION);
     return match && nvpair({ 'id-ref': match[1], name: match[2] });
   }
   if (first === '$') {
-    const match = reader.take(ID_PAIR, NOTHING);
+    const match = reader.take(ID_PAIR, NO_COMPLETION);
     return match && nvpair({ id: match[1], name: match[2] ?? match[1], value: match[3] });
   }
   const equals = next.indexOf('=');
   if (equals > 0) {
-    reader.any(NOTHING);
+    reader.any(NO_COMPLETION);
     const [name, value] = [next.slice(0, equals), next.slice(equals + 1)];
     if (nonEmpty && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
     return nvpair({ name, value });
   }
-  const match = bare ? reader.take(NAME_ONLY, NOTHING) : undefined;
+  const match = bare ? reader.take(NAME_ONLY, NO_COMPLETION) : undefined;
   return match && nvpair({ name: match[1] });
 }
 
 /**
- * `name=value`: completes names, and behind the `=` the values.
+ * Completes the name in `name=value`, or the value after the `=`.
  * @param given the pairs that the set already has
  */
 export const attributeOf = (set: string, given: readonly Element[] = []): Expectation => ({
@@ -170,12 +170,12 @@ export function readSetContent(
   options: PairOptions & { readonly omitEmpty?: boolean } = {},
 ): Element | undefined {
   const set = new Element(element);
-  const idspec = reader.next?.startsWith('$') ? reader.take(IDSPEC, NOTHING) : undefined;
+  const idspec = reader.next?.startsWith('$') ? reader.take(IDSPEC, NO_COMPLETION) : undefined;
   if (idspec) {
     set.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
     if (set.has('id-ref')) return set;
   }
-  const score = reader.next?.endsWith(':') ? reader.take(SCORE, NOTHING) : undefined;
+  const score = reader.next?.endsWith(':') ? reader.take(SCORE, NO_COMPLETION) : undefined;
   if (score) set.set('score', numericScore(score[1] as string)?.[1] ?? (score[1] as string));
   for (const rule of readRules(reader, context)) set.append(rule);
   for (const nvpair of readPairs(reader, context, element, options)) set.append(nvpair);

@@ -4,9 +4,9 @@ export interface Paint {
   id(text: string): string;
   name(text: string): string;
   value(text: string): string;
-  /** A resource that is referred to. */
+  /** A reference to a resource. */
   resource(text: string): string;
-  /** A list of attributes that is referred to. */
+  /** A reference to an attribute set. */
   reference(text: string): string;
   score(text: string): string;
   ticket(text: string): string;
@@ -28,17 +28,17 @@ export interface Paint {
   };
 }
 
-const same = (text: string): string => text;
+const identity = (text: string): string => text;
 
 export const PLAIN: Paint = {
-  keyword: same,
-  id: same,
-  name: same,
-  value: same,
-  resource: same,
-  reference: same,
-  score: same,
-  ticket: same,
-  help: { topic: same, header: same, keyword: same, block: same },
-  state: { ok: same, warn: same, error: same, info: same },
+  keyword: identity,
+  id: identity,
+  name: identity,
+  value: identity,
+  resource: identity,
+  reference: identity,
+  score: identity,
+  ticket: identity,
+  help: { topic: identity, header: identity, keyword: identity, block: identity },
+  state: { ok: identity, warn: identity, error: identity, info: identity },
 };

@@ -28,7 +28,7 @@ import type { PrintOptions } from './text.js';
 import { vocabularyOf } from './vocabulary.js';
 import { xmlLines } from './xml_text.js';
 
-/** Breaks a command into lines that read back as one. */
+/** A line continuation. */
 const BREAK = ' \\\n\t';
 const XML_BREAK = ' \\\n';
 
@@ -43,7 +43,7 @@ export class ConfigurationPrinter {
   private readonly context: ParseContext;
   private readonly nodes: readonly string[];
   /** Results of the round-trip check, by equivalence key. */
-  private readonly known = new Map<string, boolean>();
+  private readonly roundTripCache = new Map<string, boolean>();
 
   constructor(
     cib: Element,
@@ -66,9 +66,9 @@ export class ConfigurationPrinter {
     };
   }
 
-  /** Objects in the order in which they are shown: by kind, then by id or `among`. Competing option sets keep theirs. */
-  sorted(objects: readonly ConfiguredObject[] = this.objects, among?: CompareObjects): ConfiguredObject[] {
-    const sorted = inDisplayOrder(objects, among);
+  /** Sorts by kind, then by id or `compare`. Option sets whose order decides precedence keep their CIB order. */
+  sorted(objects: readonly ConfiguredObject[] = this.objects, compare?: CompareObjects): ConfiguredObject[] {
+    const sorted = inDisplayOrder(objects, compare);
     for (const sets of this.competingSets) {
       const chosen = new Set(sorted);
       const inOrder = sets.filter((set) => chosen.has(set));
@@ -93,21 +93,21 @@ export class ConfigurationPrinter {
 
   /** An object's statement, in XML if crm syntax cannot express all of it. */
   text(object: ConfiguredObject, paint: Paint = PLAIN): string {
-    if (secretFields(object.element, this.secret).length === 0) return this.written(object, object, paint);
+    if (secretFields(object.element, this.secret).length === 0) return this.render(object, object, paint);
     const element = maskedCopy(object.element, this.secret);
     // XML is indented by its depth.
     element.parent = object.element.parent;
-    return this.written({ ...object, element }, object, paint);
+    return this.render({ ...object, element }, object, paint);
   }
 
-  private written(object: ConfiguredObject, original: ConfiguredObject, paint: Paint): string {
+  private render(object: ConfiguredObject, original: ConfiguredObject, paint: Paint): string {
     const plain = this.expressibleParts(original);
     const lines = plain && (paint !== PLAIN || object !== original) ? this.parts(object, paint) : plain;
     if (!lines) return `${paint.keyword('xml')} ${this.inSection(object, xmlLines(object.element)).join(XML_BREAK)}`;
     return [...commentsOf(object.element).map(shownComment), lines.join(BREAK)].join('\n');
   }
 
-  /** Defaults are shown with their section if they would otherwise be read as those of the other one. */
+  /** Wraps a defaults set in its section if the parser would otherwise confuse rsc_defaults and op_defaults. */
   private inSection({ kind, element }: ConfiguredObject, lines: string[]): string[] {
     if ((kindOfDefaults(element, this.context) ?? kind) === kind) return lines;
     return [`<${kind.section}>`, ...lines, `</${kind.section}>`];
@@ -122,7 +122,7 @@ export class ConfigurationPrinter {
     return syntaxOf(kind).write(element, printOptions);
   }
 
-  /** The ids of parts of objects that other elements refer to. The text must have them. */
+  /** The ids of nested elements that are referenced elsewhere, and so must be printed. */
   private get referredIds(): ReadonlySet<string> {
     if (!this.references) {
       const found = new Set<string>();
@@ -133,7 +133,7 @@ export class ConfigurationPrinter {
   }
 
   /** The referenced ids within one object, excluding its members. */
-  private referredIn(element: Element): string[] {
+  private referencedIdsWithin(element: Element): string[] {
     if (this.referredIds.size === 0) return [];
     const parts = element.elements().flatMap((child) => (MEMBERS.has(child.name) ? [] : [...child.walk()]));
     return parts.flatMap((part) => ownId(part) ?? []).filter((id) => this.referredIds.has(id));
@@ -146,12 +146,10 @@ export class ConfigurationPrinter {
     if (!parts || (kind !== NODE && !isValidId(id))) return undefined;
     if (!commentsOf(element).every(isShowable)) return undefined;
     const text = parts.join(' ');
-    return !text.includes('\n') && !text.endsWith('\\') && this.readsBackLikeEquivalents(object, text)
-      ? parts
-      : undefined;
+    return !text.includes('\n') && !text.endsWith('\\') && this.roundTripsCached(object, text) ? parts : undefined;
   }
 
-  /** Another object has the id of one of its members. */
+  /** Whether a member of this object shares its id with another object. */
   private isAmbiguous({ element }: ConfiguredObject): boolean {
     return element.children.some(
       (child) =>
@@ -160,21 +158,21 @@ export class ConfigurationPrinter {
   }
 
   /** Runs the round-trip check only once for each equivalence key. */
-  private readsBackLikeEquivalents(object: ConfiguredObject, text: string): boolean {
+  private roundTripsCached(object: ConfiguredObject, text: string): boolean {
     const key =
-      this.isAmbiguous(object) || this.referredIn(object.element).length > 0
+      this.isAmbiguous(object) || this.referencedIdsWithin(object.element).length > 0
         ? undefined
         : equivalenceKey(object.element);
-    if (key === undefined) return this.readsBack(object, text);
-    let answer = this.known.get(key);
-    if (answer === undefined) this.known.set(key, (answer = this.readsBack(object, text)));
+    if (key === undefined) return this.roundTrips(object, text);
+    let answer = this.roundTripCache.get(key);
+    if (answer === undefined) this.roundTripCache.set(key, (answer = this.roundTrips(object, text)));
     return answer;
   }
 
-  private readsBack({ kind, element }: ConfiguredObject, text: string): boolean {
+  private roundTrips({ kind, element }: ConfiguredObject, text: string): boolean {
     try {
       const draft = readObject(splitWords(text), this.context);
-      if (this.referredIn(draft.element).length < this.referredIn(element).length) return false;
+      if (this.referencedIdsWithin(draft.element).length < this.referencedIdsWithin(element).length) return false;
       for (const child of element.children) if (child.kind === 'comment') draft.element.append(child.clone());
       if (kind.element === 'meta_attributes' || kind.element === 'cluster_property_set') {
         if (!draft.element.get('id')) draft.element.set('id', kind.defaultId as string);

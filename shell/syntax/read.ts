@@ -62,8 +62,8 @@ export function kindOfDefaults(
 ): ObjectKind | undefined {
   if (set.name !== 'meta_attributes') return undefined;
   const names = [...set.elements('nvpair')].map((nvpair) => nvpair.get('name') ?? '');
-  const ofOperations = isOperationDefaults(set.id ?? '') || names.some((name) => vocabulary.opAttributes.has(name));
-  return ofOperations ? OP_DEFAULTS : RSC_DEFAULTS;
+  const isOpDefaults = isOperationDefaults(set.id ?? '') || names.some((name) => vocabulary.opAttributes.has(name));
+  return isOpDefaults ? OP_DEFAULTS : RSC_DEFAULTS;
 }
 
 /**
@@ -77,8 +77,8 @@ export function readText(text: string, context: ParseContext, file?: string): Pl
   const monitored = new Set<Element>();
   const errors: CibError[] = [];
   const currentText = context.currentTexts?.();
-  const statements = statementsIn(text);
-  const nodes = (): string[] => [...new Set([...context.nodes(), ...nodesIn(statements, context)])].sort();
+  const statements = splitStatements(text);
+  const nodes = (): string[] => [...new Set([...context.nodes(), ...declaredNodes(statements, context)])].sort();
   const withNewNodes = { ...context, nodes };
   for (const statement of statements) {
     const { line } = statement.line.place(0);
@@ -114,7 +114,7 @@ interface Statement {
   readonly line: LogicalLine;
 }
 
-function statementsIn(text: string): Statement[] {
+function splitStatements(text: string): Statement[] {
   const statements: Statement[] = [];
   const comments: string[] = [];
   for (const line of logicalLines(text)) {
@@ -127,17 +127,17 @@ function statementsIn(text: string): Statement[] {
 /** Ignores indentation and line continuations. */
 function isSameText({ comments, line }: Statement, current: string | undefined): boolean {
   if (current === undefined) return false;
-  const shown =
+  const unindented =
     comments.length === 0
       ? current
       : current
           .split('\n')
           .map((each) => each.trim())
           .join('\n');
-  return shown.replace(/\\\n\s*/g, '').trim() === [...comments, line.text].join('\n');
+  return unindented.replace(/\\\n\s*/g, '').trim() === [...comments, line.text].join('\n');
 }
 
-function nodesIn(statements: readonly Statement[], context: ParseContext): string[] {
+function declaredNodes(statements: readonly Statement[], context: ParseContext): string[] {
   return statements.flatMap(({ line }) => {
     try {
       const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), context) : undefined;
@@ -151,8 +151,8 @@ function nodesIn(statements: readonly Statement[], context: ParseContext): strin
 }
 
 /**
- * A monitor belongs to a resource that the text has, or that is configured already.
- * @returns that resource; a copy if it is a configured one
+ * Adds a monitor to a primitive that is defined earlier in the text or is already configured.
+ * @returns the primitive, copied if it comes from the existing configuration
  */
 function addMonitor(
   primitives: ReadonlyMap<string | undefined, Element>,

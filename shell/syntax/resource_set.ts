@@ -10,10 +10,10 @@ import { canonical, roleName } from './vocabulary.js';
 export type Qualifier = 'action' | 'role';
 
 /** A marker that forces a set: without it, two resources would be parsed as a plain constraint. */
-const MARK = '_rsc_set_';
+const SET_MARKER = '_rsc_set_';
 const CLOSING: Record<string, string> = { '(': ')', '[': ']' };
 
-/** The sets of a constraint as words: `( a b )` not sequential, `[ a b ]` any one suffices. */
+/** Prints a constraint's sets: `( a b )` means sequential=false, and `[ a b ]` also means require-all=false. */
 export function writeResourceSets(
   constraint: Element,
   qualifier: Qualifier,
@@ -38,7 +38,7 @@ export function writeResourceSets(
     if (open === '[' && sequential) words.push(pair('sequential', 'true', printOptions.paint));
     if (open) words.push(CLOSING[open] as string);
   }
-  return plain && count <= maxPlainResources ? [MARK, ...words] : words;
+  return plain && count <= maxPlainResources ? [SET_MARKER, ...words] : words;
 }
 
 /** Parse words into resource_set elements. A change of role or action starts a new set. */
@@ -46,7 +46,7 @@ export function readResourceSets(words: readonly Word[], qualifier: Qualifier, c
   return new SetReader(separateBrackets(words), qualifier, context).read();
 }
 
-/** Brackets need no blanks around them; a shell may have quoted them together with the ids inside. */
+/** Splits brackets into separate tokens. They may adjoin an id, or be part of a shell-quoted argument. */
 export const separateBrackets = (words: readonly Word[]): Word[] =>
   words.flatMap(({ text, start }) =>
     [...text.matchAll(/[()[\]{}]|[^()[\]{}\s]+/g)].map(({ 0: part, index }) => ({
@@ -74,14 +74,14 @@ class SetReader {
 
   read(): Element[] {
     for (const [at, { text }] of this.words.entries()) {
-      if (text === MARK) continue;
+      if (text === SET_MARKER) continue;
       if (Object.hasOwn(CLOSING, text)) this.open(text, at);
       else if (text === ')' || text === ']') this.close(text, at);
       else if (text.includes('=')) this.attribute(text, at);
       else this.resource(text, at);
     }
     if (this.opened) this.fail('Unmatched opening bracket', this.words.length - 1);
-    this.save();
+    this.finishSet();
     this.refuseUnusedOption();
     return this.sets;
   }
@@ -96,7 +96,7 @@ class SetReader {
   }
 
   private open(bracket: string, at: number): void {
-    this.save();
+    this.finishSet();
     if (this.opened) this.fail('Cannot nest resource sets', at);
     this.sequential = false;
     if (bracket === '[') this.requireAll = false;
@@ -105,7 +105,7 @@ class SetReader {
 
   private close(bracket: string, at: number): void {
     if (this.current.children.length === 0) this.fail('Empty resource set', at);
-    this.save();
+    this.finishSet();
     if (!this.opened) this.fail('Unmatched closing bracket', at);
     if (CLOSING[this.opened] !== bracket) this.fail('Mismatched closing bracket', at);
     this.sequential = true;
@@ -128,7 +128,7 @@ class SetReader {
     if (more.length > 0) this.fail(`Invalid ${this.qualifier} for ${text}`, at);
     const qualification = given === undefined ? '' : this.qualify(given, text, at);
     if (qualification !== this.qualification) {
-      this.save();
+      this.finishSet();
       this.qualification = qualification;
     }
     this.current.append(new Element('resource_ref', { id }));
@@ -143,7 +143,7 @@ class SetReader {
     return known ?? this.fail(`Invalid ${this.qualifier} for ${text}`, at);
   }
 
-  private save(): void {
+  private finishSet(): void {
     const set = this.current;
     if (set.children.length === 0) return;
     if (!this.requireAll) set.set('require-all', 'false');

@@ -126,7 +126,7 @@ const NAMED_SCORES = new Map([
   ['mandatory', 'INFINITY'],
 ]);
 
-/** The attribute a score is kept in: `score`, or `score-attribute` if it names one. */
+/** The XML attribute for a score: `score`, or `score-attribute` if the score names a node attribute. */
 export function scoreAttribute(score: string): [name: string, value: string] {
   const named = NAMED_SCORES.get(score.toLowerCase());
   return named !== undefined ? ['score', named] : (numericScore(score) ?? ['score-attribute', score]);
@@ -195,7 +195,7 @@ function readDate(reader: Reader): Element {
   return setDate(expression, 'date_spec', readDateParts(reader, DATE_PARTS, 1));
 }
 
-function readDateParts(reader: Reader, names: readonly string[], least: number): [string, string][] {
+function readDateParts(reader: Reader, names: readonly string[], minCount: number): [string, string][] {
   const pattern = new RegExp(`(${names.join('|')})(?:=(.+))?`);
   const expectation: Expectation = {
     title: '<name>=<value>',
@@ -208,17 +208,19 @@ function readDateParts(reader: Reader, names: readonly string[], least: number):
     setOption(reader, parts, match[1] as string, match[2] ?? '');
   }
   const pairs = parts.attributes();
-  if (pairs.length < least) {
-    reader.fail(least === 1 ? 'Expected at least one name-value pair' : `Expected at least ${least} name-value pairs`);
+  if (pairs.length < minCount) {
+    reader.fail(
+      minCount === 1 ? 'Expected at least one name-value pair' : `Expected at least ${minCount} name-value pairs`,
+    );
   }
   return pairs;
 }
 
-/** Bounds belong to the expression, the rest to an element inside it. */
+/** Sets `start` and `end` on the expression, and all other pairs on a child element named `inner`. */
 function setDate(expression: Element, inner: string, pairs: readonly [string, string][]): Element {
   const onlyBounds = DATE_BOUNDS.every((bound) => pairs.some(([name]) => name === bound));
-  const others = pairs.filter(([name]) => !DATE_BOUNDS.includes(name));
-  const holder = onlyBounds && others.length === 0 ? undefined : expression.append(new Element(inner));
-  for (const [name, value] of pairs) (DATE_BOUNDS.includes(name) ? expression : holder)?.set(name, value);
+  const dateParts = pairs.filter(([name]) => !DATE_BOUNDS.includes(name));
+  const innerElement = onlyBounds && dateParts.length === 0 ? undefined : expression.append(new Element(inner));
+  for (const [name, value] of pairs) (DATE_BOUNDS.includes(name) ? expression : innerElement)?.set(name, value);
   return expression;
 }

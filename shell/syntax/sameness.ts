@@ -4,8 +4,8 @@ import type { Element, Node } from '../../cib/xml/element.js';
 export type Resolve = (element: Element) => Element | undefined;
 
 /**
- * Same name, attributes and children; the order of children means nothing except for the members
- * of a resource set and for resources among themselves.
+ * Whether two nodes have the same name, attributes and children. Child order matters only for the members
+ * of a resource set and for sibling primitives.
  */
 export function sameMeaning(a: Node, b: Node, resolve: Resolve): boolean {
   if (a === b) return true;

@@ -4,7 +4,7 @@ import type { Paint } from './paint.js';
 /** The context for printing an element in crm syntax. */
 export interface PrintOptions {
   readonly paint: Paint;
-  /** Another element refers to this id, so that the id must be shown. */
+  /** Whether another element references this id, in which case it must be printed. */
   isReferredTo(id: string): boolean;
   /** How many nodes are configured. */
   readonly nodeCount: number;
@@ -28,7 +28,7 @@ export function scoreOf(element: Element): string {
   return element.get('score')?.replace('INFINITY', 'inf') || element.get('score-attribute') || '';
 }
 
-/** `description="…"` as a part of its own, if there is one. */
+/** The `description="…"` line, or no lines if the element has no description. */
 export function description(element: Element, paint: Paint): string[] {
   const text = element.get('description');
   return text ? [pair('description', text, paint)] : [];

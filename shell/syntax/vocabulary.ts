@@ -1,6 +1,6 @@
 import { compareSchemas, isKnown, LATEST_SCHEMA } from '../../cib/schema/versions.js';
 
-/** Words whose meaning depends on the schema a CIB is written to. */
+/** Keywords that depend on the CIB's schema version. */
 export interface Vocabulary {
   /** Attributes of an `op` element; anything else given to an operation is an instance attribute. */
   readonly opAttributes: ReadonlySet<string>;
@@ -8,7 +8,7 @@ export interface Vocabulary {
   readonly actions: readonly string[];
   readonly kinds: readonly string[];
   readonly expressionTypes: readonly string[];
-  /** Roles consist of acl_permission elements, users of acl_target. */
+  /** The schema uses acl_permission and acl_target instead of the legacy ACL elements. */
   readonly newAcls: boolean;
   /** The schema has the roles Promoted and Unpromoted. */
   readonly promoted: boolean;

@@ -46,21 +46,21 @@ export function generate(configuration: string): Generated {
   }
   if (problems.some(({ level }) => level === 'error')) return { text: '', problems };
   const objects = pieces.flatMap((piece) => {
-    const lines = piece.map((words) => filled(words, values)).filter((words) => words.length > 0);
+    const lines = piece.map((words) => substituteParameters(words, values)).filter((words) => words.length > 0);
     return lines.length === 0 ? [] : [lines.map((words) => words.join(' ')).join(' \\\n\t')];
   });
   return { text: objects.join('\n'), problems };
 }
 
 /** Substitutes parameter values in a line. An `opt` line is dropped if none of its parameters is set. */
-function filled(words: readonly string[], values: ReadonlyMap<string, string | undefined>): string[] {
+function substituteParameters(words: readonly string[], values: ReadonlyMap<string, string | undefined>): string[] {
   const names = [...values.keys()];
   let changed = false;
   const replaced = words.map((word) => {
     let text = word;
     for (const [name, value] of values) {
       const at = text.indexOf(`%${name}`);
-      // Part of a longer name is another parameter.
+      // Skip a match that is only the prefix of a longer parameter name.
       if (at < 0 || /[A-Za-z0-9]/.test(text[at + name.length + 1] ?? '')) continue;
       if (value === undefined || names.some((other) => other.length > name.length && text.startsWith(other, at + 1)))
         continue;

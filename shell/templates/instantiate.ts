@@ -5,7 +5,7 @@ import { CibError } from '../../cib/result/error.js';
  * syntax that refers to them. Templates are made into a configuration file, which the user completes.
  */
 
-/** Gives the text of a template. @throws CibError if there is none of that name */
+/** Returns a template's text. @throws CibError if the template does not exist */
 export type LoadTemplate = (name: string) => string;
 
 const HOW_TO = `# How to fill this in:
@@ -21,7 +21,7 @@ interface Parts {
 }
 
 /**
- * The text of a configuration made of templates, and of those that they depend on.
+ * Builds a configuration file from templates and their dependencies.
  * @param parameters values to fill in by name
  * @param onInclude is called with the name of each template that is used
  */
@@ -76,13 +76,13 @@ function addTemplate(
   onInclude(template);
   let body = lines.slice(at + 1);
   for (const line of head) {
-    const [word, needed] = line.split(/\s+/);
-    if (word !== '%depends_on' || needed === undefined) continue;
-    const prefix = addTemplate(needed, parts, load, onInclude, [...ancestors, template]);
-    body = body.map((text) => text.replaceAll(`%${needed}`, `%${prefix}`));
+    const [word, dependency] = line.split(/\s+/);
+    if (word !== '%depends_on' || dependency === undefined) continue;
+    const prefix = addTemplate(dependency, parts, load, onInclude, [...ancestors, template]);
+    body = body.map((text) => text.replaceAll(`%${dependency}`, `%${prefix}`));
   }
-  const own = head.find((line) => line.startsWith('%name '))?.split(/\s+/)[1] as string;
-  const prefix = unique(own, parts.prefixes);
+  const declaredName = head.find((line) => line.startsWith('%name '))?.split(/\s+/)[1] as string;
+  const prefix = unique(declaredName, parts.prefixes);
   parts.prefixes.push(prefix);
   const first = head.includes('%required') ? head.indexOf('%required') : head.indexOf('%optional');
   parts.head.push(...head.slice(0, first), `%pfx ${prefix}`, ...head.slice(first));

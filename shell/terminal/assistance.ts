@@ -25,13 +25,13 @@ export function assist(session: Session, before: string, history: readonly strin
     },
     explain(line, isPasted) {
       const whole = before + line;
-      const asks = /(^|\s)$/.test(whole) || (!isPasted && /(^|\s)[\w-]+=$/.test(whole));
-      return asks && !scanWords(whole).at(-1)?.open ? explanation(session, whole) : undefined;
+      const requestsHelp = /(^|\s)$/.test(whole) || (!isPasted && /(^|\s)[\w-]+=$/.test(whole));
+      return requestsHelp && !scanWords(whole).at(-1)?.open ? explanation(session, whole) : undefined;
     },
   };
 }
 
-/** Completion as the line would be run: after `watch` or `crm`, and for a command of another level. */
+/** Completes a line with the same routing as execution: `watch` and `crm` prefixes, and commands of other levels. */
 async function completionOf(session: Session, typed: string): Promise<Completion> {
   const line = typed.replace(/^\s*watch\s+/, '');
   const top = session.stack[0];

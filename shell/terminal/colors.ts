@@ -25,32 +25,32 @@ const CODES: Readonly<Record<string, string>> = {
 /** Looks up a `color.*` option: `keyword`, `attr_name` and so on. */
 export type Palette = (what: string) => string;
 
-function brush(words: string): (text: string) => string {
+function colorizer(words: string): (text: string) => string {
   const codes = words.split(' ').flatMap((word) => CODES[word] ?? []);
   if (codes.length === 0) return (text) => text;
   return (text) => (text === '' ? text : `\u001b[${codes.join(';')}m${text}\u001b[0m`);
 }
 
 const colored = (palette: Palette): Paint => ({
-  keyword: brush(palette('keyword')),
-  id: brush(palette('identifier')),
-  name: brush(palette('attr_name')),
-  value: brush(palette('attr_value')),
-  resource: brush(palette('resource_reference')),
-  score: brush(palette('score')),
-  ticket: brush(palette('ticket')),
-  reference: brush(palette('id_reference')),
+  keyword: colorizer(palette('keyword')),
+  id: colorizer(palette('identifier')),
+  name: colorizer(palette('attr_name')),
+  value: colorizer(palette('attr_value')),
+  resource: colorizer(palette('resource_reference')),
+  score: colorizer(palette('score')),
+  ticket: colorizer(palette('ticket')),
+  reference: colorizer(palette('id_reference')),
   help: {
-    topic: brush(palette('help_topic')),
-    header: brush(palette('help_header')),
-    keyword: brush(palette('help_keyword')),
-    block: brush(palette('help_block')),
+    topic: colorizer(palette('help_topic')),
+    header: colorizer(palette('help_header')),
+    keyword: colorizer(palette('help_keyword')),
+    block: colorizer(palette('help_block')),
   },
   state: {
-    ok: brush(palette('ok')),
-    warn: brush(palette('warn')),
-    error: brush(palette('error')),
-    info: brush(palette('info')),
+    ok: colorizer(palette('ok')),
+    warn: colorizer(palette('warn')),
+    error: colorizer(palette('error')),
+    info: colorizer(palette('info')),
   },
 });
 

@@ -6,7 +6,7 @@ import type { Console } from '../session.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
 
-/** This process's streams. Questions and editors need a terminal at both ends. */
+/** A console on the standard streams. Prompts and editors require both stdin and stdout to be terminals. */
 export function processConsole(env: Environment, display: Display | undefined): Console {
   const [input, output] = [isTerminal(0), isTerminal(1)];
   const errors = isTerminal(2);
@@ -75,13 +75,13 @@ async function run(program: string, args: readonly string[], text?: string): Pro
   });
 }
 
-/** Ignore SIGINT while a child has the terminal, which signals both processes. */
-async function ignoringSigint(other: () => number): Promise<number> {
+/** Ignore SIGINT while a child runs in the foreground, because Ctrl-C signals both processes. */
+async function ignoringSigint(runChild: () => number): Promise<number> {
   const listeners = process.listeners('SIGINT');
   const ignore = () => {};
   process.removeAllListeners('SIGINT').on('SIGINT', ignore);
   try {
-    return other();
+    return runChild();
   } finally {
     // Pending signals are delivered in the next iterations of the event loop.
     for (let turn = 0; turn < 2; turn++) await new Promise<void>((resolve) => setImmediate(resolve));

@@ -39,19 +39,19 @@ export async function editText(
 }
 
 /** Editors that take `+LINE`; others are just given the file. */
-const TAKES_LINE = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
+const SUPPORTS_LINE_ARGUMENT = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
 
 export async function openEditor(session: Session, file: string, line?: number): Promise<boolean> {
   const editor = (await session.preferences()).get('core.editor') || 'vi';
   const [program = 'vi', ...args] = editor.split(/\s+/);
-  const at = line !== undefined && TAKES_LINE.test(program) ? [`+${line}`] : [];
+  const at = line !== undefined && SUPPORTS_LINE_ARGUMENT.test(program) ? [`+${line}`] : [];
   const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;
   if (status === 0) return true;
-  const how = status === 127 ? 'cannot be run' : `exited with status ${status}`;
-  session.say('error', `the editor '${editor}' ${how}: nothing was changed`);
+  const failure = status === 127 ? 'cannot be run' : `exited with status ${status}`;
+  session.say('error', `the editor '${editor}' ${failure}: nothing was changed`);
   return false;
 }
 
-/** `--force` would answer yes for ever. */
+/** Always false with `--force`, whose automatic yes would reopen the editor endlessly. */
 export const wantsToEditAgain = async (session: Session): Promise<boolean> =>
   !session.options.force && (await session.ask('Edit or discard changes (yes to edit, no to discard)?'));

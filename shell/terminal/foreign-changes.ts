@@ -21,7 +21,7 @@ export class ForeignChanges {
   private readonly changes = new Map<string, Change>();
   private readonly announced = new Map<string, Change>();
   /** The configuration that the edits began with, indexed once. */
-  private read: Configuration | undefined;
+  private baseConfiguration: Configuration | undefined;
 
   note({ changes, target: version }: Patchset, author: string): void {
     if (!version) return;
@@ -36,7 +36,7 @@ export class ForeignChanges {
     for (const change of changes) {
       if (change.operation === 'move' || !change.path.startsWith('/cib/configuration')) continue;
       const steps = parsePath(change.path);
-      // A change inside a member is not one of its group.
+      // A change inside a member does not count as a change to its group.
       const innermost = steps.findLastIndex(({ name }) => RESOURCES_AND_TEMPLATES.has(name));
       for (const { id } of steps.slice(Math.max(0, innermost))) set(id, 'changed');
       const { id, name = '' } = steps.at(-1) ?? {};
@@ -51,25 +51,25 @@ export class ForeignChanges {
     const base = workspace?.base;
     for (const [id, { version }] of this.changes) if (!base || !isLater(version, base)) this.changes.delete(id);
     if (!workspace || this.changes.size === 0) return [];
-    if (this.read?.cib !== workspace.base) this.read = new Configuration(workspace.base);
+    if (this.baseConfiguration?.cib !== workspace.base) this.baseConfiguration = new Configuration(workspace.base);
     const groups = new Map<string, string[]>();
     for (const id of [...workspace.changed, ...workspace.removed]) {
-      const before = this.read.find(id);
-      const change = this.changes.get(id) ?? this.deletionAround(before?.element);
+      const before = this.baseConfiguration.find(id);
+      const change = this.changes.get(id) ?? this.ancestorDeletion(before?.element);
       if (!change || this.announced.get(id) === change) continue;
       this.announced.set(id, change);
-      const what = `${change.author} ${verbOf(change, before !== undefined)}`;
-      groups.set(what, [...(groups.get(what) ?? []), before?.element.get('uname') ?? id]);
+      const summary = `${change.author} ${verbOf(change, before !== undefined)}`;
+      groups.set(summary, [...(groups.get(summary) ?? []), before?.element.get('uname') ?? id]);
     }
-    return [...groups].map(([what, ids]) => {
+    return [...groups].map(([summary, ids]) => {
       const more = ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '';
-      return `${what} ${ids.slice(0, MAX_NAMED).join(', ')}${more}, which you have staged`;
+      return `${summary} ${ids.slice(0, MAX_NAMED).join(', ')}${more}, which you have staged`;
     });
   }
 
-  private deletionAround(element: Element | undefined): Change | undefined {
-    for (let above = element?.parent; above; above = above.parent) {
-      const change = this.changes.get(above.id ?? '');
+  private ancestorDeletion(element: Element | undefined): Change | undefined {
+    for (let ancestor = element?.parent; ancestor; ancestor = ancestor.parent) {
+      const change = this.changes.get(ancestor.id ?? '');
       if (change?.kind === 'deleted') return change;
     }
     return undefined;

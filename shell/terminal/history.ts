@@ -18,7 +18,7 @@ function pathFor(env: Environment): string | undefined {
   return base === undefined ? undefined : `${base}/crmsh/history`;
 }
 
-/** A line with a secret is not saved: masked, it would set the placeholder when it is recalled. */
+/** Lines with secrets are not saved, even masked: rerunning a masked line would store the mask as the value. */
 const hasSecret = (line: string, secret: RegExp | undefined): boolean =>
   maskedLine(line, secret) !== line || SETS_SECRET.test(line);
 

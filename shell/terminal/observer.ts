@@ -1,6 +1,6 @@
 /**
- * Keeps the facts of the prompt current, and announces events. It listens to the CIB daemon and the fencer on
- * connections of its own, and reads no more of the CIB than its root and its cluster options, except in `configure`.
+ * Keeps the prompt's cluster state current, and announces events. It has its own connections to the CIB daemon and
+ * the fencer. Outside `configure`, it queries the CIB's root and cluster options instead of the whole CIB.
  */
 import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/trial.js';
 import { isTrue } from '../../cib/options/boolean.js';
@@ -21,7 +21,7 @@ import { ForeignChanges } from './foreign-changes.js';
 import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
 
 export interface Listener {
-  /** The facts may differ, or a second of a countdown has passed. */
+  /** Called when the cluster state may have changed, and once a second during a countdown. */
   changed(): void;
   announce(...lines: string[]): void;
 }
@@ -34,7 +34,7 @@ const PROMPT_WAIT_MS = 150;
 
 export class Observer {
   facts: ClusterFacts = {};
-  /** While a command runs, a change to the staged objects may be their own commit. */
+  /** Changes are announced only at the prompt: during a command, they may come from this session's own commit. */
   private isAtPrompt = false;
   private client: LiveClient | undefined;
   private wasConnected = false;
@@ -53,15 +53,15 @@ export class Observer {
     private readonly listener: Listener,
   ) {}
 
-  /** Before a prompt: the last command may have changed the facts, or staged an object that others have changed. */
+  /** Refreshes the state. The last command may have changed it, or staged an object that another client has changed. */
   async beforePrompt(): Promise<void> {
     if (this.session.env['CIB_file']) return;
     const isStuck = this.isQueued;
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise((resolve) => {
+    const timeout = new Promise((resolve) => {
       timer = setTimeout(resolve, isStuck ? 0 : PROMPT_WAIT_MS);
     });
-    await Promise.race([this.update(), late]);
+    await Promise.race([this.update(), timeout]);
     clearTimeout(timer);
     this.isAtPrompt = true;
     this.announceForeign();
@@ -84,7 +84,7 @@ export class Observer {
     this.isQueued = true;
     this.updating = this.updating.then(async () => {
       this.isQueued = false;
-      if (!this.isClosed) this.take(await this.read());
+      if (!this.isClosed) this.applyFacts(await this.read());
       // The connections may have been opened meanwhile.
       if (this.isClosed) this.close();
     });
@@ -113,7 +113,7 @@ export class Observer {
     };
   }
 
-  private take(facts: ClusterFacts): void {
+  private applyFacts(facts: ClusterFacts): void {
     const before = this.facts;
     this.facts = facts;
     this.lastTrial = facts.trial ?? this.lastTrial;
@@ -141,7 +141,8 @@ export class Observer {
       void this.update();
     });
     // Quorum is an attribute of the root, so the subscription cannot be filtered.
-    this.isSubscribed = (await ifAvailable(client.subscribe((change) => this.notified(change)))) !== undefined;
+    this.isSubscribed =
+      (await ifAvailable(client.subscribe((change) => this.handleNotification(change)))) !== undefined;
     return client;
   }
 
@@ -159,7 +160,7 @@ export class Observer {
     });
   }
 
-  private notified(change: Notification): void {
+  private handleNotification(change: Notification): void {
     const { patch, user, client, isTakeover } = change;
     if (!isTakeover && !patch.elements('change').some(concernsPrompt)) return;
     const isRollback = client === ROLLBACK && user === 'root';
@@ -168,13 +169,13 @@ export class Observer {
       const author = isRollback ? 'the rollback' : isTakeover ? 'another partition' : `${user} (${client})`;
       this.foreign.note(readPatchset(patch), author);
       if (this.isAtPrompt) this.announceForeign();
-      if (this.isAtPrompt) void this.followEdits();
+      if (this.isAtPrompt) void this.rebaseEdits();
     }
     void this.update();
   }
 
-  /** A conflict is announced as it arises, and completion knows the objects that others have created. */
-  private async followEdits(): Promise<void> {
+  /** Rebases the staged edits, so that conflicts are announced immediately and completion sees new objects. */
+  private async rebaseEdits(): Promise<void> {
     const { session } = this;
     if (!session.isConfiguring || session.cibName !== 'live') return;
     const messages = await session.follow();
@@ -188,7 +189,7 @@ export class Observer {
   }
 }
 
-/** Most changes are operation results. Every change modifies the root, which has the version. */
+/** Filters out operation results, and the `num_updates` increment that accompanies them on the root element. */
 function concernsPrompt(change: Element): boolean {
   const path = change.get('path') ?? '';
   if (path.startsWith('/cib/configuration') || path.includes(FAILED_ROLLBACK)) return true;
@@ -197,7 +198,7 @@ function concernsPrompt(change: Element): boolean {
   return attributes?.some((each) => ['have-quorum', 'epoch'].includes(each.get('name') ?? '')) ?? true;
 }
 
-/** A daemon that is gone, or that refuses this user, leaves the fact unknown. */
+/** Returns undefined if the daemon is unreachable or denies this user access. */
 async function ifAvailable<T>(request: Promise<T>): Promise<T | undefined> {
   try {
     return await request;

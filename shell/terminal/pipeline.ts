@@ -21,8 +21,8 @@ const BARS = /\\.|'[^']*'?|"(?:\\.|[^"\\])*"?|\|/gs;
 const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
 
 /**
- * A bar is a pipe if it is unquoted, follows a command that prints, and has a space beside it or follows the name of
- * the command. So the bars of patterns (`a|b`), of statements and of XPath expressions are text.
+ * A `|` is a pipe if it is unquoted, follows a command with output, and either adjoins a space or directly follows the
+ * command name. It is therefore literal in patterns (`a|b`), configuration statements and XPath expressions.
  */
 export async function pipelineOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Pipeline> {
   for (const { 0: token, index } of line.matchAll(BARS)) {
@@ -39,7 +39,7 @@ export async function pipelineOf(stack: readonly Level[], line: string, isResour
 }
 
 /**
- * Run a command whose output is for a program: as in a pipe, it has no colours, no pager and no table headings.
+ * Run a command and capture its output for a pipe, without colours, pager or table headings.
  * @throws CibError if there is no program, or the user may not run one
  */
 export async function outputFor(

@@ -26,12 +26,12 @@ export interface PromptState extends ClusterFacts {
   readonly now: number;
 }
 
-/** With less room for typing, the marks get a row of their own. */
+/** If fewer columns remain for typing, the status indicators move to a separate row. */
 const MIN_TYPING_COLUMNS = 24;
 
 export function promptText(state: PromptState, columns: number, { state: { info, warn, error } }: Paint): string {
   const { place, stagedEdits, trial, now } = state;
-  const marks = [
+  const indicators = [
     state.isShadow && info('shadow'),
     stagedEdits > 0 && info(`${stagedEdits} staged`),
     state.hasConflict && error('conflict'),
@@ -41,8 +41,8 @@ export function promptText(state: PromptState, columns: number, { state: { info,
     state.lacksQuorum && error('no quorum'),
     state.isInMaintenance && warn('maintenance mode'),
   ].filter(Boolean);
-  if (marks.length === 0) return place;
-  const head = `[${marks.join(', ')}]`;
+  if (indicators.length === 0) return place;
+  const head = `[${indicators.join(', ')}]`;
   const { row, column } = placeAfter(`${head} ${place}`, columns);
   return `${head}${row > 0 || columns - column < MIN_TYPING_COLUMNS ? '\n' : ' '}${place}`;
 }

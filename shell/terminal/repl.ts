@@ -26,7 +26,7 @@ const CONTINUATION_PROMPT = '> ';
 /** Signals that end the shell. */
 const EXIT_SIGNALS = ['SIGHUP', 'SIGTERM'] as const;
 /** The conventional exit status after SIGHUP. */
-const HUNG_UP = 129;
+const SIGHUP_EXIT_STATUS = 129;
 
 /**
  * Run the interactive shell. Ctrl-C discards the typed line or cancels the running command, but keeps staged edits.
@@ -49,8 +49,8 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
     return answerText(await editor.read(question));
   };
   let last: LineResult = { ok: true, status: 0 };
-  const lost = () => editor.hangUp();
-  for (const signal of EXIT_SIGNALS) process.on(signal, lost);
+  const onExitSignal = () => editor.hangUp();
+  for (const signal of EXIT_SIGNALS) process.on(signal, onExitSignal);
   try {
     for (let before = ''; !last.quits; ) {
       if (before === '') await observer.beforePrompt();
@@ -64,7 +64,7 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
       else {
         const whole = before + answer.line;
         before = '';
-        remember(lines, whole);
+        addToHistory(lines, whole);
         history.add(whole);
         last = await runCancellable(session, editor, output, whole);
         if (!last.ok) stopPaste(session, editor);
@@ -79,11 +79,11 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
   } finally {
     observer.close();
     editor.close();
-    for (const signal of EXIT_SIGNALS) process.off(signal, lost);
+    for (const signal of EXIT_SIGNALS) process.off(signal, onExitSignal);
   }
 }
 
-/** By revision, because the prompt is drawn for every key. */
+/** Cached by workspace revision, because the prompt is redrawn on every key press. */
 const stagedCounts = new WeakMap<object, number>();
 
 /** The objects that a commit would create, change or delete. A change of the schema alone counts as one. */
@@ -95,13 +95,14 @@ function stagedObjects({ base, cib, revision, isUnedited }: Workspace): number {
 
 function promptOf(session: Session, observer: Observer, editor: Editor): () => string {
   const { prompt: place, cibName, openWorkspace, console, now } = session;
-  const own = () => ({
+  const sessionState = () => ({
     place,
     isShadow: cibName !== 'live',
     stagedEdits: openWorkspace?.isChanged ? stagedObjects(openWorkspace) : 0,
     hasConflict: session.conflict !== undefined && openWorkspace?.isChanged === true,
   });
-  return () => promptText({ ...own(), ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
+  return () =>
+    promptText({ ...sessionState(), ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
 }
 
 /** Run a line with the interactive extensions: commands of other levels, and pipes. */
@@ -131,7 +132,7 @@ async function isResource(session: Session, id: string): Promise<boolean> {
   }
 }
 
-/** The rest of a pasted block depends on the line that failed, its `commit` above all. */
+/** Discards the rest of a paste after a failure. Later lines, especially `commit`, may depend on the failed line. */
 function stopPaste(session: Session, editor: Editor): void {
   const count = editor.dropPasted();
   if (count > 0) session.say('warning', `${count} pasted ${count === 1 ? 'line was' : 'lines were'} not run`);
@@ -141,11 +142,11 @@ function stopPaste(session: Session, editor: Editor): void {
 async function saveAndHangUp(session: Session): Promise<number> {
   const { saveEdits } = await import('../drafts/offer.js');
   await saveEdits(session);
-  return HUNG_UP;
+  return SIGHUP_EXIT_STATUS;
 }
 
-/** The newest line first, and each once. */
-function remember(lines: string[], line: string): void {
+/** Keeps the history newest first, without duplicates. */
+function addToHistory(lines: string[], line: string): void {
   if (line.trim() === '') return;
   const known = lines.indexOf(line);
   if (known >= 0) lines.splice(known, 1);

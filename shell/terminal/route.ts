@@ -14,7 +14,7 @@ export interface Route {
   readonly level: Level;
   /** The line to run, which differs from the typed line only in its leading level names. */
   readonly line: string;
-  /** The levels that it enters, if it names nothing else. */
+  /** The levels to enter, if the line consists only of level names. */
   readonly enters?: readonly string[];
   /** The whole name of a command that was given without its level. */
   readonly inferred?: string;
@@ -23,7 +23,7 @@ export interface Route {
 export type IsResource = (id: string) => Promise<boolean>;
 
 /** Commands that leave levels. They are not routed, because they must see the whole level stack. */
-const LEAVING = ['cd', 'up', 'back', 'quit'];
+const NAVIGATION_COMMANDS = ['cd', 'up', 'back', 'quit'];
 
 /**
  * Lookup order: the current level, its parents, the top level, then any other level if the name is unique.
@@ -36,39 +36,41 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   if (!first || first.text.startsWith('#')) return here;
   const isAbsolute = first.text === 'crm' && second !== undefined;
   // A whole name beats an abbreviation: `ra` is the level, though `resource` has `restart`.
-  const isOfTop = isAbsolute || root.entries.some(({ name }) => name === first.text);
-  if (!isOfTop && entryOf(here.level, first.text)) return here;
-  const around = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
-  if (around > 0 || around === stack.length - 1) return at(around + 1, line);
-  const places = isAbsolute ? [] : await findInOtherLevels(root, first.text);
-  const ofResource = places.filter(({ path }) => path[0] === 'resource');
-  const isDecided = places.length > 1 && ofResource.length === 1 && second && (await isResource?.(second.text));
-  const [place, ...others] = isDecided ? ofResource : places;
-  if (!isAbsolute && (!place || others.length > 0)) return here;
-  const omitted = place?.path.slice(0, -1) ?? [];
+  const isTopLevel = isAbsolute || root.entries.some(({ name }) => name === first.text);
+  if (!isTopLevel && entryOf(here.level, first.text)) return here;
+  const enclosingIndex = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
+  if (enclosingIndex > 0 || enclosingIndex === stack.length - 1) return at(enclosingIndex + 1, line);
+  const matches = isAbsolute ? [] : await findInOtherLevels(root, first.text);
+  const resourceMatches = matches.filter(({ path }) => path[0] === 'resource');
+  const targetsResource =
+    matches.length > 1 && resourceMatches.length === 1 && second && (await isResource?.(second.text));
+  const [match, ...otherMatches] = targetsResource ? resourceMatches : matches;
+  if (!isAbsolute && (!match || otherMatches.length > 0)) return here;
+  const omitted = match?.path.slice(0, -1) ?? [];
   const absolute = isAbsolute ? line.slice(second.start) : [...omitted, line].join(' ');
   const target = await targetOf(root, absolute);
   const { levels, command, words } = target;
-  if (command && (command.everywhere || LEAVING.includes(command.name))) {
+  if (command && (command.everywhere || NAVIGATION_COMMANDS.includes(command.name))) {
     return levels.length === 0 ? at(stack.length, absolute) : here;
   }
   if (command && omitted.length > 0 && !isReadOnly(target)) {
-    // A stray word must not act on the cluster, nor a statement be committed because `configure` was forgotten.
+    // Do not infer the level for a lone word, which may be a typo that would change the cluster, or for a `configure`
+    // statement, which would be committed immediately.
     const isStatement = omitted[0] === 'configure' && isEditAttempt(command, argumentsIn(target));
     if (isStatement || words.length === 1) return here;
   }
-  const about = {
+  const routeDetails = {
     ...(words.length === 0 && { enters: levels.map(({ name }) => name) }),
     ...(command && omitted.length > 0 && { inferred: [...omitted, command.name].join(' ') }),
   };
-  // Entering a level for a second time would also leave it, and leaving `configure` commits.
+  // Reuse a level that is already on the stack: re-entering `configure` would commit on leaving it again.
   const shared = stack.findLastIndex((level) => levels.includes(level));
   const skipped = scanWords(absolute)[levels.indexOf(stack[shared] as Level)]?.end;
-  if (skipped !== undefined) return { ...at(shared + 1, absolute.slice(skipped)), ...about };
+  if (skipped !== undefined) return { ...at(shared + 1, absolute.slice(skipped)), ...routeDetails };
   const parent = stack.findLastIndex(({ entries }) =>
     entries.some((entry) => isLevel(entry) && entry.name === levels[0]?.name),
   );
-  return { ...at(Math.max(0, parent) + 1, absolute), ...about };
+  return { ...at(Math.max(0, parent) + 1, absolute), ...routeDetails };
 }
 
 /** Run a line by its route. Afterwards the session is where it was, unless the line names a level. */
@@ -86,7 +88,7 @@ export async function runRouted(session: Session, { depth, line, enters }: Route
   return result;
 }
 
-/** `resource stop` acts at once, as at the top level, instead of joining the staged edits. */
+/** Runs in a separate session, so that a command such as `resource stop` applies immediately and is not staged. */
 async function runInFork(session: Session, line: string): Promise<LineResult> {
   const other = session.fork();
   try {

@@ -18,9 +18,9 @@ import { runRouted } from './route.js';
 
 /** The minimum interval between runs, which coalesces bursts of changes. */
 const MIN_PAUSE_MS = 250;
-/** Without events: on a file, for a user whom ACLs restrict, or while a countdown is shown. */
+/** The polling interval for a CIB file, for an ACL-restricted user, and during a rollback countdown. */
 const POLL_MS = 2000;
-/** With events: the refresh interval for time-dependent output. */
+/** The refresh interval when subscribed to changes, which keeps time-dependent output current. */
 const IDLE_MS = 30_000;
 
 /** @throws CibError unless the line is a read-only command */
@@ -57,16 +57,16 @@ export async function watch(session: Session, line: string): Promise<void> {
 /** Everything that one run prints. */
 async function outputOf(session: Session, { route, program }: Pipeline): Promise<string> {
   let text = '';
-  const take = (more: string): string => (text += more);
+  const append = (more: string): string => (text += more);
   const { paint, color, rows = 0 } = session.console;
-  const console: Console = { out: take, err: take, paint, color, rows };
+  const console: Console = { out: append, err: append, paint, color, rows };
   const run = () => runRouted(session, route);
   if (!session.openWorkspace?.isChanged) session.dropWorkspace();
   if (program === undefined) await redirected(console, run);
   else {
     const { text: input } = await redirected(console, () => outputFor(session, program, run));
     const { stdout, stderr } = spawnSync('/bin/sh', ['-c', program], { input, maxBuffer: MAX_INPUT_BYTES });
-    take(`${stdout}${stderr}`);
+    append(`${stdout}${stderr}`);
   }
   return text;
 }

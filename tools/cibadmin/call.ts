@@ -61,7 +61,7 @@ export class CibCall {
     }
   }
 
-  /** Without --timeout there is none, because a change may have to wait for a long Corosync token. */
+  /** There is no timeout by default, because a change may have to wait out a long Corosync token timeout. */
   private timeoutMs(): number {
     if (!this.args.has('timeout')) return 0;
     const seconds = Number(this.args.value('timeout'));
@@ -71,15 +71,15 @@ export class CibCall {
   }
 
   private request({ input, user }: CallInput): Request {
-    const place = this.args.last('scope', 'xpath');
-    if (place?.name === 'scope' && !SCOPES.includes(place.value as string)) {
-      this.warn(`Invalid value '${place.value}' for '--scope'. Operation will apply to the entire CIB`);
+    const selector = this.args.last('scope', 'xpath');
+    if (selector?.name === 'scope' && !SCOPES.includes(selector.value as string)) {
+      this.warn(`Invalid value '${selector.value}' for '--scope'. Operation will apply to the entire CIB`);
     }
     const { operation, options }: CibCommand = COMMANDS[this.name];
     const { program, argv } = this.context;
     return {
       operation: operation as Request['operation'],
-      [place?.name === 'xpath' ? 'xpath' : 'section']: place?.value,
+      [selector?.name === 'xpath' ? 'xpath' : 'section']: selector?.value,
       input: this.name === 'replace' ? withStatus(input) : input,
       options: { ...options?.(this.args) },
       ...(user !== undefined && { origin: { user, client: program, command: [program, ...argv].join(' ') } }),

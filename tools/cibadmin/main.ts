@@ -25,17 +25,17 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
   const { unsafe, needsInput, takesXpath, operation }: CibCommand = COMMANDS[name];
   if (unsafe && !args.has('force')) return { exit: 'UNSAFE', errors: [`${context.program}: ${UNSAFE}`] };
   const user = args.value('user');
-  const shown = name === 'query' ? rendering : undefined;
-  if (shown && user === undefined) throw new UsageError('-U/--user is required with -S/--show-access');
+  const accessRendering = name === 'query' ? rendering : undefined;
+  if (accessRendering && user === undefined) throw new UsageError('-U/--user is required with -S/--show-access');
 
-  const wanted = needsInput && !(takesXpath && args.last('scope', 'xpath')?.name === 'xpath');
-  const input = wanted ? await readInput(args, context, takesXpath ?? false) : undefined;
-  if (!operation) return { value: await compute(name, args, input) };
+  const requiresInput = needsInput && !(takesXpath && args.last('scope', 'xpath')?.name === 'xpath');
+  const input = requiresInput ? await readInput(args, context, takesXpath ?? false) : undefined;
+  if (!operation) return { value: await runOffline(name, args, input) };
 
   const call = new CibCall(args, context, name);
-  if (!shown || !access) return call.run({ input, user });
+  if (!accessRendering || !access) return call.run({ input, user });
   call.warn(...access.accessWarning(user as string));
-  return call.run({ input }, (root) => access.showAccess(root, user as string, shown));
+  return call.run({ input }, (root) => access.showAccess(root, user as string, accessRendering));
 }
 
 /** Loads the XML parser lazily, because a query only passes text through. */
@@ -45,7 +45,7 @@ async function readInput(args: Args<Name>, context: Context, orXpath: boolean): 
 }
 
 /** Run a command that does not connect to the CIB. */
-async function compute(name: CommandName, args: Args<Name>, input: Element | undefined): Promise<CibadminOutput> {
+async function runOffline(name: CommandName, args: Args<Name>, input: Element | undefined): Promise<CibadminOutput> {
   if (name === 'empty') return { xml: serializePretty(emptyCib(args.value('empty'), 1)) };
   const { diskDigest, contentDigest } = await import('../../cib/digest/digest.js');
   return { digest: (name === 'md5-sum' ? diskDigest : contentDigest)(input as Element) };

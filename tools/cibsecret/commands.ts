@@ -73,7 +73,10 @@ async function set(job: Job, resource: string, parameter: string, value?: string
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
 }
 
-/** The executor looks up a secret by the primitive's own id, so one that only shares the placeholder cannot start. */
+/**
+ * The executor looks up secrets by primitive id. Any other primitive that shares this parameter needs its own secret,
+ * or it cannot start.
+ */
 async function checkSharing({ client, store, context }: Job, resource: string, parameter: string): Promise<void> {
   if (!client) return;
   const commands = (await affectedParameters(client, resource, parameter, context.now().getTime()))
@@ -101,7 +104,7 @@ async function unstash(job: Job, resource: string, parameter: string): Promise<u
     job.note(`R${subject.slice(1)} is not set as secret, but we have a local value so proceeding anyway`);
   }
   await peers.check();
-  // The CIB may refuse the change, and the files are the only copies.
+  // Update the CIB first: if that fails, the files are the only copies of the secret.
   if (client) await setParameter(client, resource, parameter, value);
   store.remove(resource, parameter);
   await syncToPeers(job, resource, parameter, true);

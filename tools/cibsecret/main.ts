@@ -90,15 +90,15 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
   const client = noCib ? undefined : await context.cib();
   const names = client ? (await listNodes(client, [])).map(({ name }) => name) : [];
   // The nodes of a lab share one secrets directory.
-  const others = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
-  const cib = others.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
+  const peerNames = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
+  const cib = peerNames.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
   // Guest and bundle nodes rarely run sshd.
   const online = cib
     ? unpack(cib, { now: context.now().getTime() }).nodes.filter(
         (node) => node.online && (!node.remote || isRemoteNode(node)),
       )
     : [];
-  const peers = others.map((name) => {
+  const peers = peerNames.map((name) => {
     const node = online.find((each) => each.name === name);
     return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
   });

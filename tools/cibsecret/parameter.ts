@@ -43,7 +43,7 @@ export async function removeParameter(client: CibClient, id: string, name: strin
     });
 }
 
-/** The parameters of primitives that would become secrets with this one, by inheritance or id-ref. Includes itself. */
+/** All primitive parameters that become secret if this parameter does: itself, and any that inherit or reference it. */
 export async function affectedParameters(
   client: CibClient,
   id: string,
@@ -83,7 +83,7 @@ export async function plainTextIds(client: CibClient, id: string, name: string):
 const allPairs = (resource: Element, name: string): Element[] =>
   resource.elements(KIND).flatMap((set) => set.elements('nvpair').filter((pair) => pair.get('name') === name));
 
-/** Rules can give a parameter several values, but it has only one secret: these are the nvpairs that share it. */
+/** The nvpairs that the parameter's single secret covers. Rules may give it other values in other nvpairs. */
 function pairsOf(resource: Element, name: string): Element[] {
   const pairs = allPairs(resource, name);
   const chosen = pairs.find((pair) => pair.get('value') === SECRET) ?? pairs[0];

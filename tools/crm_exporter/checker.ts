@@ -26,7 +26,7 @@ export class RoleChecker {
     reader.watcher = {
       changed: (patch) => {
         this.memory.changed(patch, clock.monotonic());
-        // An upgrade can stop the daemons before the next check. That check reports any read error.
+        // Read now, because an upgrade may stop the daemons before the next check. That check reports any read error.
         if (changesProperties(patch)) this.read().catch(() => {});
       },
       disconnected: () => {

@@ -11,7 +11,7 @@ import { hasRecord } from '../../lib/setup/migration/record.js';
 import type { Snapshot } from './reader.js';
 import { type CheckedRole, type Part, recordedState, servingParts } from './roles.js';
 
-/** For how long a role is kept without confirmation. An upgrade waits as long for a node to rejoin. */
+/** How long a role is kept without confirmation. This equals an upgrade's timeout for a node to rejoin. */
 export const MAX_HOLD_MS = 300_000;
 
 const ACTIONS_ENDING_ROLE: Readonly<Record<CheckedRole, readonly string[]>> = {
@@ -25,15 +25,15 @@ export interface Reading {
   readonly at: number;
   /** Undefined if the daemons do not answer. */
   readonly snapshot: Pick<Snapshot, 'cluster' | 'node' | 'isQuorate'> | undefined;
-  /** An upgrade or migration holds the cluster in maintenance mode, and Corosync here has every node. */
+  /** An upgrade or migration holds the cluster in maintenance mode, and all nodes are Corosync members. */
   readonly isPlannedRestart: boolean;
 }
 
-/** `contested`: the role is here, but a node without daemons may still report it too. */
+/** `contested`: this node has the role, but a node whose daemons are stopped may still report it too. */
 export type RoleAnswer = 'yes' | 'no' | 'contested';
 
 export class RoleMemory {
-  /** By role and resource. Only positive checks are kept, so requests cannot fill it. */
+  /** The last positive check by role and resource. Negative checks are not stored, so clients cannot exhaust memory. */
   private readonly confirmed = new Map<string, { readonly parts: readonly Part[]; readonly at: number }>();
   /** When an operation was last recorded, by node and operation key. */
   private readonly operations = new Map<string, number>();
@@ -41,7 +41,7 @@ export class RoleMemory {
   private absentSince = new Map<string, number>();
   private disconnectedAt = Number.NEGATIVE_INFINITY;
 
-  /** Note a change of the CIB. A refresh can erase a demotion before any check has seen it. */
+  /** Records operations from a CIB patch, because a refresh can erase a demotion before any check sees it. */
   changed(patch: Element, at: number): void {
     for (const [key, time] of this.operations) {
       if (at - time <= MAX_HOLD_MS) break;
@@ -69,8 +69,8 @@ export class RoleMemory {
       return 'yes';
     }
     const last = this.confirmed.get(key);
-    if (!parts && last && this.isCurrent(last.parts, last.at, at) && mayKeep(last.parts, reading)) return 'yes';
-    // A slow answer says nothing about the role.
+    if (!parts && last && this.isCurrent(last.parts, last.at, at) && mayKeepRole(last.parts, reading)) return 'yes';
+    // Keep the entry if the daemons did not answer: a timeout does not mean that the role has ended.
     if (snapshot) this.confirmed.delete(key);
     return isContested ? 'contested' : 'no';
   }
@@ -81,7 +81,7 @@ export class RoleMemory {
     return since > this.disconnectedAt && now - since < MAX_HOLD_MS && !parts.some(hasEnded);
   }
 
-  /** An operator can end an upgrade's maintenance mode while a node has no daemons. That node cannot learn of it. */
+  /** Tracks nodes whose daemons are stopped. They cannot notice if an operator ends the upgrade's maintenance mode. */
   private noteAbsences({ cib }: Cluster, at: number): void {
     const states = hasRecord(cib) ? (cib.child('status')?.elements('node_state') ?? []) : [];
     const names = states
@@ -91,8 +91,8 @@ export class RoleMemory {
   }
 
   private isContested(part: Part, cluster: Cluster, at: number): boolean {
-    const holders = [...this.absentSince].filter(([node, since]) => node !== part.node && at - since < MAX_HOLD_MS);
-    return part.isExclusive && holders.some(([node]) => hasRole(cluster, { ...part, node }));
+    const absentNodes = [...this.absentSince].filter(([node, since]) => node !== part.node && at - since < MAX_HOLD_MS);
+    return part.isExclusive && absentNodes.some(([node]) => hasRole(cluster, { ...part, node }));
   }
 }
 
@@ -109,14 +109,15 @@ function hasRole(cluster: Cluster, { id, node, role }: Part): boolean {
   return role === 'started' ? state === 'promoted' || state === 'unpromoted' : state === role;
 }
 
-function mayKeep(parts: readonly Part[], { snapshot, isPlannedRestart }: Reading): boolean {
+function mayKeepRole(parts: readonly Part[], { snapshot, isPlannedRestart }: Reading): boolean {
   if (!snapshot) return isPlannedRestart;
-  const { cluster, node: own, isQuorate } = snapshot;
+  const { cluster, node: localNode, isQuorate } = snapshot;
   const isUnknown = ({ id, node }: Part): boolean => recordedState(cluster, node, id) === 'unknown';
   const isElsewhere = (part: Part): boolean =>
     part.isExclusive &&
     cluster.nodes.some(({ name: node, online }) => online && node !== part.node && hasRole(cluster, { ...part, node }));
   if (!parts.every((part) => isUnknown(part) || hasRole(cluster, part)) || parts.some(isElsewhere)) return false;
-  const isProbing = isQuorate && isReachable(cluster.nodes.find(({ name }) => name === own)) && parts.some(isUnknown);
+  const isProbing =
+    isQuorate && isReachable(cluster.nodes.find(({ name }) => name === localNode)) && parts.some(isUnknown);
   return isProbing || isPlannedRestart;
 }

@@ -1,4 +1,4 @@
-/** A copy of the CIB that follows its patchsets, so that a read costs the size of the changes since the last. */
+/** A copy of the CIB that is updated from patchsets, so that a read costs only the changes since the previous read. */
 import { applyPatch } from '../../cib/patch/apply.js';
 import { changesConfiguration, type Patchset, readPatchset, versionOf } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
@@ -9,11 +9,11 @@ import type { CibClient, LiveClient, Notification } from '../../lib/clients/cib/
 /** After more changes than this between two reads, the whole CIB is read again. */
 const MAX_QUEUED_CHANGES = 2000;
 
-/** The same object as long as the CIB is unchanged. */
+/** Keeps its object identity while the CIB is unchanged. */
 export interface MirroredCib {
   /** The next read may change this tree in place. */
   readonly root: Element;
-  /** The same object as long as the elements of the configuration are unchanged. */
+  /** An identity token that is replaced whenever the configuration changes. */
   readonly configuration: object;
 }
 
@@ -23,7 +23,7 @@ export class CibMirror {
   private current: MirroredCib | undefined;
   /** The XML text of `current`, until it is patched. */
   private text: string | undefined;
-  /** Undefined unless it holds every change since the last read. */
+  /** The patchsets since the last read; undefined if any were missed. */
   private queue: Patchset[] | undefined;
   private queuedChanges = 0;
   private isSubscribed = false;
@@ -43,7 +43,7 @@ export class CibMirror {
     return mirror;
   }
 
-  /** One call at a time. The result has every change from before the call. @throws CibError */
+  /** Calls must not overlap. The result includes every change made before the call. @throws CibError */
   async read(): Promise<MirroredCib> {
     this.current = (await this.catchUp()) ?? (await this.readWhole());
     return this.current;
@@ -56,7 +56,7 @@ export class CibMirror {
     this.queue?.push(readPatchset(patch));
   }
 
-  /** @returns undefined unless the patchsets lead, without a gap, to or past the version that the daemon has now */
+  /** Applies the queued patchsets. @returns undefined if they have a gap or do not reach the daemon's version */
   private async catchUp(): Promise<MirroredCib | undefined> {
     if (!this.current || !this.queue) return undefined;
     const { output } = await this.client.call({ operation: 'query', options: { noChildren: true } });
@@ -64,7 +64,7 @@ export class CibMirror {
     const { root, configuration } = this.current;
     const queued = this.queue.splice(0);
     this.queuedChanges = 0;
-    // A whole read can include changes that were also queued.
+    // Skip queued patchsets that the last full read already included.
     const patches = queued.slice(queued.findIndex(({ target }) => target?.join('.') === versionText(root)) + 1);
     const versions = [versionText(root), ...patches.map(({ target }) => target?.join('.'))];
     const hasGap = patches.some(({ source }, at) => source?.join('.') !== versions[at]);

@@ -1,4 +1,4 @@
-/** Reads the cluster for the exporter. Requests share reads, so their number does not load the daemons. */
+/** Reads the cluster for the exporter. Concurrent requests share one read, which limits the load on the daemons. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -23,7 +23,7 @@ const ANSWER_TIMEOUT_MS = 2000;
 const UNPACK_LIFETIME_MS = 10_000;
 
 export interface Snapshot {
-  /** The next read may bring its `cib` up to date. */
+  /** The next read may update `cluster.cib` in place. */
   readonly cluster: Cluster;
   /** The name of this node in the cluster. */
   readonly node: string;
@@ -70,13 +70,13 @@ export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): ()
 
 export interface Watcher {
   changed(patch: Element): void;
-  /** Later changes are missed, until the next snapshot. */
+  /** Called when notifications stop. Changes are missed until the next snapshot. */
   disconnected(): void;
 }
 
 /** Keeps its connections, and opens new ones after an error. */
 export class ClusterReader {
-  /** Follows the CIB from the next snapshot on. */
+  /** Receives CIB changes, starting with the next snapshot. */
   watcher: Watcher | undefined;
   /** In the last CIB that was read, an upgrade or migration holds the cluster in maintenance mode. */
   isRestartPlanned = false;

@@ -3,11 +3,11 @@ import type { Clock } from '../../lib/os/time/clock.js';
 
 const REFRESH_AFTER_MS = 60_000;
 const MAX_AGE_MS = 300_000;
-/** Time to send the answer, which the check would otherwise delay. */
+/** Delays the synchronous check, so that the HTTP response is sent first. */
 const REFRESH_DELAY_MS = 200;
 
 /**
- * Keeps the result of a slow check, and repeats the check after the call that finds it a minute old.
+ * Caches the result of a slow check. A call that finds it over a minute old schedules a refresh.
  * @returns a function that waits for the check only if there is no result from the last five minutes
  */
 export function recentResults<Input, Result>(clock: Clock, check: (input: Input) => Result): (input: Input) => Result {

@@ -27,7 +27,7 @@ const STATE_BY_EXIT: ReadonlyMap<string | undefined, RecordedState> = new Map([
 
 /** A primitive's role on a node. A positive check depends on one or more of these. */
 export interface Part {
-  /** As the operation history names it. */
+  /** The resource id used in the operation history. */
   readonly id: string;
   readonly node: string;
   readonly role: CheckedRole;
@@ -59,7 +59,7 @@ const allOf = (lists: readonly (Part[] | undefined)[]): Part[] | undefined =>
 
 const anyOf = (lists: readonly (Part[] | undefined)[]): Part[] | undefined => lists.find(Boolean);
 
-/** A group needs all its members, and a clone or bundle one instance. */
+/** A group has a role if all its members do; a clone or bundle has it if any instance does. */
 function partsOf(resource: Resource, node: Node, role: CheckedRole): Part[] | undefined {
   const bundle = bundleOf(resource);
   if (bundle && (resource === bundle || cloneOf(resource)))
@@ -96,7 +96,7 @@ function primitiveParts(resource: Resource, node: Node, role: CheckedRole): Part
 /** `unknown`: the history was erased, and the probe has no result yet. */
 type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted';
 
-/** The state by the last operation alone. Unlike the scheduler's view, that also exists for a node without daemons. */
+/** The state from the last recorded operation. Unlike the scheduler's view, it covers nodes with stopped daemons. */
 export function recordedState({ history }: Cluster, node: string, id: string): RecordedState {
   const entries = history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
   if (entries.some(isPendingRoleChange)) return 'changing';

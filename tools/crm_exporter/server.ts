@@ -27,7 +27,7 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
   const findingsOf = recentResults(clock, ({ cluster, trial }: Snapshot) =>
     assess(cluster.cib.clone(), [], clock.now(), trial),
   );
-  // It follows every change of the CIB, which metrics alone do not need.
+  // Created lazily, because it watches every CIB change, which /metrics does not need.
   let checker: RoleChecker | undefined;
   let rendered:
     | { readonly snapshot: Snapshot | undefined; readonly fencing: unknown; readonly text: string }

@@ -56,8 +56,8 @@ export function press(key: string, screen: Screen): Screen {
 function change(key: string, screen: Screen): Screen | undefined {
   const section = SECTIONS[key];
   if (section) {
-    const without = key === 'o' && screen.sections.has('operations');
-    const show = without ? { ...screen.show, timing: false } : screen.show;
+    const hidesOperations = key === 'o' && screen.sections.has('operations');
+    const show = hidesOperations ? { ...screen.show, timing: false } : screen.show;
     return { ...screen, show, sections: toggled(screen.sections, section) };
   }
   const detail = DETAILS[key];
@@ -72,8 +72,8 @@ function change(key: string, screen: Screen): Screen | undefined {
   if (key === 'D') return { ...screen, sections: summaryToggled(screen.sections) };
   if (key !== 'm') return undefined;
   const fencing = (screen.fencing + 1) % FENCING.length;
-  const others = [...screen.sections].filter((each) => !each.startsWith('fencing-'));
-  return { ...screen, fencing, sections: new Set([...others, ...(FENCING[fencing] ?? [])]) };
+  const otherSections = [...screen.sections].filter((each) => !each.startsWith('fencing-'));
+  return { ...screen, fencing, sections: new Set([...otherSections, ...(FENCING[fencing] ?? [])]) };
 }
 
 const toggledDetails = (show: Show): Show =>
@@ -88,8 +88,8 @@ function toggled(sections: ReadonlySet<Section>, section: Section): Set<Section>
 /** If any of the summary is shown, hide it all; else show it all. */
 function summaryToggled(sections: ReadonlySet<Section>): Set<Section> {
   const shown = SUMMARY.some((section) => sections.has(section));
-  const others = [...sections].filter((section) => !SUMMARY.includes(section) && section !== 'options');
-  return new Set(shown ? others : [...others, ...SUMMARY]);
+  const otherSections = [...sections].filter((section) => !SUMMARY.includes(section) && section !== 'options');
+  return new Set(shown ? otherSections : [...otherSections, ...SUMMARY]);
 }
 
 /** The options that have a key, in the order of the help. */

@@ -28,16 +28,16 @@ function expandTabs(line: string): string {
   return out;
 }
 
-/** This process's terminal. A pipe or file gets the same output, but no stream, which would make it non-blocking. */
+/** This process's terminal. A pipe or file is written directly, because `process.stdout` would make it non-blocking. */
 export function processTerminal(): Terminal {
   const isDumb = process.env['TERM'] === 'dumb';
   const stdin = isTerminal(0) ? process.stdin : undefined;
   const stdout = isTerminal(1) ? process.stdout : undefined;
   const write = (text: string): unknown => (stdout ? stdout.write(text) : writeAll(1, text));
-  let shown = '';
+  let currentText = '';
   const draw = (): void => {
     // A terminal of unknown size reports 0.
-    const lines = fitToScreen(shown, stdout?.rows || 24, stdout?.columns || 80);
+    const lines = fitToScreen(currentText, stdout?.rows || 24, stdout?.columns || 80);
     write(`${HOME}${lines.map((line) => `${line}${CLEAR_LINE}`).join('\r\n')}${CLEAR_BELOW}`);
   };
   return {
@@ -58,8 +58,8 @@ export function processTerminal(): Terminal {
       });
     },
     show(text) {
-      const isNew = text !== shown;
-      shown = text;
+      const isNew = text !== currentText;
+      currentText = text;
       if (!isDumb) draw();
       // Without escape sequences nothing can be overwritten, so each screen follows the last.
       else if (isNew) write(`${fitToScreen(text, Infinity, Infinity).join('\r\n')}\r\n\r\n`);

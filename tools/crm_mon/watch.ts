@@ -64,7 +64,7 @@ export class Watch {
     const { terminal } = this.io;
     this.io.onEnd(() => this.end());
     terminal?.enter(
-      (key) => this.key(key),
+      (key) => this.handleKey(key),
       () => this.redraw(false),
     );
     this.message('Not connected to CIB: Waiting for initial connection');
@@ -81,7 +81,7 @@ export class Watch {
     this.done();
   }
 
-  private key(key: string): void {
+  private handleKey(key: string): void {
     if (key === 'quit') this.end();
     else {
       this.screen = press(key, this.screen);
@@ -90,7 +90,7 @@ export class Watch {
   }
 
   /** Handle a CIB notification. */
-  private changed(patch: Element): void {
+  private handleChange(patch: Element): void {
     if (this.args.has('external-agent')) for (const event of eventsOf(patch)) this.notify(event);
     const wait = this.refresh.changed(this.context.now().getTime());
     if (wait === 0) this.redraw(true);
@@ -134,7 +134,7 @@ export class Watch {
       else if (this.mode.format !== 'none') this.write(text);
     } catch (error) {
       if (error instanceof UpgradeError) this.message(error.lines.join('\n'));
-      else if (error instanceof CibError) this.lost(error);
+      else if (error instanceof CibError) this.handleDisconnect(error);
       else throw error;
     }
   }
@@ -148,7 +148,7 @@ export class Watch {
   private async connect(): Promise<LiveClient> {
     const client = await this.io.connect();
     try {
-      await client.subscribe(({ patch }) => this.changed(patch));
+      await client.subscribe(({ patch }) => this.handleChange(patch));
     } catch (error) {
       // A user under ACLs gets no notifications: the status is refreshed at each interval.
       if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
@@ -175,7 +175,7 @@ export class Watch {
     }
   }
 
-  /** A full disk must not end the notifications, or the updates that follow. */
+  /** Write errors such as a full disk only cause a warning, so that notifications and updates continue. */
   private write(text: string): void {
     try {
       this.io.write(text);
@@ -189,7 +189,7 @@ export class Watch {
   }
 
   /** Drop the connection. The next interval reconnects. */
-  private lost(error: CibError): void {
+  private handleDisconnect(error: CibError): void {
     void this.client?.close().catch(() => {});
     this.client = undefined;
     this.message(`Not connected to CIB: ${error.rc.description}`);
@@ -203,7 +203,7 @@ export class Watch {
     else if (this.mode.format !== 'none') this.write(this.failureDocument(text));
   }
 
-  /** Programs that read the file must not take the last status for the current one. */
+  /** An error document that replaces the status, so that readers of the file do not see stale data. */
   private failureDocument(text: string): string {
     const command = { render: { text: () => '', xml: () => [] } };
     return renderXml(command, { errors: [text] }, EXIT.DISCONNECT, this.context).stdout;

@@ -3,7 +3,7 @@ import { roleName } from '../../cib/cluster/model/role.js';
 import { Element } from '../../cib/xml/element.js';
 import { showsRoles } from '../../lib/scheduler/graph/summary.js';
 
-/** Changes as elements. */
+/** Renders the transition summary as XML elements. */
 export function changeElements(changes: readonly TransitionChange[]): Element[] {
   return changes.flatMap((change) => {
     if (change.kind === 'resource') return [resourceElement(change)];
@@ -14,24 +14,25 @@ export function changeElements(changes: readonly TransitionChange[]): Element[] 
 
 function resourceElement(change: ResourceChange): Element {
   const element = new Element('rsc_action', { action: change.change.toLowerCase(), resource: change.resource });
-  for (const [name, value] of places(change)) if (value !== undefined) element.set(name, value);
+  for (const [name, value] of placementAttributes(change)) if (value !== undefined) element.set(name, value);
   if (change.reason !== undefined) element.set('reason', change.reason);
   if (change.blocked) element.set('blocked', 'true');
   return element;
 }
 
-function places(change: ResourceChange): [string, string | undefined][] {
+function placementAttributes(change: ResourceChange): [string, string | undefined][] {
   const { origin, destination, role, nextRole } = change;
   const roles = showsRoles(change);
-  const now: [string, string][] = roles ? [['role', roleName(role)]] : [];
-  const then: [string, string] = ['next-role', roleName(nextRole)];
-  if (origin === undefined) return roles ? [...now, then, ['dest', destination]] : [['node', destination]];
-  if (destination === undefined) return [...now, ['node', origin]];
+  const roleAttributes: [string, string][] = roles ? [['role', roleName(role)]] : [];
+  const nextRoleAttribute: [string, string] = ['next-role', roleName(nextRole)];
+  if (origin === undefined)
+    return roles ? [...roleAttributes, nextRoleAttribute, ['dest', destination]] : [['node', destination]];
+  if (destination === undefined) return [...roleAttributes, ['node', origin]];
   if (role === nextRole) {
-    if (origin === destination) return [...now, ['source', origin]];
-    return [['source', origin], ['dest', destination], ...now];
+    if (origin === destination) return [...roleAttributes, ['source', origin]];
+    return [['source', origin], ['dest', destination], ...roleAttributes];
   }
   const first: [string, string] = ['role', roleName(role)];
-  if (origin === destination) return [first, then, ['source', origin]];
-  return [first, ['source', origin], then, ['dest', destination]];
+  if (origin === destination) return [first, nextRoleAttribute, ['source', origin]];
+  return [first, ['source', origin], nextRoleAttribute, ['dest', destination]];
 }

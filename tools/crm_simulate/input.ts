@@ -34,7 +34,7 @@ async function read(source: InputSource, context: Context): Promise<Element> {
   }
 }
 
-/** Upgraded to the latest series of schemas, and valid. */
+/** Upgrades a CIB to the latest major schema version, and validates it. */
 export async function prepare(root: Element, context: Context): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
   const steps: UpgradeStep[] = [];

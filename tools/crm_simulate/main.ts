@@ -106,7 +106,7 @@ function simulationOptions(args: Args<Name>, source: InputSource, { format }: Co
     args.has(name),
   );
   return {
-    // XML is never shortened
+    // --quiet does not apply to XML output.
     quiet: args.has('quiet') && format !== 'xml',
     process: execute || shows || args.has('run'),
     execute,
@@ -136,22 +136,22 @@ function simulationOptions(args: Args<Name>, source: InputSource, { format }: Co
 
 async function run(args: Args<Name>, context: Context): Promise<CommandResult<Simulation>> {
   const directory = args.value('profile');
-  if (directory !== undefined) return profiled(directory, args, context);
+  if (directory !== undefined) return runProfile(directory, args, context);
   const source = sourceOf(args);
-  const wanted = simulationOptions(args, source, context);
+  const settings = simulationOptions(args, source, context);
   let cib: Element;
   try {
     cib = await readInput(source, context);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return rejected(error, source, context);
+    return inputFailure(error, source, context);
   }
 
   const { graphXml } = await import('../../lib/scheduler/graph/graph-xml.js');
   const { dotGraph } = await import('../../lib/scheduler/graph/dot.js');
-  const show = await statusIn(context);
+  const show = await statusRenderer(context);
   const errors: string[] = [];
-  const result = simulate(cib, wanted, {
+  const result = simulate(cib, settings, {
     now: context.now(),
     problem: (text) => errors.push(text),
     log: (cluster) => logAll(cluster, context),
@@ -165,18 +165,18 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Si
   });
   await store(result.cib, args, source, context);
   // Scripts parse the output of --quiet --show-scores.
-  const simulation = shown(result.parts, !(wanted.scores && wanted.quiet));
+  const simulation = withJson(result.parts, !(settings.scores && settings.quiet));
   return { value: simulation, errors, ...(!result.complete && { exit: 'ERROR' as const }) };
 }
 
 /** Adds the JSON rendering. */
-function shown(parts: Simulation['parts'], fancy: boolean): Simulation & { toJSON(): unknown } {
+function withJson(parts: Simulation['parts'], fancy: boolean): Simulation & { toJSON(): unknown } {
   const simulation = { parts, fancy };
   return { ...simulation, toJSON: () => asData(simulationElements(simulation)) };
 }
 
 /** The status renderer for the output format. */
-async function statusIn({ format }: Context): Promise<Hooks['show']> {
+async function statusRenderer({ format }: Context): Promise<Hooks['show']> {
   if (format === 'xml' || format === 'json') {
     const { statusXml } = await import('../../lib/status/xml/status.js');
     return (cluster, view) => ({ elements: statusXml(cluster, view) });
@@ -217,7 +217,7 @@ async function store(cib: Element, args: Args<Name>, source: InputSource, contex
 }
 
 /** Reports invalid input, unless the reader already has. */
-function rejected(error: CibError, source: InputSource, context: Context): CommandResult<Simulation> {
+function inputFailure(error: CibError, source: InputSource, context: Context): CommandResult<Simulation> {
   // Schema violations were already printed, unless the CIB could not be opened.
   const isReported = error.code === 'schema_validation' && error.details.length === 0;
   const silent = isReported || (source.kind !== 'live' && error.code === 'cib_corrupt');
@@ -228,12 +228,12 @@ function rejected(error: CibError, source: InputSource, context: Context): Comma
   return { exit: error.rc.exit, errors };
 }
 
-async function profiled(directory: string, args: Args<Name>, context: Context): Promise<CommandResult<Simulation>> {
+async function runProfile(directory: string, args: Args<Name>, context: Context): Promise<CommandResult<Simulation>> {
   const repeat = args.value('repeat') ?? '1';
   if (!/^[-+]?\d+$/.test(repeat)) throw new UsageError(`Cannot parse integer value “${repeat}” for -N`);
   const { profile } = await import('./profile.js');
   const files = await profile(directory, simulationOptions(args, { kind: 'pipe' }, context), Number(repeat), context);
-  return { value: shown(files.length > 0 ? [{ kind: 'timings', files }] : [], true) };
+  return { value: withJson(files.length > 0 ? [{ kind: 'timings', files }] : [], true) };
 }
 
 export const crmSimulate = command<Simulation, typeof OPTIONS>({

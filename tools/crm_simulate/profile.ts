@@ -12,7 +12,7 @@ import type { StatusContent, Timing } from './simulation.js';
  */
 export async function profile(
   directory: string,
-  wanted: SimulationOptions,
+  settings: SimulationOptions,
   repeat: number,
   context: Context,
 ): Promise<Timing[]> {
@@ -22,7 +22,7 @@ export async function profile(
     const start = process.cpuUsage();
     try {
       const cib = await readInput({ kind: 'file', file }, context);
-      const quiet = { ...wanted, quiet: true, process: true, execute: false };
+      const quiet = { ...settings, quiet: true, process: true, execute: false };
       const show = (): StatusContent => ({ text: '' });
       for (let i = 0; i < repeat; i++) simulate(cib, quiet, { now: context.now(), problem() {}, log() {}, show });
     } catch (error) {

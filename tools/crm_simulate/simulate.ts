@@ -27,7 +27,7 @@ export interface SimulationOptions {
   readonly execute: boolean;
   readonly scores: boolean;
   readonly utilization: boolean;
-  /** The input may have secrets masked: a change of parameters that were masked is no change. */
+  /** The input may have masked secrets, so differences in those parameters are ignored. */
   readonly sanitized: boolean;
   readonly sections: readonly Section[];
   readonly date: string | undefined;
@@ -60,47 +60,47 @@ export interface SimulationResult {
 }
 
 /** Simulates a cluster's response, and updates the CIB in place. */
-export function simulate(cib: Element, wanted: SimulationOptions, hooks: Hooks): SimulationResult {
-  return new SimulationRun(cib, wanted, hooks).run();
+export function simulate(cib: Element, settings: SimulationOptions, hooks: Hooks): SimulationResult {
+  return new SimulationRun(cib, settings, hooks).run();
 }
 
 class SimulationRun {
   private readonly parts: Part[] = [];
   /** A section was printed, or suppressed by --quiet. */
-  private begun = false;
+  private hasSection = false;
   private readonly simulated: SimulatedCluster;
 
   constructor(
     private readonly cib: Element,
-    private readonly wanted: SimulationOptions,
+    private readonly settings: SimulationOptions,
     private readonly hooks: Hooks,
   ) {
     this.simulated = new SimulatedCluster(
       cib,
       Math.floor(hooks.now.getTime() / 1000),
-      wanted.injections.nodesUp.length > 0,
+      settings.injections.nodesUp.length > 0,
     );
   }
 
   run(): SimulationResult {
-    const { wanted, parts, cib, hooks } = this;
+    const { settings, parts, cib, hooks } = this;
     let cluster = this.unpackCib();
-    if (!wanted.quiet) {
+    if (!settings.quiet) {
       parts.push(...notices(cluster), this.status('Current cluster status', cluster, { pending: true }));
     }
-    if (hasInjections(wanted.injections)) {
-      this.modify(cluster);
-      this.begun = true;
+    if (hasInjections(settings.injections)) {
+      this.injectEvents(cluster);
+      this.hasSection = true;
       cluster = this.unpackCib();
     }
     hooks.input?.(cib);
     let complete = true;
-    if (wanted.process) {
-      this.decide(cluster);
-      if (wanted.execute) complete = this.execute(cluster);
+    if (settings.process) {
+      this.calculateTransition(cluster);
+      if (settings.execute) complete = this.execute(cluster);
     }
     hooks.log(cluster);
-    if (wanted.execute && !wanted.quiet) {
+    if (settings.execute && !settings.quiet) {
       const revised = this.unpackCib();
       hooks.log(revised);
       parts.push(this.status('Revised Cluster Status', revised, {}));
@@ -109,13 +109,13 @@ class SimulationRun {
   }
 
   private unpackCib(): Cluster {
-    const { scores, utilization } = this.wanted;
+    const { scores, utilization } = this.settings;
     const options = { ...this.options(), scores, utilization };
     try {
       const cluster = unpack(this.cib, options);
       createRequiredActions(cluster);
       for (const entry of cluster.scores.splice(0)) if (entry.kind === 'remark') this.remark(entry.text);
-      const { date } = this.wanted;
+      const { date } = this.settings;
       if (date !== undefined && parsedDate(date, localTime(this.hooks.now)) === undefined) {
         const text = `'${date}' is not a valid ISO 8601 date/time specification`;
         cluster.log.unshift({ level: 'error', source: 'parse_date', text });
@@ -123,7 +123,7 @@ class SimulationRun {
       return cluster;
     } catch (error) {
       if (!(error instanceof CibError && error.code === 'EPROTONOSUPPORT')) throw error;
-      const cluster = unpack(unsupported(), options);
+      const cluster = unpack(emptyFallbackCib(), options);
       cluster.log.push({ level: 'error', source: 'cluster_status', text: error.message });
       return cluster;
     }
@@ -131,7 +131,7 @@ class SimulationRun {
 
   private status(title: StatusTitle, cluster: Cluster, show: View['show']): Part {
     const view: View = {
-      sections: new Set<Section>(['nodes', 'resources', ...this.wanted.sections]),
+      sections: new Set<Section>(['nodes', 'resources', ...this.settings.sections]),
       show: { inactive: true, failedDetail: true, ...show },
       onlyNodes: ALL,
       onlyResources: ALL,
@@ -140,47 +140,47 @@ class SimulationRun {
     return { kind: 'status', title, content: this.hooks.show(cluster, view) };
   }
 
-  private modify(cluster: Cluster): void {
+  private injectEvents(cluster: Cluster): void {
     const entries: (Modification | Step)[] = [];
-    inject(cluster, this.simulated, this.wanted.injections, (step) => this.take(step, entries));
-    if (!this.wanted.quiet) this.parts.push({ kind: 'modifications', entries });
+    inject(cluster, this.simulated, this.settings.injections, (step) => this.recordEvent(step, entries));
+    if (!this.settings.quiet) this.parts.push({ kind: 'modifications', entries });
     this.hooks.log(cluster);
   }
 
-  private take<Event extends { readonly kind: string }>(event: Event | Step, events: (Event | Step)[]): void {
+  private recordEvent<Event extends { readonly kind: string }>(event: Event | Step, events: (Event | Step)[]): void {
     if (event.kind === 'problem') this.hooks.problem((event as { readonly text: string }).text);
     else events.push(event);
   }
 
-  private decide(cluster: Cluster): void {
-    const { wanted, parts } = this;
+  private calculateTransition(cluster: Cluster): void {
+    const { settings, parts } = this;
     decide(cluster);
-    if (wanted.scores || wanted.utilization) {
+    if (settings.scores || settings.utilization) {
       this.separate();
-      parts.push({ kind: 'scores', title: scoresTitle(wanted), entries: this.visibleScores(cluster.scores) });
-      this.begun = true;
+      parts.push({ kind: 'scores', title: scoresTitle(settings), entries: this.visibleScores(cluster.scores) });
+      this.hasSection = true;
     }
     this.hooks.decided?.(cluster, graphOf(cluster));
-    if (!wanted.quiet) parts.push({ kind: 'changes', changes: cluster.changes });
+    if (!settings.quiet) parts.push({ kind: 'changes', changes: cluster.changes });
   }
 
   private visibleScores(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
-    return this.wanted.quiet ? entries.filter(({ kind }) => kind !== 'remark') : entries;
+    return this.settings.quiet ? entries.filter(({ kind }) => kind !== 'remark') : entries;
   }
 
   /** Sections are separated even where they are hidden, because scripts expect the blank line. */
   private separate(): void {
-    if (this.wanted.quiet && this.begun) this.parts.push({ kind: 'remark', text: '' });
+    if (this.settings.quiet && this.hasSection) this.parts.push({ kind: 'remark', text: '' });
   }
 
   private execute(cluster: Cluster): boolean {
     this.separate();
     const steps: Step[] = [];
-    const { simulated, wanted, hooks } = this;
-    const complete = simulateTransition(cluster, graphOf(cluster), simulated, wanted.failures, (step) =>
-      this.take(step, steps),
+    const { simulated, settings, hooks } = this;
+    const complete = simulateTransition(cluster, graphOf(cluster), simulated, settings.failures, (step) =>
+      this.recordEvent(step, steps),
     );
-    if (!wanted.quiet) this.parts.push({ kind: 'execution', steps });
+    if (!settings.quiet) this.parts.push({ kind: 'execution', steps });
     if (!complete) {
       hooks.problem('Transition failed: terminated');
       hooks.problem('An invalid transition was produced');
@@ -190,7 +190,7 @@ class SimulationRun {
 
   /** Also reports the simulated time. */
   private options(): RunOptions {
-    const { date } = this.wanted;
+    const { date } = this.settings;
     const recorded = recordedTime(this.cib);
     if (date !== undefined) this.remark(`Setting effective cluster time: ${date}`);
     else if (recorded !== undefined) {
@@ -200,25 +200,25 @@ class SimulationRun {
   }
 
   private remark(text: string): void {
-    if (!this.wanted.quiet) this.parts.push({ kind: 'remark', text });
+    if (!this.settings.quiet) this.parts.push({ kind: 'remark', text });
   }
 
   private runOptions(): RunOptions {
-    const { sanitized } = this.wanted;
+    const { sanitized } = this.settings;
     const clock = localTime(this.hooks.now);
     const date = this.effectiveDate(clock);
     return { now: date ? epochSeconds(date) * 1000 : this.hooks.now.getTime(), date: date ?? clock, clock, sanitized };
   }
 
   private effectiveDate(clock: DateTime): DateTime | undefined {
-    if (this.wanted.date !== undefined) return parsedDate(this.wanted.date, clock);
+    if (this.settings.date !== undefined) return parsedDate(this.settings.date, clock);
     const recorded = recordedTime(this.cib);
     return recorded === undefined ? undefined : localFromEpoch(recorded);
   }
 }
 
 /** Pacemaker treats a CIB with a newer feature set as an empty cluster without defaults. */
-const unsupported = (): Element => {
+const emptyFallbackCib = (): Element => {
   const pair = new Element('nvpair', { name: 'start-failure-is-fatal', value: 'false' });
   const options = new Element('crm_config', {}, [new Element('cluster_property_set', {}, [pair])]);
   return new Element('cib', {}, [new Element('configuration', {}, [options])]);

@@ -5,7 +5,7 @@ import type { Step } from '../../lib/simulation/step.js';
 
 type Event = Step | Modification;
 
-/** A node's state as an XPath: Pacemaker shows where it put an attribute, in a document of that state alone. */
+/** The XPath that Pacemaker prints for an injected attribute. It treats `node_state` as the document root. */
 const STATE_PATH = '/node_state';
 
 /** A step as a list item; undefined for problems and remarks. */

@@ -10,7 +10,7 @@ import { description, type PrintOptions, pair, quoted } from '../text.js';
 
 const RIGHTS = ['read', 'write', 'deny'];
 const RIGHT: Expectation = oneOf('<right>', RIGHTS);
-/** Attributes of a permission and their words, in the order in which they are written. */
+/** Maps a permission's XML attributes to crm keywords, in output order. */
 const PERMISSION_WORDS: Readonly<Record<string, string>> = {
   xpath: 'xpath',
   reference: 'ref',
@@ -57,8 +57,8 @@ function writeChild(child: Element, printOptions: PrintOptions): string[] {
       return [paint.value(child.get('id') ?? '')];
     case 'acl_permission': {
       const words = [paint.keyword(child.get('kind') ?? '')];
-      const about = child.get('description');
-      if (about) words.push(pair('description', about, paint));
+      const descriptionField = child.get('description');
+      if (descriptionField) words.push(pair('description', descriptionField, paint));
       for (const [name, word] of Object.entries(PERMISSION_WORDS)) {
         const value = child.get(name);
         if (value !== undefined) words.push(writeTarget(word, value, printOptions));
@@ -76,9 +76,10 @@ const write = (keyword: string, element: Element, printOptions: PrintOptions): s
   ...[...element.elements()].flatMap((child) => writeChild(child, printOptions)),
 ];
 
-/** The specifications that may still follow `taken`. */
-function remaining(specs: readonly string[], taken: string): string[] {
-  const excluded = taken === 'xpath' ? ['xpath', 'ref', 'tag'] : taken === 'attribute' ? specs : [taken, 'xpath'];
+/** The target specifiers that may follow `previous`. */
+function specsAllowedAfter(specs: readonly string[], previous: string): string[] {
+  const excluded =
+    previous === 'xpath' ? ['xpath', 'ref', 'tag'] : previous === 'attribute' ? specs : [previous, 'xpath'];
   return specs.filter((spec) => !excluded.includes(spec));
 }
 
@@ -95,7 +96,7 @@ function readOldRule(reader: Reader): Element {
     reader.any(SPEC);
     rule.set(name, value);
     if (name === 'attribute') return rule;
-    specs = remaining(specs, name);
+    specs = specsAllowedAfter(specs, name);
   }
 }
 
@@ -114,8 +115,8 @@ function readPermissions(reader: Reader): Element[] {
   const permission = new Element('acl_permission', { kind: kind.toLowerCase() });
   const id = reader.take(INITIAL_ID, free('<id>:'));
   if (id) permission.set('id', (id[1] ?? id[2]) as string);
-  const about = reader.take(DESCRIPTION, free('description=<text>'));
-  if (about) permission.set('description', about[1] as string);
+  const descriptionField = reader.take(DESCRIPTION, free('description=<text>'));
+  if (descriptionField) permission.set('description', descriptionField[1] as string);
   const targets = new Map<string, string[]>();
   for (;;) {
     reader.expect(SPEC);
@@ -136,11 +137,11 @@ function readPermissions(reader: Reader): Element[] {
       const attributes = element.has('object-type') ? targets.get('attribute') : undefined;
       return attributes?.map((attribute) => element.clone().set('attribute', attribute)) ?? element;
     });
-  for (const further of permissions.slice(1)) further.unset('id');
+  for (const extra of permissions.slice(1)) extra.unset('id');
   return permissions;
 }
 
-const start = (reader: Reader, element: string): Element =>
+const readElementWithId = (reader: Reader, element: string): Element =>
   new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
 
 export const ROLE_SYNTAX: ObjectSyntax = {
@@ -148,9 +149,11 @@ export const ROLE_SYNTAX: ObjectSyntax = {
   minArguments: 2,
   write: (element, printOptions) => write('role', element, printOptions),
   read(reader, context: ParseContext) {
-    const role = start(reader, 'acl_role');
-    const about = context.vocabulary.newAcls ? reader.take(DESCRIPTION, free('description=<text>')) : undefined;
-    if (about) role.set('description', about[1] as string);
+    const role = readElementWithId(reader, 'acl_role');
+    const descriptionField = context.vocabulary.newAcls
+      ? reader.take(DESCRIPTION, free('description=<text>'))
+      : undefined;
+    if (descriptionField) role.set('description', descriptionField[1] as string);
     while (!reader.done) {
       for (const rule of context.vocabulary.newAcls ? readPermissions(reader) : [readOldRule(reader)])
         role.append(rule);
@@ -165,7 +168,7 @@ export const USER_SYNTAX: ObjectSyntax = {
   minArguments: 2,
   write: (element, printOptions) => write('user', element, printOptions),
   read(reader) {
-    const user = start(reader, 'acl_user');
+    const user = readElementWithId(reader, 'acl_user');
     const role = fromSources('role:<role>', (sources) => sources.ids('role').map((id) => `role:${id}`));
     while (!reader.done) {
       const reference = reader.take(/role:(.+)/i, role);
@@ -182,7 +185,7 @@ const subjectSyntax = (kind: ObjectKind): ObjectSyntax => ({
   minArguments: 2,
   write: (element, printOptions) => write(kind.name, element, printOptions),
   read(reader) {
-    const target = start(reader, kind.name);
+    const target = readElementWithId(reader, kind.name);
     const role = fromSources('<role>', (sources) => sources.ids('role'));
     while (!reader.done) {
       target.append(new Element('role', { id: reader.need(NAME, 'Expected identifier', role)[0] }));

@@ -21,7 +21,7 @@ function writeSelect(select: Element): string {
   return words.join(' ');
 }
 
-/** Braces keep sets that belong to a recipient from being read as the alert's own. */
+/** Braces separate a recipient's attribute sets from alert-level sets that follow it. */
 function writeRecipient(recipient: Element, braces: boolean, printOptions: PrintOptions): string {
   const words = [printOptions.paint.value(quoted(recipient.get('value') ?? ''))];
   for (const child of recipient.elements()) {
@@ -79,8 +79,8 @@ export const ALERT_SYNTAX: ObjectSyntax = {
   read(reader, context) {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
     const alert = new Element('alert', { id, path: reader.need(/(.*)/, 'Expected path', FILE)[0] });
-    const about = reader.take(DESCRIPTION, free('description=<text>'));
-    if (about) alert.set('description', about[1] as string);
+    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
+    if (descriptionMatch) alert.set('description', descriptionMatch[1] as string);
     let recipients = 0;
     while (!reader.done) {
       const word = reader.keyword('attributes', 'meta', 'select', 'to');

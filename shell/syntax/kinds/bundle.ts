@@ -11,7 +11,7 @@ import { description, type PrintOptions, pair } from '../text.js';
 
 const CONTAINERS = ['docker', 'podman', 'rkt'];
 const MAPPINGS = ['port-mapping', 'storage-mapping'];
-const ENDS = ['network', 'storage', 'meta', 'primitive'];
+const SECTION_KEYWORDS = ['network', 'storage', 'meta', 'primitive'];
 const META = 'meta_attributes';
 
 function writePart(child: Element, printOptions: PrintOptions): string {
@@ -37,7 +37,7 @@ function readPart(word: string, reader: Reader, context: ParseContext, bundle: E
     return;
   }
   if (word === 'primitive') reader.expect(fromSources('<resource>', (sources) => sources.resources(true)));
-  const pairs = readPairs(reader, context, word, { until: ENDS });
+  const pairs = readPairs(reader, context, word, { until: SECTION_KEYWORDS });
   if (word === 'primitive') {
     const [only, ...more] = pairs;
     if (!only || more.length > 0 || only.get('value')) {
@@ -66,8 +66,8 @@ export const BUNDLE_SYNTAX: ObjectSyntax = {
   ],
   read(reader, context) {
     const bundle = new Element('bundle', { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-    const about = reader.take(DESCRIPTION, free('description=<text>'));
-    if (about) bundle.set('description', about[1] as string);
+    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
+    if (descriptionMatch) bundle.set('description', descriptionMatch[1] as string);
     for (;;) {
       const word = reader.keyword(...CONTAINERS, 'network', 'storage', 'meta', 'primitive');
       if (word === undefined) return bundle;

@@ -23,13 +23,13 @@ const qualified = (words: readonly string[]): Expectation => ({
 });
 
 /** `rsc`, `rsc:Promoted`, `rsc:start` or `rsc:0`, from the attributes of a plain constraint. */
-function subject(constraint: Element, attribute: string, qualifier: Qualifier, { paint }: PrintOptions): string {
+function writeSubject(constraint: Element, attribute: string, qualifier: Qualifier, { paint }: PrintOptions): string {
   const name = paint.resource(constraint.get(attribute) ?? '');
   const qualified = constraint.get(`${attribute}-${qualifier}`) || constraint.get(`${attribute}-instance`);
   return qualified ? `${name}:${qualified}` : name;
 }
 
-function subjects(
+function writeSubjects(
   constraint: Element,
   attributes: readonly string[],
   qualifier: Qualifier,
@@ -38,7 +38,7 @@ function subjects(
 ): string[] {
   return constraint.child('resource_set')
     ? writeResourceSets(constraint, qualifier, printOptions, maxPlainResources)
-    : attributes.map((attribute) => subject(constraint, attribute, qualifier, printOptions));
+    : attributes.map((attribute) => writeSubject(constraint, attribute, qualifier, printOptions));
 }
 
 /** A constraint's trailing `name=value` option. */
@@ -109,7 +109,7 @@ function readSubject(
   reader.any(RESOURCE);
 }
 
-const start = (reader: Reader, element: string): Element =>
+const readElementWithId = (reader: Reader, element: string): Element =>
   new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
 
 const SCORES: Expectation = {
@@ -131,12 +131,12 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
   aliases: ['collocation'],
   minArguments: 2,
   write(constraint, printOptions) {
-    const words = subjects(constraint, ['rsc', 'with-rsc'], 'role', printOptions);
+    const words = writeSubjects(constraint, ['rsc', 'with-rsc'], 'role', printOptions);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
     return parts('colocation', constraint, score, [...words, ...option(constraint, 'node-attribute')], printOptions);
   },
   read(reader, context) {
-    const constraint = start(reader, 'rsc_colocation');
+    const constraint = readElementWithId(reader, 'rsc_colocation');
     refuseBareScore(reader);
     constraint.set(...scoreAttribute(reader.need(SCORE, 'Expected <score>:', SCORES)[1] as string));
     const attribute = reader.takeLast(/node-attribute=(.+)/);
@@ -151,12 +151,12 @@ export const ORDER_SYNTAX: ObjectSyntax = {
   kind: ORDER,
   minArguments: 2,
   write(constraint, printOptions) {
-    const words = subjects(constraint, ['first', 'then'], 'action', printOptions);
+    const words = writeSubjects(constraint, ['first', 'then'], 'action', printOptions);
     const score = scoreOf(constraint) || constraint.get('kind') || '';
     return parts('order', constraint, score, [...words, ...option(constraint, 'symmetrical')], printOptions);
   },
   read(reader, context) {
-    const constraint = start(reader, 'rsc_order');
+    const constraint = readElementWithId(reader, 'rsc_order');
     const { kinds } = context.vocabulary;
     // A resource may be named inf.
     if (!/^[a-z]/i.test(reader.next ?? '')) refuseBareScore(reader);
@@ -176,7 +176,7 @@ export const ORDER_SYNTAX: ObjectSyntax = {
   },
 };
 
-/** A kind by name; a score stands for Optional if it is 0, else for Mandatory. */
+/** Parses an order kind. A score of 0 means Optional, and any other score means Mandatory. */
 function kindOf(word: string, kinds: readonly string[]): string | undefined {
   const score = numericScore(word);
   if (score) return score[1] === '0' ? 'Optional' : 'Mandatory';
@@ -191,14 +191,14 @@ export const TICKET_SYNTAX: ObjectSyntax = {
   kind: TICKET,
   minArguments: 2,
   write(constraint, printOptions) {
-    const words = subjects(constraint, ['rsc'], 'role', printOptions, 1);
+    const words = writeSubjects(constraint, ['rsc'], 'role', printOptions, 1);
     const { paint } = printOptions;
     const head = [paint.keyword('rsc_ticket'), paint.id(constraint.get('id') ?? '')];
     head.push(`${paint.ticket(constraint.get('ticket') ?? '')}:`, ...words, ...option(constraint, 'loss-policy'));
     return [head.join(' '), ...description(constraint, paint)];
   },
   read(reader, context) {
-    const constraint = start(reader, 'rsc_ticket');
+    const constraint = readElementWithId(reader, 'rsc_ticket');
     constraint.set('ticket', reader.need(SCORE, 'Expected <ticket-id>:', TICKETS)[1] as string);
     const policy = reader.takeLast(new RegExp(`loss-policy=(${LOSS_POLICIES.join('|')})`, 'i'));
     if (policy) constraint.set('loss-policy', (policy[1] as string).toLowerCase());

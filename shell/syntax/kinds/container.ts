@@ -20,9 +20,14 @@ function write(keyword: string, container: Element, printOptions: PrintOptions):
 
 const MEMBER = fromSources('<resource>', (sources) => sources.resources(true));
 
-function finish(reader: Reader, context: ParseContext, container: Element, children: Iterable<string>): Element {
-  const about = reader.take(DESCRIPTION, free('description=<text>'));
-  if (about) container.set('description', about[1] as string);
+function readContainerOptions(
+  reader: Reader,
+  context: ParseContext,
+  container: Element,
+  children: Iterable<string>,
+): Element {
+  const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
+  if (descriptionMatch) container.set('description', descriptionMatch[1] as string);
   readArguments(reader, context, container, CONTAINER_SETS, { implicit: 'params' });
   for (const id of children) container.append(new Element(REFERENCE, { id }));
   return container;
@@ -30,7 +35,7 @@ function finish(reader: Reader, context: ParseContext, container: Element, child
 
 function readClone(element: string, reader: Reader, context: ParseContext): Element {
   const clone = new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-  return finish(reader, context, clone, [reader.need(RESOURCE, 'Expected resource', MEMBER)[0]]);
+  return readContainerOptions(reader, context, clone, [reader.need(RESOURCE, 'Expected resource', MEMBER)[0]]);
 }
 
 export const GROUP_SYNTAX: ObjectSyntax = {
@@ -48,7 +53,7 @@ export const GROUP_SYNTAX: ObjectSyntax = {
       if (children.has(next)) reader.fail(`child ${next} listed more than once in group ${id}`);
       children.add(next);
     }
-    return finish(reader, context, new Element('group', { id }), children);
+    return readContainerOptions(reader, context, new Element('group', { id }), children);
   },
 };
 

@@ -22,7 +22,7 @@ const SCORE_WORD: Expectation = {
 };
 
 /** The constraint's resource, pattern or resource sets. */
-function subject(location: Element, printOptions: PrintOptions): string | undefined {
+function writeSubject(location: Element, printOptions: PrintOptions): string | undefined {
   const { paint } = printOptions;
   const [resource, pattern] = [location.get('rsc'), location.get('rsc-pattern')];
   if (resource !== undefined) return paint.resource(resource);
@@ -49,9 +49,9 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
   minArguments: 2,
   write(location, printOptions) {
     const { paint } = printOptions;
-    const about = subject(location, printOptions);
-    if (about === undefined) return undefined;
-    let head = `${paint.keyword('location')} ${paint.id(location.get('id') ?? '')} ${about}`;
+    const resources = writeSubject(location, printOptions);
+    if (resources === undefined) return undefined;
+    let head = `${paint.keyword('location')} ${paint.id(location.get('id') ?? '')} ${resources}`;
     for (const name of ['role', 'resource-discovery']) {
       const value = location.get(name);
       if (value !== undefined) head += ` ${name}=${value}`;

@@ -31,8 +31,8 @@ export const NODE_SYNTAX: ObjectSyntax = {
     );
     node.set('uname', name);
     if (type) node.set('type', type.toLowerCase());
-    const about = reader.take(DESCRIPTION, free('description=<text>'));
-    if (about) node.set('description', about[1] as string);
+    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
+    if (descriptionMatch) node.set('description', descriptionMatch[1] as string);
     readArguments(reader, context, node, NODE_SETS, { implicit: 'attributes' });
     return node;
   },

@@ -39,7 +39,10 @@ const AGENT: Expectation = {
       : sources.agents(partial).map((text) => ({ text, open: text.endsWith(':') })),
 };
 
-/** The provider `heartbeat` is not shown, and an edit must keep it even if this host has the agent only elsewhere. */
+/**
+ * The provider `heartbeat` is omitted from output. An edit must preserve it, even if this host has the agent only
+ * under another provider.
+ */
 function impliedProvider(context: ParseContext, { id = '' }: Element, type: string): string {
   const current = context.primitive?.(id);
   return current?.get('type') === type && current.get('provider') === 'heartbeat'
@@ -54,8 +57,9 @@ function readAgent(reader: Reader, context: ParseContext, into: Element): void {
   const type = parts.at(-1);
   if (!type || parts.length > 3) reader.fail('Unknown resource type');
   const standard = parts.length > 1 ? (parts[0] as string) : 'ocf';
-  const named = parts.length === 3 ? (parts[1] as string) : '';
-  const provider = named || (standard === 'ocf' && parts.length < 3 ? impliedProvider(context, into, type) : '');
+  const explicitProvider = parts.length === 3 ? (parts[1] as string) : '';
+  const provider =
+    explicitProvider || (standard === 'ocf' && parts.length < 3 ? impliedProvider(context, into, type) : '');
   if (standard === 'ocf' && !provider) reader.fail('Unknown resource type');
   reader.any(AGENT);
   if (standard) into.set('class', standard);
@@ -69,8 +73,8 @@ function readPrimitive(element: string, reader: Reader, context: ParseContext): 
   const template = element === 'primitive' ? reader.take(/@(.+)/, free('@<template>')) : undefined;
   if (template) resource.set('template', template[1] as string);
   else readAgent(reader, context, resource);
-  const about = reader.take(DESCRIPTION, free('description=<text>'));
-  if (about) resource.set('description', about[1] as string);
+  const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
+  if (descriptionMatch) resource.set('description', descriptionMatch[1] as string);
   readArguments(reader, context, resource, RESOURCE_SETS, { implicit: 'params', operations: true });
   return resource;
 }

@@ -30,12 +30,12 @@ function read(keyword: string, element: string, reader: Reader, context: ParseCo
   for (const rule of readRules(reader, context)) set.append(rule);
   const options = context.typed ? { until: [], nonEmpty: true } : {};
   for (const nvpair of readPairs(reader, context, keyword, options)) set.append(nvpair);
-  if (context.typed) refuseRepeated(reader, set);
+  if (context.typed) rejectConflictingValues(reader, set);
   return set;
 }
 
-/** A file may repeat a name, because the CIB that it was saved from may. */
-function refuseRepeated(reader: Reader, set: Element): void {
+/** Applies only to commands: a file may have been saved from a CIB that contains duplicate names. */
+function rejectConflictingValues(reader: Reader, set: Element): void {
   const values = new Map<string, string>();
   for (const pair of set.elements('nvpair')) {
     const [name, value] = [pair.get('name'), pair.get('value')];

@@ -19,7 +19,7 @@ export interface Assistance {
   /** Lines typed before, newest first. */
   readonly history: readonly string[];
   readonly paint: Paint;
-  /** Tab: the text that all candidates add, and their menu if there are several. */
+  /** Tab completion: returns the candidates' common prefix, and a menu if there are several. */
   complete(before: string): Promise<{ readonly common: string; readonly menu?: Menu }>;
   /**
    * Context help for `?`; undefined where it is an ordinary character.
@@ -28,7 +28,7 @@ export interface Assistance {
   explain(before: string, isPasted: boolean): Promise<Menu> | undefined;
 }
 
-/** A line; or Ctrl-C, or the end of input (also Ctrl-D where nothing is typed). */
+/** An entered line, Ctrl-C, or the end of input (including Ctrl-D on an empty line). */
 export type Answer = { readonly line: string } | 'interrupted' | 'end';
 
 /** The screen contents: a prompt, a line with the cursor in it, and rows below them. */
@@ -58,13 +58,13 @@ export class Editor {
     const isDumb = env['TERM'] === 'dumb';
     const isUtf8 = /utf-?8/i.test(env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || '');
     const write = (text: string): void => {
-      // An 8-bit terminal would draw the mark of clipped text three columns wide.
+      // An 8-bit terminal would draw the UTF-8 ellipsis three columns wide.
       if (!this.ended) output.write(isUtf8 ? text : text.replaceAll('…', '~'));
     };
     this.keyboard = new Keyboard(input, write, !isDumb);
     this.view = new (isDumb ? PlainView : View)(write, () => this.size.columns);
-    output.on('resize', this.resized).on('error', this.keyboard.end);
-    process.on('SIGCONT', this.resumed);
+    output.on('resize', this.onResize).on('error', this.keyboard.end);
+    process.on('SIGCONT', this.onResume);
   }
 
   get size(): Size {
@@ -76,18 +76,18 @@ export class Editor {
     return this.keyboard.closed && this.keyboard.keys.length === 0 && this.pasted.isEmpty;
   }
 
-  /** Ctrl-C while no line is read. */
+  /** Sets the handler for Ctrl-C while no line is being read. */
   set onInterrupt(listener: (() => void) | undefined) {
     this.keyboard.onInterrupt = listener;
   }
 
   close(): void {
     this.keyboard.close();
-    this.output.off('resize', this.resized).off('error', this.keyboard.end);
-    process.off('SIGCONT', this.resumed);
+    this.output.off('resize', this.onResize).off('error', this.keyboard.end);
+    process.off('SIGCONT', this.onResume);
   }
 
-  /** The terminal has gone. */
+  /** Handles a terminal hangup: discards pending input and interrupts the running command. */
   hangUp(): void {
     this.keyboard.keys.length = 0;
     this.pasted.clear();
@@ -95,15 +95,15 @@ export class Editor {
     this.keyboard.onInterrupt?.();
   }
 
-  private readonly resized = (): void => {
+  private readonly onResize = (): void => {
     if (!this.keyboard.isHeld) return;
     const [prompt, line] = this.drawn;
     this.view.rewrapped(prompt, line);
     this.draw();
   };
 
-  /** After Ctrl-Z, the user's shell has had the terminal. */
-  private readonly resumed = (): void => {
+  /** Restores raw mode on SIGCONT, because the user's shell may have reset the terminal. */
+  private readonly onResume = (): void => {
     const { wasSuspended } = this;
     this.wasSuspended = false;
     if (!this.keyboard.isHeld) return;
@@ -119,7 +119,7 @@ export class Editor {
 
   /**
    * Read one line.
-   * @param prompt a function if it changes meanwhile; `refresh` then shows it
+   * @param prompt a string, or a function that `refresh` re-evaluates
    * @param help omitted for questions, which have no history or completion
    */
   async read(prompt: string | (() => string), help?: Assistance): Promise<Answer> {
@@ -129,14 +129,14 @@ export class Editor {
     await this.keyboard.prepare();
     this.begin();
     try {
-      return await this.answer(help);
+      return await this.readAnswer(help);
     } finally {
       this.menu = undefined;
       this.keyboard.release();
     }
   }
 
-  /** Show rows that fit the screen until q or Ctrl-C is pressed, and leave the last ones there. */
+  /** Show rows until q or Ctrl-C is pressed, then leave the last frame on screen. The rows must fit the screen. */
   async display(rows: () => readonly string[]): Promise<void> {
     this.overlay = () => {
       const [first = '', ...below] = rows();
@@ -165,7 +165,7 @@ export class Editor {
     if (this.keyboard.isHeld && (this.overlay || this.prompt() !== this.drawn[0])) this.draw();
   }
 
-  /** Show a message above the line being typed; while a command has the terminal, above the next one. */
+  /** Show a message above the prompt. While a command runs, defer it until the next prompt. */
   announce(message: string): void {
     this.announcements.push(message);
     if (this.keyboard.isHeld) this.draw();
@@ -192,11 +192,11 @@ export class Editor {
     return this.pasted.clear();
   }
 
-  private async answer(help: Assistance | undefined): Promise<Answer> {
+  private async readAnswer(help: Assistance | undefined): Promise<Answer> {
     const recall = new Recall(help?.history ?? []);
     if (help && !this.pasted.isEmpty) {
       const { text, isWhole } = this.pasted.take();
-      this.put(lineOf(text));
+      this.setLine(lineOf(text));
       if (isWhole) return this.finish({ line: text });
     }
     for (;;) {
@@ -247,7 +247,7 @@ export class Editor {
       this.pasted.add([first, ...more]);
       return;
     }
-    this.put(insert(this.editing.line, first));
+    this.setLine(insert(this.editing.line, first));
     if (isQuestion || more.length === 0) return;
     this.pasted.add(more);
     this.keyboard.keys.unshift({ name: 'enter', text: '' });
@@ -277,7 +277,7 @@ export class Editor {
     return [prompt, line, menuRows(menu, size, Math.max(0, room), this.paint)];
   }
 
-  private put(line: Line): void {
+  private setLine(line: Line): void {
     this.editing = changed(this.editing, line);
     this.draw();
   }
@@ -294,16 +294,16 @@ export class Editor {
     else if (key === 'page-down') found = recall.newer(text, beginning);
     else if (key === 'alt-<') found = recall.oldest(text);
     else if (key === 'alt-.' || key === 'alt-_') {
-      const [word, instead] = recall.lastWord(this.editing.last === 'argument');
+      const [word, replaced] = recall.lastWord(this.editing.last === 'argument');
       const before = {
-        text: text.slice(0, cursor - instead.length) + text.slice(cursor),
-        cursor: cursor - instead.length,
+        text: text.slice(0, cursor - replaced.length) + text.slice(cursor),
+        cursor: cursor - replaced.length,
       };
       this.editing = changed(this.editing, insert(before, word), 'argument');
       this.draw();
       return true;
     } else return false;
-    if (found !== undefined) this.put(key.startsWith('page') ? { text: found, cursor } : lineOf(found));
+    if (found !== undefined) this.setLine(key.startsWith('page') ? { text: found, cursor } : lineOf(found));
     return true;
   }
 
@@ -313,11 +313,11 @@ export class Editor {
   }
 
   private async complete(help: Assistance): Promise<void> {
-    // Indentation, pasted into a terminal that does not mark pastes.
+    // Ignore leading tabs that were pasted into a terminal without bracketed paste.
     if (this.beforeCursor.trim() === '' && this.keyboard.keys.length > 0) return;
     const { common, menu } = await help.complete(this.beforeCursor);
     this.menu = menu;
-    this.put(insert(this.editing.line, common));
+    this.setLine(insert(this.editing.line, common));
   }
 
   private async handledByHelp(help: Assistance | undefined, key: Key): Promise<boolean> {
@@ -330,7 +330,7 @@ export class Editor {
   /** A key that is not for the menu accepts the selection and closes it. @returns false if the key is not consumed */
   private handledByMenu(menu: Menu, key: Key): boolean {
     const choice = menu.choices[menu.selected ?? -1];
-    // A second question mark enters one.
+    // A second `?` inserts a literal question mark.
     const isLiteral = !choice && key.text === '?' && menu.heading.length > 0;
     const isTyped = !choice && key.name === 'text' && key.text !== '?';
     this.menu = isTyped ? narrowed(menu, key.text) : moved(menu, key.name, this.size.columns);
@@ -339,9 +339,9 @@ export class Editor {
     if (isTyped || isLiteral) this.press(key);
     else if (this.menu || key.name === 'escape' || key.name === 'ctrl-g') this.draw();
     else if (choice && key.name === 'enter')
-      this.put(insert(this.editing.line, choice.rest + (choice.open ? '' : ' ')));
+      this.setLine(insert(this.editing.line, choice.rest + (choice.open ? '' : ' ')));
     else {
-      if (choice) this.put(insert(this.editing.line, choice.rest));
+      if (choice) this.setLine(insert(this.editing.line, choice.rest));
       else this.draw();
       return false;
     }
@@ -366,7 +366,7 @@ export class Editor {
         this.overlay = undefined;
         const isAborted = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || search.found === undefined;
         if (isAborted) this.draw();
-        else this.put(lineOf(search.found));
+        else this.setLine(lineOf(search.found));
         if (key && key.name !== 'ctrl-g' && key.name !== 'ctrl-c') this.keyboard.keys.unshift(key);
         return;
       }

@@ -8,7 +8,7 @@ const TCSANOW = 0;
 /** Large enough for a `struct termios`. Its first field has the input flags. */
 const TERMIOS_WORDS = 32;
 
-/** Raw mode turns XON/XOFF off, without which a slow serial terminal loses output. This keeps it as it was set. */
+/** Preserves XON/XOFF, which raw mode would disable. A slow serial terminal loses output without it. */
 export async function flowControlOf(fd: number): Promise<KeepFlowControl> {
   const libc = await loadLibc();
   const termios = new Uint32Array(TERMIOS_WORDS);

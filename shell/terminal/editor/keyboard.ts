@@ -30,14 +30,14 @@ export class Keyboard {
     private readonly write: (text: string) => void,
     private readonly marksPastes: boolean,
   ) {
-    input.on('data', this.take).on('end', this.end).on('error', this.end).pause();
+    input.on('data', this.onData).on('end', this.end).on('error', this.end).pause();
   }
 
   close(): void {
-    this.input.off('data', this.take).off('end', this.end).off('error', this.end).pause();
+    this.input.off('data', this.onData).off('end', this.end).off('error', this.end).pause();
   }
 
-  private readonly take = (chunk: Buffer | string): void => {
+  private readonly onData = (chunk: Buffer | string): void => {
     const isEscape = this.wantsEscape && String(chunk) === ESCAPE;
     for (const key of isEscape ? [{ name: 'escape', text: '' }] : this.decoder.decode(chunk)) {
       if (key.name === 'ctrl-c' && !this.isHeld) this.onInterrupt?.();
@@ -66,8 +66,8 @@ export class Keyboard {
 
   hold(): void {
     this.isHeld = true;
-    if (this.keepFlowControl) this.keepFlowControl(() => this.raw(true));
-    else this.raw(true);
+    if (this.keepFlowControl) this.keepFlowControl(() => this.setRaw(true));
+    else this.setRaw(true);
     if (this.input.isTTY && this.marksPastes) this.write(PASTE_ON);
     this.input.resume();
   }
@@ -75,7 +75,7 @@ export class Keyboard {
   release(): void {
     this.isHeld = false;
     if (this.input.isTTY && this.marksPastes) this.write(PASTE_OFF);
-    this.raw(false);
+    this.setRaw(false);
     if (this.input.isTTY) this.input.pause();
   }
 
@@ -89,9 +89,9 @@ export class Keyboard {
     return this.keys.shift();
   }
 
-  private raw(wanted: boolean): void {
+  private setRaw(enabled: boolean): void {
     try {
-      this.input.setRawMode?.(wanted);
+      this.input.setRawMode?.(enabled);
     } catch {
       // The terminal has gone.
       this.end();

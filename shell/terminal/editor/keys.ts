@@ -11,7 +11,7 @@ export const ESCAPE = '\u001b';
 const UNKNOWN: Key = { name: 'unknown', text: '' };
 const PASTE_END = `${ESCAPE}[201~`;
 
-/** Final letters of sequences, and numbers of those that end in a tilde. */
+/** Key names by an escape sequence's final letter (`LETTERS`), or by its number if it ends in `~` (`NUMBERS`). */
 const LETTERS: Record<string, string> = {
   A: 'up',
   B: 'down',
@@ -32,9 +32,9 @@ const NUMBERS: Record<string, string> = {
 };
 const CONTROLS: Record<string, string> = { '\r': 'enter', '\n': 'enter', '\t': 'tab', '\u007f': 'backspace' };
 
-/** A control sequence as in ECMA-48 5.4, or one of the keypad. Some terminals put an Escape before it for Alt. */
+/** An ECMA-48 5.4 control sequence or a keypad sequence. Some terminals prefix an extra Escape for Alt. */
 const SEQUENCE = /^(\u001b)?\u001b(?:\[([0-?]*[ -/]*)([@-~])|O([\d;]*)([A-Za-z]))/;
-/** Function keys of the Linux console and shifted keys of rxvt, which break that syntax, and a terminal's reports. */
+/** Terminal reports, and keys with non-standard sequences: Linux console function keys and rxvt shifted keys. */
 const IGNORED = /^\u001b(?:\[\[[A-Z]|\[\d+\$|[\]P_^][^\u0007\u001b]*(?:\u0007|\u001b\\))/;
 const UNFINISHED = /^\u001b{1,2}(?:\[\[|\[[0-?]*[ -/]*|O[\d;]*)?$/;
 
@@ -48,7 +48,7 @@ export class KeyDecoder {
     this.left += typeof chunk === 'string' ? chunk : this.decoder.write(chunk);
     const keys: Key[] = [];
     while (this.left !== '') {
-      const key = this.pasting ? this.pasted() : this.key();
+      const key = this.pasting ? this.readPaste() : this.readKey();
       if (!key) break;
       if (key.name === 'paste-start') this.pasting = true;
       else keys.push(key);
@@ -56,7 +56,7 @@ export class KeyDecoder {
     return keys;
   }
 
-  private pasted(): Key | undefined {
+  private readPaste(): Key | undefined {
     const end = this.left.indexOf(PASTE_END);
     if (end < 0) return undefined;
     const text = this.left.slice(0, end);
@@ -65,12 +65,12 @@ export class KeyDecoder {
     return { name: 'paste', text };
   }
 
-  private key(): Key | undefined {
+  private readKey(): Key | undefined {
     const { left } = this;
     if (left[0] !== ESCAPE) {
       const character = String.fromCodePoint(left.codePointAt(0) as number);
       this.left = left.slice(character.length);
-      return plain(character);
+      return decodeCharacter(character);
     }
     const ignored = IGNORED.exec(left);
     if (ignored) {
@@ -81,20 +81,20 @@ export class KeyDecoder {
     const sequence = SEQUENCE.exec(left);
     if (sequence) {
       this.left = left.slice(sequence[0].length);
-      const key = special(sequence[2] ?? sequence[4] ?? '', sequence[3] ?? sequence[5] ?? '');
+      const key = decodeSequence(sequence[2] ?? sequence[4] ?? '', sequence[3] ?? sequence[5] ?? '');
       return sequence[1] && /^(?:left|right)$/.test(key.name) ? { name: `alt-${key.name}`, text: '' } : key;
     }
     // Escape before a key is the same as Alt with it.
     const character = String.fromCodePoint(left.codePointAt(1) as number);
     this.left = left.slice(1 + character.length);
     return {
-      name: `alt-${character === ESCAPE ? 'escape' : plain(character).name.replace('text', character)}`,
+      name: `alt-${character === ESCAPE ? 'escape' : decodeCharacter(character).name.replace('text', character)}`,
       text: '',
     };
   }
 }
 
-function plain(character: string): Key {
+function decodeCharacter(character: string): Key {
   const name = CONTROLS[character];
   if (name !== undefined) return { name, text: '' };
   if (character >= ' ') return { name: 'text', text: character };
@@ -102,7 +102,7 @@ function plain(character: string): Key {
 }
 
 /** Modifiers come as a second number: 3 for Alt, 5 for Ctrl. */
-function special(numbers: string, letter: string): Key {
+function decodeSequence(numbers: string, letter: string): Key {
   if (!/^[\d;]*$/.test(numbers)) return UNKNOWN;
   const [number = '', modifier] = numbers.split(';');
   if (letter === '~' && number === '200') return { name: 'paste-start', text: '' };

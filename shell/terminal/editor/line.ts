@@ -22,9 +22,9 @@ const WORD_BEFORE = /[\p{L}\p{N}]*[^\p{L}\p{N}]*$/u;
 const WORD_AFTER = /^[^\p{L}\p{N}]*[\p{L}\p{N}]*/u;
 const BLANKS_BEFORE = /\S*\s*$/;
 
-/** Offsets where words begin and end: letters and digits, or all but blanks. */
-const before = (pattern: RegExp, { text, cursor }: Line): number => text.slice(0, cursor).search(pattern);
-const wordLeft = (line: Line): number => before(WORD_BEFORE, line);
+/** The offset at which the pattern matches in the text before the cursor. */
+const matchBeforeCursor = (pattern: RegExp, { text, cursor }: Line): number => text.slice(0, cursor).search(pattern);
+const wordLeft = (line: Line): number => matchBeforeCursor(WORD_BEFORE, line);
 const wordRight = ({ text, cursor }: Line): number => cursor + (WORD_AFTER.exec(text.slice(cursor))?.[0].length ?? 0);
 
 type Move = (line: Line) => number;
@@ -62,13 +62,13 @@ const DELETIONS: Record<string, Move> = {
 const KILLS: Record<string, Move> = {
   'ctrl-k': END,
   'ctrl-u': START,
-  'ctrl-w': (line) => before(BLANKS_BEFORE, line),
+  'ctrl-w': (line) => matchBeforeCursor(BLANKS_BEFORE, line),
   'alt-backspace': wordLeft,
   'ctrl-delete': wordRight,
   'alt-d': wordRight,
 };
 
-const without = ({ text, cursor }: Line, to: number): Line => {
+const deleteTo = ({ text, cursor }: Line, to: number): Line => {
   const [from, until] = [Math.min(cursor, to), Math.max(cursor, to)];
   return { text: text.slice(0, from) + text.slice(until), cursor: from };
 };
@@ -110,14 +110,14 @@ export function edited(editing: Editing, { name, text }: { name: string; text: s
   const move = MOVES[name];
   if (move) return { ...editing, line: { ...line, cursor: move(line) }, last: undefined };
   const deletion = DELETIONS[name];
-  if (deletion) return changed(editing, without(line, deletion(line)));
+  if (deletion) return changed(editing, deleteTo(line, deletion(line)));
   const kill = KILLS[name];
-  if (kill) return cut(editing, kill(line));
+  if (kill) return killTo(editing, kill(line));
   switch (name) {
     case 'ctrl-y':
       return changed(editing, insert(line, killed[0] ?? ''), 'yank');
     case 'alt-y':
-      return editing.last === 'yank' ? yankedOlder(editing) : editing;
+      return editing.last === 'yank' ? yankPop(editing) : editing;
     case 'ctrl-t':
       return changed(editing, transposed(line));
     case 'ctrl-_':
@@ -128,16 +128,16 @@ export function edited(editing: Editing, { name, text }: { name: string; text: s
 }
 
 /** Consecutive kills form one entry of the kill ring. */
-function cut(editing: Editing, to: number): Editing {
+function killTo(editing: Editing, to: number): Editing {
   const { line, killed, last } = editing;
   const text = line.text.slice(Math.min(line.cursor, to), Math.max(line.cursor, to));
   if (text === '') return editing;
   const [latest = '', ...older] = last === 'kill' ? killed : ['', ...killed];
   const whole = to < line.cursor ? text + latest : latest + text;
-  return { ...changed(editing, without(line, to), 'kill'), killed: [whole, ...older] };
+  return { ...changed(editing, deleteTo(line, to), 'kill'), killed: [whole, ...older] };
 }
 
-function yankedOlder(editing: Editing): Editing {
+function yankPop(editing: Editing): Editing {
   const [latest = '', ...older] = editing.killed;
   const { text, cursor } = editing.line;
   const bare = { text: text.slice(0, cursor - latest.length) + text.slice(cursor), cursor: cursor - latest.length };

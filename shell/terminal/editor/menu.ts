@@ -27,19 +27,19 @@ export interface Size {
   readonly rows: number;
 }
 
-/** The menu takes half of the screen, but at least this much if there is room. */
+/** The menu uses half of the screen, or this many rows if that is more and they fit. */
 const MIN_ROWS = 16;
 const DETAIL_ROWS = 3;
 const GAP = 2;
-/** In a grid of several columns, the selection shows the rest of a longer description. */
+/** The description width used to lay out columns. The selected choice's description is also shown below the grid. */
 const MAX_ABOUT_COLUMNS = 64;
 
 /** Filter the choices by typed text; undefined if none remains. */
 export function narrowed({ heading, choices }: Menu, typed: string): Menu | undefined {
-  const left = choices.flatMap((choice) =>
+  const remaining = choices.flatMap((choice) =>
     choice.rest.startsWith(typed) && choice.rest !== typed ? { ...choice, rest: choice.rest.slice(typed.length) } : [],
   );
-  return left.length > 0 ? { heading, choices: left } : undefined;
+  return remaining.length > 0 ? { heading, choices: remaining } : undefined;
 }
 
 interface Grid {
@@ -93,27 +93,27 @@ export function moved(menu: Menu, key: string, columns: number): Menu | undefine
 }
 
 /**
- * The rows that show a menu. None is as wide as the screen.
- * @param room the screen's rows that the line leaves free
+ * Renders a menu as rows that are narrower than the screen.
+ * @param room the number of screen rows available below the input line
  */
 export function menuRows(menu: Menu, { columns, rows }: Size, room: number, paint: Paint): string[] {
   const height = Math.min(room, Math.max(MIN_ROWS, Math.floor(rows / 2)));
   const lines = menu.heading.flatMap((line) => wrapped(line, columns - 1));
-  if (menu.choices.length === 0) return limited(lines, height, columns - 1);
-  const heading = limited(lines, Math.floor(height / 2), columns - 1);
+  if (menu.choices.length === 0) return truncateRows(lines, height, columns - 1);
+  const heading = truncateRows(lines, Math.floor(height / 2), columns - 1);
   const detailRows = height - heading.length > 3 * DETAIL_ROWS ? DETAIL_ROWS : height > 4 ? 1 : 0;
   const grid = gridOf(menu.choices, columns);
   const free = height - heading.length - detailRows;
   const page = grid.rows.length <= free ? free : Math.max(1, free - 1);
   const { selected } = menu;
   const current = selected === undefined ? 0 : grid.rows.findIndex((row) => row.includes(selected));
-  const shown = grid.rows.slice(current - (current % page)).slice(0, page);
-  const [first = 0, last = 0] = [shown[0]?.[0], shown.at(-1)?.at(-1)];
-  const place = `${first + 1}-${last + 1} of ${menu.choices.length}: Tab or arrows select, typing narrows`;
+  const visible = grid.rows.slice(current - (current % page)).slice(0, page);
+  const [first = 0, last = 0] = [visible[0]?.[0], visible.at(-1)?.at(-1)];
+  const pageIndicator = `${first + 1}-${last + 1} of ${menu.choices.length}: Tab or arrows select, typing narrows`;
   return [
     ...heading,
-    ...shown.map((row) => rowText(menu, grid, row, paint)),
-    ...(shown.length < grid.rows.length ? [paint.state.info(clipped(place, columns - 1))] : []),
+    ...visible.map((row) => rowText(menu, grid, row, paint)),
+    ...(visible.length < grid.rows.length ? [paint.state.info(clipped(pageIndicator, columns - 1))] : []),
     ...detailOf(menu, columns - 1, detailRows),
   ].slice(0, height);
 }
@@ -132,11 +132,11 @@ function rowText({ choices, selected }: Menu, grid: Grid, row: readonly number[]
 function detailOf({ choices, selected = -1 }: Menu, columns: number, rows: number): string[] {
   const { about = '', detail = '' } = choices[selected] ?? {};
   const text = [about, detail].filter(Boolean).join(/[.:]$/.test(about) ? ' ' : '. ');
-  return text === '' ? [] : limited(wrapped(text, columns), rows, columns);
+  return text === '' ? [] : truncateRows(wrapped(text, columns), rows, columns);
 }
 
-/** At most this many rows; the last one shows that there is more. */
-function limited(lines: readonly string[], rows: number, columns: number): string[] {
-  const shown = lines.slice(0, rows);
-  return shown.map((line, at) => (at === rows - 1 && lines.length > rows ? clipped(`${line} …`, columns) : line));
+/** Keeps at most `rows` lines, and marks truncation with an ellipsis. */
+function truncateRows(lines: readonly string[], rows: number, columns: number): string[] {
+  const visible = lines.slice(0, rows);
+  return visible.map((line, at) => (at === rows - 1 && lines.length > rows ? clipped(`${line} …`, columns) : line));
 }

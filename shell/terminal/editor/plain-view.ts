@@ -18,7 +18,7 @@ export class PlainView {
     this.cursor = 0;
   }
 
-  /** @param below printed when they change, after which the line is shown again */
+  /** @param below extra rows; when they change, they are printed and the input line is repeated after them */
   draw(prompt: string, { text, cursor }: Line, below: readonly string[] = []): void {
     const whole = characters(prompt + drawable(text));
     const at = characters(prompt + drawable(text.slice(0, cursor))).length;
@@ -39,7 +39,7 @@ export class PlainView {
 
   rewrapped(): void {}
 
-  /** Nothing can be erased, so the lines follow the prompt. */
+  /** A dumb terminal cannot erase the current prompt, so print the lines below it. */
   insertAbove(lines: readonly string[]): void {
     this.write((this.shown.length > 0 ? ['', ...lines] : lines).map((line) => `${line}\r\n`).join(''));
     this.begin();
@@ -50,7 +50,7 @@ export class PlainView {
   }
 
   private show(whole: readonly string[], at: number): void {
-    const columnsOf = (some: readonly string[]): number => width(some.join(''));
+    const columnsOf = (graphemes: readonly string[]): number => width(graphemes.join(''));
     const { shown, cursor } = this;
     let kept = 0;
     while (kept < cursor && shown[kept] === whole[kept]) kept++;

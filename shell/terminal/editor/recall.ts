@@ -3,13 +3,13 @@ export class Recall {
   /** Index in the history; -1 is the line being typed. */
   private at = -1;
   private typed = '';
-  /** The line whose last word was taken. */
-  private word = 0;
+  /** The history index of the line that Alt-. last used. */
+  private lastWordLine = 0;
 
   /** @param lines newest first */
   constructor(private readonly lines: readonly string[]) {}
 
-  /** What the user typed, as opposed to recalled. Editing a recalled line starts a new search. */
+  /** The search prefix, which is the text that the user typed. Editing a recalled line starts a new search. */
   prefix(current: string): string {
     if (current !== this.lines[this.at]) [this.at, this.typed] = [-1, current];
     return this.typed;
@@ -33,12 +33,12 @@ export class Recall {
     return this.typed;
   }
 
-  /** Alt-.: the last word of the previous line; when repeated, of older lines. @returns it and the word it replaces */
+  /** Alt-.: returns the previous line's last word, and the word to replace. Repeating it steps through older lines. */
   lastWord(again: boolean): [word: string, instead: string] {
     const wordAt = (at: number): string => this.lines[at]?.trim().split(/\s+/).at(-1) ?? '';
-    const instead = again ? wordAt(this.word) : '';
-    this.word = again ? Math.min(this.word + 1, this.lines.length - 1) : 0;
-    return [wordAt(this.word), instead];
+    const instead = again ? wordAt(this.lastWordLine) : '';
+    this.lastWordLine = again ? Math.min(this.lastWordLine + 1, this.lines.length - 1) : 0;
+    return [wordAt(this.lastWordLine), instead];
   }
 
   oldest(current: string): string | undefined {

@@ -5,7 +5,7 @@ import { drawable, placeAfter } from './width.js';
 const FRAME_START = '\u001b[?2026h';
 const FRAME_END = '\u001b[?2026l';
 
-/** A prompt and a line, drawn on a terminal, over as many of its lines as they need. */
+/** Draws the prompt and the input line, wrapping over several terminal rows if needed. */
 export class View {
   /** The cursor's row, relative to the prompt. */
   private row = 0;
@@ -25,19 +25,19 @@ export class View {
   /** @param below rows under the line, each narrower than the terminal */
   draw(prompt: string, { text, cursor }: Line, below: readonly string[] = []): void {
     const whole = prompt + drawable(text);
-    const ahead = prompt + drawable(text.slice(0, cursor));
+    const beforeCursor = prompt + drawable(text.slice(0, cursor));
     const columns = this.columns();
-    const [end, at] = [placeAfter(whole, columns), placeAfter(ahead, columns)];
+    const [end, at] = [placeAfter(whole, columns), placeAfter(beforeCursor, columns)];
     const typed = whole.slice(this.shown.length);
-    const isPlain = whole === ahead && below.length === 0;
+    const isPlain = whole === beforeCursor && below.length === 0;
     const appended = isPlain && this.shown !== '' && whole.startsWith(this.shown);
     if (appended && end.row === this.row && end.column > 0) this.write(typed);
     else {
-      // A line that ends at the margin leaves the cursor there: a blank takes it to the next line.
-      const turn = end.column === 0 && whole !== '' ? ' \r' : '';
-      const drawn = [whole + turn, ...below].join('\n').replaceAll('\n', '\r\n');
+      // The cursor stays at the right margin after a full row, so write a space to force the wrap.
+      const forcedWrap = end.column === 0 && whole !== '' ? ' \r' : '';
+      const drawn = [whole + forcedWrap, ...below].join('\n').replaceAll('\n', '\r\n');
       const back = `${up(end.row + below.length - at.row)}\r${at.column > 0 ? `\u001b[${at.column}C` : ''}`;
-      const frame = this.home() + drawn + back;
+      const frame = this.eraseFromPrompt() + drawn + back;
       this.write(below.length > 0 ? FRAME_START + frame + FRAME_END : frame);
     }
     this.row = at.row;
@@ -58,9 +58,9 @@ export class View {
     this.shown = '';
   }
 
-  /** Write lines where the prompt was; it is drawn below them next. */
+  /** Replace the prompt with these lines. The next `draw` puts the prompt below them. */
   insertAbove(lines: readonly string[]): void {
-    this.write(this.home() + lines.map((line) => `${line}\r\n`).join(''));
+    this.write(this.eraseFromPrompt() + lines.map((line) => `${line}\r\n`).join(''));
     this.begin();
   }
 
@@ -70,7 +70,7 @@ export class View {
   }
 
   /** Move to the start of the prompt, and erase to the end of the screen. */
-  private home(): string {
+  private eraseFromPrompt(): string {
     return `${up(this.row)}\r\u001b[J`;
   }
 }

@@ -82,7 +82,7 @@ export function wrapped(line: string, columns: number): string[] {
 
 const TAB_COLUMNS = 8;
 
-/** A line that may have colours and tabs, as rows of at most this width. A longer one loses its colours. */
+/** Expands tabs and hard-wraps a line to this width. A line that needs wrapping loses its colours. */
 export function folded(line: string, columns: number): string[] {
   const spaced = line
     .split('\t')

@@ -33,7 +33,7 @@ export async function changeElement(job: ResourceJob, name: string, value: strin
       else input.set(name, value);
       const replace = { operation: 'replace', section: 'resources', input } as const;
       const guarded = guardedRequest(output?.get('admin_epoch') ?? 0, output?.get('epoch') ?? 0, replace);
-      // The guard keeps a concurrent change inside the element. Files go without, to keep Pacemaker's epoch numbers.
+      // The version guard prevents overwriting a concurrent change. Files skip it, so their epochs match Pacemaker's.
       return () => client.call(client.backend === 'live' ? guarded : replace).catch(rejectAsOutdated);
     },
   );

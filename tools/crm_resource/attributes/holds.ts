@@ -5,7 +5,7 @@ import type { ResourceJob } from '../job.js';
 import { findConfigured } from './element.js';
 
 /**
- * Perform a change of an attribute. If that ends a hold, the release and the change are written together, so that the
+ * Change an attribute. If the change releases a hold on the resource, both are written in one commit, so that the
  * resource cannot start in between.
  */
 export async function changeAndReleaseHolds(
@@ -15,15 +15,16 @@ export async function changeAndReleaseHolds(
   const { cib: base, resource, request, context } = job;
   const { set, name, pairId } = request.attribute;
   const owner = pairId === undefined ? findConfigured(base, resource) : undefined;
-  const ended = new Set((owner ? holdsEndedBy(owner, set, name) : []).map(({ id }) => id));
-  if (ended.size === 0) return void (await change(job));
+  const releasedIds = new Set((owner ? holdsEndedBy(owner, set, name) : []).map(({ id }) => id));
+  if (releasedIds.size === 0) return void (await change(job));
   const [{ editedCopy }, { FileClient }, { commit }] = await Promise.all([
     import('../../../lib/editing/impact/preview.js'),
     import('../../../lib/clients/cib/file.js'),
     import('../../../lib/editing/workspace/commit.js'),
   ]);
-  // The sets stay, and the cluster validates: a user under ACLs may not delete them, or see a whole CIB.
-  const released = withoutHolds(base, ({ id }) => ended.has(id), true).set('validate-with', 'none');
+  // Keep the emptied sets, which an ACL-restricted user may not be allowed to delete. Leave validation to the cluster,
+  // because such a user may see only part of the CIB.
+  const released = withoutHolds(base, ({ id }) => releasedIds.has(id), true).set('validate-with', 'none');
   const cib = await editedCopy(released, async (file) => {
     const client = await FileClient.open('file', file, { program: context.program });
     await change({ ...job, client, cib: released }).catch((error: unknown) => {

@@ -53,12 +53,12 @@ async function warnOfOverrides({ client, cib, resource, request, report }: Resou
   const { set: kind, name, setId, pairId } = request.attribute;
   const overrides = (root: Element): string[] => {
     const named = findConfigured(root, resource);
-    // A clone's value is written to its primitive if that has one.
+    // For a clone, the value is written to its primitive if the primitive already has the attribute.
     const child = isClone(resource) && !request.force ? named?.child('primitive') : undefined;
     const owner = child && plainPairs(child, kind, name).length > 0 ? child : named;
     return owner ? overridesOf({ owner, kind, name, value }) : [];
   };
-  // The change adds no override, so most commands need no second query.
+  // The change cannot add an override, so query the CIB again only if an override already existed.
   if (setId !== undefined || pairId !== undefined || overrides(cib).length === 0) return;
   const { readCurrent } = await import('../../../lib/editing/workspace/current.js');
   for (const text of overrides((await readCurrent(client)).cib)) report.error(`warning: ${text}`);
@@ -101,7 +101,7 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
       if (!(error instanceof CibError)) throw error;
       failure = error;
     }
-    await followColocations(setting, target);
+    await updateColocated(setting, target);
   }
   if (failure) throw failure;
 }
@@ -152,7 +152,7 @@ function plan(
 }
 
 /** With --recursive, also update the resources that are colocated with the target. */
-async function followColocations(setting: Setting, target: Resource): Promise<void> {
+async function updateColocated(setting: Setting, target: Resource): Promise<void> {
   const { attribute, seen, recursive } = setting;
   if (!recursive || attribute.set !== 'meta_attributes') return;
   seen.add(target);

@@ -33,7 +33,7 @@ export async function targetsOf(
   }
   if (!parent && isClone(resource)) {
     const [child] = resource.children;
-    if (!isPrimitive(child) || !(await hasOne(child, change))) return [resource];
+    if (!isPrimitive(child) || !(await hasAttribute(child, change))) return [resource];
     report.note(
       `A value for '${attribute.name}' already exists in child '${withoutInstance(child.id)}', performing ${verb} on that instead of '${requestedId}'`,
     );
@@ -42,7 +42,7 @@ export async function targetsOf(
   return [...(await descendantsWithAttribute(resource, change)), resource];
 }
 
-const hasOne = async (resource: Resource, change: AttributeChange): Promise<boolean> =>
+const hasAttribute = async (resource: Resource, change: AttributeChange): Promise<boolean> =>
   (await search(change, withoutInstance(resource.id), change.attribute)).length === 1;
 
 /** The descendants that have the attribute, innermost first. One instance represents a clone. */
@@ -51,7 +51,7 @@ async function descendantsWithAttribute(resource: Resource, change: AttributeCha
   const parts = isClone(resource) ? resource.children.slice(0, 1) : resource.children;
   for (const part of parts) {
     found.push(...(await descendantsWithAttribute(part, change)));
-    if (await hasOne(part, change)) found.push(part);
+    if (await hasAttribute(part, change)) found.push(part);
   }
   return found;
 }

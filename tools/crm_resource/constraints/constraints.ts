@@ -26,24 +26,24 @@ export interface Link {
 export function showConstraints({ resource, request, cluster, report }: ResourceJob): undefined {
   unpackConstraints(cluster);
   // Constraints usually refer to the top-level resource.
-  const about = request.force ? resource : topResource(resource);
+  const target = request.force ? resource : topResource(resource);
   const { recursive } = request;
   const found: Constraints = {
-    resource: about,
-    dependents: linksOf(about, 'dependent', recursive, new Set()),
-    primaries: linksOf(about, 'primary', recursive, new Set()),
+    resource: target,
+    dependents: linksOf(target, 'dependent', recursive, new Set()),
+    primaries: linksOf(target, 'primary', recursive, new Set()),
   };
   report.show({ text: () => constraintsText(found), xml: () => [constraintsXml(found)] });
 }
 
 type ConstraintSide = 'dependent' | 'primary';
 
-function linksOf(resource: Resource, end: ConstraintSide, recursive: boolean, seen: Set<Resource>): Link[] {
+function linksOf(resource: Resource, side: ConstraintSide, recursive: boolean, seen: Set<Resource>): Link[] {
   if (seen.has(resource)) return [];
   seen.add(resource);
-  return (end === 'dependent' ? resource.withThisColocations : resource.thisWithColocations).map((colocation) => {
-    const other = colocation[end];
+  return (side === 'dependent' ? resource.withThisColocations : resource.thisWithColocations).map((colocation) => {
+    const other = colocation[side];
     const loop = seen.has(other);
-    return { colocation, other, loop, links: recursive && !loop ? linksOf(other, end, recursive, seen) : [] };
+    return { colocation, other, loop, links: recursive && !loop ? linksOf(other, side, recursive, seen) : [] };
   });
 }

@@ -55,7 +55,7 @@ export class Cleaner {
     for (const node of nodes.filter(isReachable))
       for (const resource of this.cluster.resourcesById.values())
         if (resource.children.length === 0 && resource.probed.has(node)) this.eraseHistory(resource, node);
-    // It is reported as one request, as by Pacemaker.
+    // Report a single reply, as Pacemaker does.
     if (this.replies.length > 1) this.replies.push(Promise.all(this.replies.splice(0)));
   }
 

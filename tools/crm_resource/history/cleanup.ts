@@ -48,7 +48,7 @@ async function delegateCleanup(job: ClusterJob, failures: FailureFilter | undefi
     ...failures,
   });
   for (const line of output.split('\n').filter(Boolean)) report.note(line);
-  // The text has Pacemaker's own checks.
+  // Pacemaker's text output already includes these checks, so add them only to the structured output.
   if (resource && !report.quiet) report.show({ ...checksView(checksOf(resource, node)), text: () => '' });
   return true;
 }

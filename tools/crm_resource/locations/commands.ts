@@ -31,7 +31,7 @@ export function moveCommand(job: ResourceJob): Promise<undefined> {
 
 async function constrain(job: ResourceJob, planner: typeof planMove): Promise<undefined> {
   const { request, report, client, node } = job;
-  const { requests, preference, ban, activeCount = 0 } = planned(job, planner);
+  const { requests, preference, ban, activeCount = 0 } = planOrThrow(job, planner);
   for (const line of [...lifetimeLines(preference), ...banLines(ban)]) report.note(line);
   if (activeCount > 1) {
     const [id, state] = [request.resource, request.promoted ? 'promoted' : 'active'];
@@ -43,7 +43,7 @@ async function constrain(job: ResourceJob, planner: typeof planMove): Promise<un
   await sendAll(client, requests);
 }
 
-function planned(job: ResourceJob, planner: typeof planMove): RelocationPlan {
+function planOrThrow(job: ResourceJob, planner: typeof planMove): RelocationPlan {
   const { request, resource, node, context, report } = job;
   const id = request.resource ?? '';
   try {

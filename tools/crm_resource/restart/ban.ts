@@ -14,7 +14,7 @@ export function byBan(ban: Preference): HoldMethod {
     old?.remove();
     return copy;
   };
-  /** A ban of the promoted role has the same id. */
+  /** An existing constraint with the same id, such as a promoted-role ban, to restore afterwards. */
   let replaced: Element | undefined;
   return {
     add(cib) {

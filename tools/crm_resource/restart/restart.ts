@@ -14,13 +14,13 @@ import { phaseTimeout, toSeconds } from './timeout.js';
 /** `crm_resource --restart`. @throws CibError `ETIME` if a resource does not stop or start again */
 export async function restart(job: ResourceJob): Promise<undefined> {
   const { client, cluster, context, report, request } = job;
-  const part = runningPart(job);
+  const part = findRunningInstance(job);
   if (client.backend !== 'live') {
     report.error('A restart needs a running cluster, not a CIB file or shadow copy');
     throw new CibError('ETIME');
   }
   const target = targetOf(job, part);
-  // As in Pacemaker.
+  // As in Pacemaker, restarting a clone or bundle on one node prints no progress.
   if (target.on) report.setQuiet();
   const deadline = context.now().getTime() + toSeconds(request.timeoutMs) * 1000;
   let awaited: { phase: Phase; ids: readonly string[] } | undefined;
@@ -57,11 +57,11 @@ export async function restart(job: ResourceJob): Promise<undefined> {
 }
 
 function targetOf({ node, request, context }: ResourceJob, part: Resource): RestartRequest {
-  const whole = isCollective(part) ? part : cloneOf(part);
-  if (!node || !whole) return { ids: [part.xml.id ?? part.id] };
+  const collective = isCollective(part) ? part : cloneOf(part);
+  if (!node || !collective) return { ids: [part.xml.id ?? part.id] };
   const { promoted, lifetime } = request;
-  const method = byBan({ resource: whole.id, node: node.name, until: endOf(lifetime, context.now()), promoted });
-  return { ids: [whole.id], on: { node: node.name, method, promoted } };
+  const method = byBan({ resource: collective.id, node: node.name, until: endOf(lifetime, context.now()), promoted });
+  return { ids: [collective.id], on: { node: node.name, method, promoted } };
 }
 
 /** Pacemaker lists the members of a group, but a clone or bundle as a whole. */
@@ -73,7 +73,7 @@ const listedNames = (resources: readonly Resource[], ids: readonly string[]): st
   });
 
 /** The resource or instance to restart. @throws CibError after reporting why it cannot be restarted */
-function runningPart({ resource, node, report }: ResourceJob): Resource {
+function findRunningInstance({ resource, node, report }: ResourceJob): Resource {
   const host = node?.name;
   const clone = cloneOf(resource);
   let part: Resource | undefined = bundleOf(resource) ?? resource;

@@ -5,7 +5,7 @@ import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import type { Phase } from '../../../lib/editing/live/restart.js';
 import { instancesNamed } from '../../../lib/editing/state.js';
 
-/** For the scheduler, and for a transition that is in progress. */
+/** Extra time for scheduling, and for a transition that is already in progress. */
 const ALLOWANCE_MS = 60_000;
 
 const TASKS: Readonly<Record<Phase, readonly string[]>> = { stop: ['demote', 'stop'], start: ['start', 'promote'] };
