@@ -37,7 +37,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
     if (line.text.trimStart().startsWith('#')) continue;
     if (isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
-    if (SWITCHES_CIB.test(session.command) && !HELP_OPTION.test(line.text))
+    if (SWITCHES_CIB.test(session.command) && !(result.ok && HELP_OPTION.test(line.text)))
       isOnWrongCib = !result.ok && session.cibName === 'live';
     ok &&= result.ok;
     if (result.quits) return ok ? result.status : 1;
@@ -46,7 +46,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
   return (await leaveAll(session)).ok && ok ? 0 : 1;
 }
 
-const HELP_OPTION = /\s(-h|--help)(\s|$)/;
+const HELP_OPTION = /\s(['"]?)(-h|--help)\1(\s|$)/;
 const SWITCHES_CIB = /(^|\.)cib\.(new|use|import)$/;
 /** With these commands of `cib`, a script can recover from a failed switch. */
 const SHADOW_COMMANDS = ['new', 'use', 'import', 'reset', 'delete'];
