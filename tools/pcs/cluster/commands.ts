@@ -186,7 +186,8 @@ export const CLUSTER: Noun = {
       syntax: '[--all | <node>...]',
       help:
         'Stop the cluster on this host, on others, or on all. The remaining nodes must keep quorum, unless --force ' +
-        'is given. It always waits until the services have stopped, so --wait has no effect.',
+        'is given. Even with --force, it keeps quorum if a node to be stopped is running but its pcsd is ' +
+        'unreachable. It always waits until the services have stopped, so --wait has no effect.',
       options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync', 'wait', 'dry-run'],
       run: stop,
     },
