@@ -20,11 +20,11 @@ export interface CommandResult<Value = unknown> {
   /** The exit status of a single command; by default 0 or 1. */
   readonly status?: number;
   /** The command changed the level, so the previous level is not restored. */
-  readonly moved?: boolean;
+  readonly changedLevel?: boolean;
   /** The shell exits. */
   readonly quits?: boolean;
   /** The user has accepted any interruption of resources, and is not asked again. */
-  readonly agreed?: boolean;
+  readonly acceptsInterruption?: boolean;
   /** With --wait, the command fails unless these goals are met once the cluster is idle. */
   readonly goals?: readonly Goal[];
 }
@@ -59,7 +59,7 @@ export interface Command<Input = any, Value = any> {
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
   /** The exit status for a usage error; 1 by default. */
-  readonly misuse?: number;
+  readonly usageExitStatus?: number;
   /** The minimum `core.skill_level`. */
   readonly skill?: 'administrator' | 'expert';
   /**
@@ -73,7 +73,7 @@ export interface Command<Input = any, Value = any> {
   /** The command stages one statement, which is checked immediately and can be re-entered if rejected. */
   readonly isStatement?: boolean;
   /** For completion: its arguments are command paths, or also help topics. */
-  readonly explains?: 'commands' | 'topics';
+  readonly argumentCompletion?: 'commands' | 'topics';
   /** The shape of its result; absent if it prints none. */
   readonly output?: Shape;
   readonly render?: Render<Value>;
@@ -105,11 +105,11 @@ export interface Level {
   enter?(session: Session): Promise<void>;
   /**
    * Called on leaving the level.
-   * @param passing the level was entered for a single command, so do not ask whether to commit
-   * @param agreed the user has accepted any interruption of resources
+   * @param isSingleCommand the level was entered for a single command, so do not ask whether to commit
+   * @param acceptsInterruption the user has accepted any interruption of resources
    * @returns false on failure
    */
-  leave?(session: Session, passing: boolean, agreed?: boolean): Promise<boolean>;
+  leave?(session: Session, isSingleCommand: boolean, acceptsInterruption?: boolean): Promise<boolean>;
 }
 
 export const isLevel = (entry: Entry): entry is Sublevel => 'load' in entry;

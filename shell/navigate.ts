@@ -9,9 +9,9 @@ export async function goDown(session: Session, { load }: Sublevel): Promise<void
 }
 
 /** Leave the current level. Parameters and result are those of `Level.leave`. */
-export async function goUp(session: Session, passing: boolean, agreed = false): Promise<boolean> {
+export async function goUp(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
   if (session.stack.length < 2) return true;
-  const ok = (await session.level.leave?.(session, passing, agreed)) ?? true;
+  const ok = (await session.level.leave?.(session, isSingleCommand, acceptsInterruption)) ?? true;
   session.stack.pop();
   return ok;
 }

@@ -109,10 +109,11 @@ async function executeLine(session: Session, text: string): Promise<LineResult> 
   }
   if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitFailed = true;
   if (!result) return DONE;
-  const { status, moved, quits, agreed } = result;
+  const { status, changedLevel, quits, acceptsInterruption } = result;
   let ok = result.failed !== true;
   // Leave the levels that this line entered, also after an error.
-  while (!moved && !quits && session.stack.length > depth) ok = (await forceLeave(session, agreed)) && ok;
+  while (!changedLevel && !quits && session.stack.length > depth)
+    ok = (await forceLeave(session, acceptsInterruption)) && ok;
   return { ok, status: status ?? (ok ? 0 : 1), quits };
 }
 
@@ -130,9 +131,9 @@ const namesCurrentLevel = ({ stack, level }: Session, { text }: Word): boolean =
   !level.entries.some(({ name, aliases }) => name === text || aliases?.includes(text));
 
 /** Leave the current level, even if its `leave` hook throws. */
-async function forceLeave(session: Session, agreed: boolean | undefined): Promise<boolean> {
+async function forceLeave(session: Session, acceptsInterruption: boolean | undefined): Promise<boolean> {
   try {
-    return await goUp(session, true, agreed);
+    return await goUp(session, true, acceptsInterruption);
   } catch (error) {
     report(session, fromFileError(error));
     session.dropWorkspace();
@@ -197,7 +198,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     input = parseArguments(session, command, words);
   } catch (error) {
     report(session, fromFileError(error));
-    return { failed: true, ...(command.misuse !== undefined && { status: command.misuse }) };
+    return { failed: true, ...(command.usageExitStatus !== undefined && { status: command.usageExitStatus }) };
   }
   if ((session.prompter || session.line > 0) && !command.isStatement) {
     session.commandArguments = await recordedArguments(session, words);

@@ -116,8 +116,8 @@ async function argumentsAfter(
   entry: Command,
   partial: string,
 ): Promise<Offer> {
-  if (entry.explains) {
-    const topical = entry.explains === 'topics' && words.length === 1;
+  if (entry.argumentCompletion) {
+    const topical = entry.argumentCompletion === 'topics' && words.length === 1;
     const candidates = [...(await namesBelow(level, words.slice(1), partial)), ...(topical ? await topics() : [])];
     return { candidates, expected: ['<subject>'] };
   }

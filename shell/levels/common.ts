@@ -17,7 +17,7 @@ const HELP = command({
     'and its command, or a topic. `help topics` lists the topics. Any other word is searched for in all levels.',
   examples: ['help', 'help primitive', 'help configure show', 'help why', 'help topics'],
   grammar: many(word(verbatim('<subject>'))),
-  explains: 'topics',
+  argumentCompletion: 'topics',
   output: HELP_OUTPUT,
   async run(subject, session) {
     const { helpAbout, helpText } = await import('../help.js');
@@ -44,7 +44,7 @@ export const CD = command({
       if (step === '..') ok = (await goUp(session, false)) && ok;
       else await enter(session, step);
     }
-    return { moved: true, failed: !ok };
+    return { changedLevel: true, failed: !ok };
   },
 });
 
@@ -109,6 +109,6 @@ export const UP: Command = command({
   grammar: nothing,
   async run(_, session) {
     const ok = await goUp(session, false);
-    return { moved: true, failed: !ok };
+    return { changedLevel: true, failed: !ok };
   },
 });

@@ -35,7 +35,7 @@ export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<Comm
 
 export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   /** The user has accepted whatever the change interrupts. */
-  readonly agreed?: boolean | undefined;
+  readonly acceptsInterruption?: boolean | undefined;
   /** Print the impact on stderr when there is no prompt. */
   readonly logsImpact?: boolean;
   /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
@@ -43,7 +43,7 @@ export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
 }
 
 export async function reviewerFor(session: Session, options: ReviewOptions): Promise<Reviewer> {
-  const shouldAsk = isInteractive(session, options) && !options.agreed;
+  const shouldAsk = isInteractive(session, options) && !options.acceptsInterruption;
   const shouldLog = options.logsImpact === true && !session.options.regression;
   return {
     checks: await checkSettings(session),

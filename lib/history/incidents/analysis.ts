@@ -9,13 +9,13 @@ import {
   certainlyDownSince,
   downtimeOf,
   fencingSpans,
-  type Neighbourhood,
-  neighbourhoods,
+  type OrderingClosure,
   operationSpan,
+  orderingClosures,
   type Span,
   stepOf,
 } from './downtime.js';
-import { beginOf, type Evidence, type Fact, type Operation, ofKind, type Transition } from './evidence.js';
+import { type Evidence, type Fact, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
 import { isScheduledStop, type Outage, outagesIn } from './outages.js';
 import { newIdOf } from './renames.js';
@@ -58,7 +58,7 @@ export class Analysis {
   private readonly operations: ReadonlyMap<Operation, Span>;
   /** The non-recurring operations of each resource. */
   private readonly byResource = new Map<string, Operation[]>();
-  private readonly neighbourhoods = new Map<Transition | undefined, (resource: string) => Neighbourhood>();
+  private readonly orderingClosures = new Map<Transition | undefined, (resource: string) => OrderingClosure>();
 
   /** @param secrets the names of the attributes whose values are masked */
   constructor(unmasked: Evidence, secrets?: RegExp) {
@@ -244,9 +244,9 @@ export class Analysis {
   private async operationsOf({ resource, start, end }: Outage): Promise<Operation[]> {
     const transition = end && this.transitions.of(end);
     const relatedTo =
-      this.neighbourhoods.get(transition) ??
-      neighbourhoods((await this.replays.decisionOf(transition))?.predecessors() ?? new Map());
-    this.neighbourhoods.set(transition, relatedTo);
+      this.orderingClosures.get(transition) ??
+      orderingClosures((await this.replays.decisionOf(transition))?.predecessors() ?? new Map());
+    this.orderingClosures.set(transition, relatedTo);
     const { dependencies, dependants } = relatedTo(resource);
     const limit = end?.at ?? NEVER;
     return [...dependants]
@@ -254,7 +254,7 @@ export class Analysis {
       .filter((operation) => {
         const isAwaited = isScheduledStop(operation) || dependencies.has(operation.resource);
         const isLaterProbe = !end && operation.action === 'monitor';
-        return operation.at > start && beginOf(operation) < limit && isAwaited && !isLaterProbe;
+        return operation.at > start && operationStart(operation) < limit && isAwaited && !isLaterProbe;
       })
       .sort((a, b) => a.at - b.at);
   }

@@ -1,7 +1,7 @@
 /** Calculates an upper bound of the time from a failure to its detection. */
 import type { Element } from '../../../cib/xml/element.js';
 import { historiesOf, nodeStatesOf } from '../../simulation/causes/node-state.js';
-import { beginOf, type Evidence, type FactOf, type Operation, ofKind, pendingFencing } from './evidence.js';
+import { type Evidence, type FactOf, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
 import { isScheduledStop, type Outage } from './outages.js';
 import { lastEntryOf } from './restarts.js';
 import type { Transitions } from './transitions.js';
@@ -48,7 +48,7 @@ function firstIgnoredBefore({ facts }: Evidence, onset: Operation): FactOf<'igno
       resource === onset.resource && node === onset.target && interval === onset.interval && at <= onset.at,
   );
   // A successful run in between would have taken a second interval.
-  const isAdjacent = beginOf(onset) - (ignored.at(-1)?.at ?? -Infinity) < 2 * onset.interval;
+  const isAdjacent = operationStart(onset) - (ignored.at(-1)?.at ?? -Infinity) < 2 * onset.interval;
   return isAdjacent ? ignored.findLast(({ count }) => count === 1) : undefined;
 }
 
@@ -59,7 +59,7 @@ async function lastMonitored(
   onset: Operation,
   lastSeen: Operation | undefined,
 ): Promise<number | undefined> {
-  const seen = lastSeen && beginOf(lastSeen);
+  const seen = lastSeen && operationStart(lastSeen);
   let transition = transitions.of(onset);
   for (let count = 0; transition && transition.at > (seen ?? 0) && count < MAX_INPUTS; count++) {
     const input = await inputs.of(transition);

@@ -1,6 +1,6 @@
-/** Splits an outage into fencing, agents and waiting. */
+/** Splits downtime into fencing time, agent execution time and idle time. */
 import { actionName, operationText } from './causes/trace.js';
-import { beginOf, type Fact, type Operation, ofKind, pendingFencing } from './evidence.js';
+import { type Fact, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
 import { type Downtime, type Step, timeText } from './incident.js';
 import { foundStopped, type Outage } from './outages.js';
 
@@ -17,7 +17,7 @@ const inSeconds = (milliseconds: number): number => Math.round(milliseconds) / 1
 export function operationSpan(operation: Operation): Span {
   const { target: node, resource, at: end, failed } = operation;
   const [action, text] = [actionName(operation), operationText(operation)];
-  return { kind: 'operation', node, action, resource, text, start: beginOf(operation), end, failed };
+  return { kind: 'operation', node, action, resource, text, start: operationStart(operation), end, failed };
 }
 
 export function fencingSpans(facts: readonly Fact[]): Span[] {
@@ -28,7 +28,7 @@ export function fencingSpans(facts: readonly Fact[]): Span[] {
   });
 }
 
-/** A lost node may only be cut off, and then serves until it is fenced, restarts or stops the resource. */
+/** A lost node may just be partitioned. It then runs the resource until it is fenced, restarts or stops it. */
 export function certainlyDownSince(
   facts: readonly Fact[],
   { onset, node, resource, start }: Outage,
@@ -52,8 +52,8 @@ export function certainlyDownSince(
 
 type Edges = ReadonlyMap<string, readonly string[]>;
 
-/** Follows orderings from a resource. Both sets include the resource itself. */
-export function neighbourhoods(after: Edges): (resource: string) => Neighbourhood {
+/** Finds a resource's transitive dependencies, and their dependants. Both include the resource itself. */
+export function orderingClosures(after: Edges): (resource: string) => OrderingClosure {
   const before = new Map<string, string[]>();
   for (const [then, firsts] of after) {
     for (const first of firsts) if (!before.get(first)?.push(then)) before.set(first, [then]);
@@ -70,12 +70,12 @@ export function neighbourhoods(after: Edges): (resource: string) => Neighbourhoo
 }
 
 /** A resource waits for all operations of its dependencies, and for the stops of their dependants. */
-export type Neighbourhood = Readonly<Record<'dependencies' | 'dependants', ReadonlySet<string>>>;
+export type OrderingClosure = Readonly<Record<'dependencies' | 'dependants', ReadonlySet<string>>>;
 
 /**
- * Where fencing and an agent run at the same time, that time counts for the agent.
+ * Where fencing and an agent run at the same time, the overlap is attributed to the agent.
  * @param isEndExact a start or promotion ended the outage, rather than a monitor finding the service running
- * @param downSince from when the service was certainly down
+ * @param downSince the earliest time at which the service is known to be down
  */
 export function downtimeOf(
   start: number,

@@ -66,7 +66,7 @@ export interface ResourceState {
 export const ofKind = <Kind extends Fact['kind']>(facts: readonly Fact[], kind: Kind): FactOf<Kind>[] =>
   facts.filter((fact): fact is FactOf<Kind> => fact.kind === kind);
 
-export const beginOf = ({ at, took }: Operation): number => at - took;
+export const operationStart = ({ at, took }: Operation): number => at - took;
 
 /** The request to fence a node that was pending at a time. */
 export function pendingFencing(facts: readonly Fact[], node: string, time: number): FactOf<'fencing'> | undefined {

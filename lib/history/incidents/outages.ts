@@ -1,12 +1,12 @@
 /** Tracks where each resource runs, and finds its outages. */
 import {
-  beginOf,
   type ErasedInstance,
   type Evidence,
   type Fact,
   type FactOf,
   type Inventory,
   type Operation,
+  operationStart,
 } from './evidence.js';
 import type { Restart } from './restarts.js';
 
@@ -59,7 +59,7 @@ export function roleFound({ action, interval, failed, result }: Operation): Role
 
 export function outagesIn({ facts, erased, hosts, present }: Evidence, restarts: readonly Restart[]): Outage[] {
   const effectiveTime = (fact: Fact | ErasedInstance): number =>
-    fact.kind === 'action' && isScheduledStop(fact) ? beginOf(fact) : fact.at;
+    fact.kind === 'action' && isScheduledStop(fact) ? operationStart(fact) : fact.at;
   const tracker = new Tracker(hosts);
   for (const fact of [...erased, ...facts].sort((a, b) => effectiveTime(a) - effectiveTime(b))) {
     if (fact.kind === 'action') tracker.operation(fact);
@@ -114,8 +114,8 @@ class Tracker {
       instances.set(target, { role: action === 'demote' ? 'Promoted' : 'Started', lastSeen: undefined });
     }
     this.resolveTentative(operation);
-    if (action === 'demote') this.demote(operation, beginOf(operation));
-    else if (STOPPING.has(action)) this.markDown(resource, target, operation, beginOf(operation));
+    if (action === 'demote') this.demote(operation, operationStart(operation));
+    else if (STOPPING.has(action)) this.markDown(resource, target, operation, operationStart(operation));
     else if (hasFailedMonitor) {
       const outage = this.markDown(resource, target, operation, operation.at);
       if (outage && !foundStopped(operation)) this.tentativesOn(target).set(resource, { outage, state: 'error' });

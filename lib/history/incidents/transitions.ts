@@ -1,4 +1,4 @@
-import { beginOf, type Fact, type FactOf, type Operation, ofKind, type Transition } from './evidence.js';
+import { type Fact, type FactOf, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
 import { MUTUAL_LOSS_MS } from './membership.js';
 
 /** How far a run of aborted transitions is followed back. */
@@ -30,7 +30,7 @@ export class Transitions {
   /** Syslog has no transition keys, but a DC executes one transition at a time. */
   of(operation: Operation): Transition | undefined {
     if (operation.transition !== undefined || operation.interval > 0) return this.named(operation);
-    return this.all.findLast(({ at }) => at <= beginOf(operation));
+    return this.all.findLast(({ at }) => at <= operationStart(operation));
   }
 
   /** The previous transition. In a split without a majority, each partition has its own sequence. */

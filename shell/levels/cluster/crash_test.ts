@@ -50,7 +50,7 @@ export const CRASH_TEST = command({
     if (selectedTests(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
     return options;
   }),
-  misuse: 2,
+  usageExitStatus: 2,
   async run(options, session): Promise<CommandResult<never> | undefined> {
     const kill = DAEMONS.find((name) => options[name]);
     if (selectedTests(options).length === 0) throw new CibError('EINVAL', 'no test specified: see `help crash_test`');

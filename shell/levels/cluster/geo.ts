@@ -44,7 +44,7 @@ export const GEO_INIT = command({
     clusters: parseClusters(required(options.clusters, '--clusters')),
     tickets: (options.tickets ?? '').split(/[ ,;]+/).filter(Boolean),
   })),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run(request, session) {
     await initGeo(await setupFor(session, request), request);
@@ -71,7 +71,7 @@ export const GEO_JOIN = command({
     host: required(options.node, '--cluster-node'),
     clusters: parseClusters(required(options.clusters, '--clusters')),
   })),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run(request, session) {
     await joinGeo(await setupFor(session, request), request.host, request.clusters);
@@ -91,7 +91,7 @@ export const GEO_INIT_ARBITRATOR = command({
     ...options,
     host: required(options.node, '--cluster-node'),
   })),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run(request, session) {
     await initArbitrator(await setupFor(session, request), request.host);

@@ -71,7 +71,7 @@ Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, 
 ${optionsHelp(OPTIONS)}`,
   examples: ['migrate --check', 'migrate --check report.tar.bz2', 'migrate', 'migrate --back'],
   grammar: withOptions(OPTIONS, { ...FILE, title: '<report>' }),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   output: CHECK_OUTPUT,
   render: { text: (check: MigrationCheck) => `${checkLines(check).join('\n')}\n` },
@@ -80,9 +80,9 @@ ${optionsHelp(OPTIONS)}`,
     const limit = Number(options.inputs ?? (options.check ? Infinity : INPUTS_BEFORE_MIGRATION));
     const checkOptions = { directory: pacemaker.directory, limit, quiet: options.quiet };
     const extra = words[options.check ? 1 : 0];
-    const misuse = (message: string) => ({ ...failure(message), status: 2 });
-    if (extra !== undefined) return misuse(`Unexpected argument '${extra}': only --check takes one, a report`);
-    if (options.check && (options.back || options.status)) return misuse('--check excludes --back and --status');
+    const usageError = (message: string) => ({ ...failure(message), status: 2 });
+    if (extra !== undefined) return usageError(`Unexpected argument '${extra}': only --check takes one, a report`);
+    if (options.check && (options.back || options.status)) return usageError('--check excludes --back and --status');
     const { checkFirst, runCheck } = await import('./migrate-check.js');
     if (options.check) {
       const value = await runCheck(session, words[0], checkOptions);

@@ -51,7 +51,7 @@ Quote the command; it gets no input. All nodes must be online and reachable as r
 ${optionsHelp(OPTIONS)}`,
   examples: ["patch --reboot 'apt-get -y upgrade'", 'patch --dry-run true', 'patch --status', 'patch --abort'],
   grammar: { ...withOptions(OPTIONS, free('<command>')), usage: '[<option> ...] [<command>]' },
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'expert',
   async run({ options, words }, session): Promise<CommandResult<never>> {
     const { status, abort, reboot } = options;

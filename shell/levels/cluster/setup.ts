@@ -202,7 +202,7 @@ ${optionsHelp(INIT)}`,
     'init -y qdevice --qnetd-hostname arbiter',
   ],
   grammar: withStage(INIT, INIT_STAGES),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const request = initOptions(options, stage);
@@ -239,7 +239,7 @@ export const JOIN_COMMAND = command({
 ${optionsHelp(JOIN)}`,
   examples: ['join -y -c alpha', 'join -y -c 192.168.1.1 -i eth1'],
   grammar: withStage(JOIN, JOIN_STAGES),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const { seed, interfaces } = options;
@@ -268,7 +268,7 @@ export const REMOVE_COMMAND = command({
 ${optionsHelp(REMOVE)}`,
   examples: ['remove beta', 'remove -y -c beta', 'remove --qdevice -y'],
   grammar: withOptions(REMOVE, NODE),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run({ options, words }, session): Promise<CommandResult<never>> {
     const nodes = [...new Set([...words, ...(options.node === undefined ? [] : [options.node])])];

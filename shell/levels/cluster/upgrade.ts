@@ -26,7 +26,7 @@ Install the package first. All nodes must be online and reachable by SSH. After 
 ${optionsHelp(OPTIONS)}`,
   examples: ['upgrade', 'upgrade -y alpha', 'upgrade --status', 'upgrade --back'],
   grammar: withOptions(OPTIONS, NODE),
-  misuse: 2,
+  usageExitStatus: 2,
   skill: 'administrator',
   async run({ options, words }, session): Promise<CommandResult<never>> {
     const { status, back } = options;

@@ -9,7 +9,7 @@ import { conflictPolicy, Declined, isInteractive, reviewerFor } from '../review.
 
 interface CommitRequest extends CommitWords {
   /** The user has already accepted any interruption of resources. */
-  readonly agreed?: boolean;
+  readonly acceptsInterruption?: boolean;
 }
 
 /**

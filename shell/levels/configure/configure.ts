@@ -126,17 +126,17 @@ export const CONFIGURE = level({
   leave,
 });
 
-async function leave(session: Session, passing: boolean, agreed = false): Promise<boolean> {
+async function leave(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
   let ok = true;
   if (session.openWorkspace?.isChanged) {
-    const shouldAsk = !passing && session.canAsk;
+    const shouldAsk = !isSingleCommand && session.canAsk;
     if (session.commitFailed && (!shouldAsk || session.options.force)) {
       session.say('error', 'the staged edits were not committed, because `commit` failed');
       ok = false;
     } else if (!shouldAsk || (await session.ask('There are changes pending. Do you want to commit them?'))) {
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
-      if (!passing) session.command = 'configure.commit';
-      ok = await commitEdits(session, { force: session.options.force, agreed });
+      if (!isSingleCommand) session.command = 'configure.commit';
+      ok = await commitEdits(session, { force: session.options.force, acceptsInterruption });
       if (ok && session.options.wait) ok = await (await import('../../wait.js')).awaitGoals(session);
     }
     // Save the edits as a draft, whether the commit was declined or failed.

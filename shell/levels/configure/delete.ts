@@ -28,6 +28,6 @@ export const DELETE = command({
         return [];
       });
     }
-    return { messages, failed: !force && unknown.length > 0, agreed: force };
+    return { messages, failed: !force && unknown.length > 0, acceptsInterruption: force };
   },
 });

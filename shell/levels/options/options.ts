@@ -149,9 +149,9 @@ export const OPTIONS = level({
     shorthandCommand('add-quotes', 'core.add_quotes', 'Quote command-line arguments that contain spaces'),
     shorthandCommand('manage-children', 'core.manage_children', "Set whether group members' attributes are cleared"),
   ],
-  async leave(session, passing) {
+  async leave(session, isSingleCommand) {
     // A single command has no later chance to `save`.
-    if (!passing || session.prompter) return true;
+    if (!isSingleCommand || session.prompter) return true;
     try {
       (await session.preferences()).save();
       return true;

@@ -69,7 +69,7 @@ export const SCHEMA = command({
     'result.',
   examples: ['schema', 'schema resource', 'schema configure show'],
   grammar: { ...many(word(free('<name>'))), usage: '[<level> ...] [<command>]' },
-  explains: 'commands',
+  argumentCompletion: 'commands',
   output: either(
     object({
       commands: list(

@@ -62,7 +62,7 @@ t.test('no grammar rejects a word that it offers', async (t) => {
   };
   for (const level of ROOT.entries.filter(isLevel)) {
     for (const entry of (await level.load()).entries) {
-      if (!isLevel(entry) && !entry.explains) await explore(level.name, entry, [entry.name]);
+      if (!isLevel(entry) && !entry.argumentCompletion) await explore(level.name, entry, [entry.name]);
     }
   }
   t.same(rejected, []);

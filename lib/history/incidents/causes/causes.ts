@@ -8,12 +8,12 @@ import { HIDDEN } from '../../../../cib/options/secrets.js';
 import type { Difference, DifferenceOf } from '../../../simulation/causes/difference.js';
 import { configurationText, resourcesOf } from '../../../simulation/causes/text.js';
 import {
-  beginOf,
   type Evidence,
   type Fact,
   type FactOf,
   type Operation,
   ofKind,
+  operationStart,
   pendingFencing,
   type Transition,
 } from '../evidence.js';
@@ -154,7 +154,7 @@ export class Causes {
   private traceScheduled(operation: Operation): Promise<Trace> | Trace {
     const transition = this.context.transitions.of(operation);
     if (transition) return this.traceDecision({ ...operation, node: operation.target }, transition);
-    return unknown(beginOf(operation), `No log has the transition that ordered the ${operationText(operation)}`);
+    return unknown(operationStart(operation), `No log has the transition that ordered the ${operationText(operation)}`);
   }
 
   private async traceDecision(planned: Planned, transition: Transition): Promise<Trace> {
@@ -258,7 +258,7 @@ export class Causes {
     const operation =
       fact &&
       this.earlierOperation(inputPair, (each) => {
-        const isDuring = beginOf(each) <= fact.at && fact.at <= each.at;
+        const isDuring = operationStart(each) <= fact.at && fact.at <= each.at;
         return isDuring && each.action !== 'monitor' && each.target === node && name === `master-${each.resource}`;
       });
     if (operation) return extend(await this.traceOperation(operation), text);
@@ -329,7 +329,7 @@ export class Causes {
     isWanted: (operation: Operation) => boolean,
   ): Operation | undefined {
     return this.operations.findLast((each) => {
-      if (beginOf(each) > transition.at + CLOCK_ERROR_MS || !isWanted(each)) return false;
+      if (operationStart(each) > transition.at + CLOCK_ERROR_MS || !isWanted(each)) return false;
       return (this.context.transitions.of(each)?.at ?? 0) < transition.at;
     });
   }
