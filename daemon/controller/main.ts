@@ -14,6 +14,7 @@ import { connectScheduler } from '../../lib/clients/scheduler/live.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
+import { createExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { runDaemon } from '../../lib/os/processes/lifetime.js';
 import { findSbd } from '../../lib/os/processes/panic.js';
 import { nodeBootId } from '../../lib/os/processes/process.js';
@@ -31,6 +32,8 @@ const EXIT_CONNECTION_LOST = 1;
 export const runController = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log }, lifetime) => {
     const { env } = process;
+    const [runDirectory = ''] = runDirectories(env);
+    createExitMarker(runDirectory);
     const clock = nodeClock(env);
     const copy = CopyStore.of(env);
     const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
@@ -53,7 +56,6 @@ export const runController = (args: readonly string[]): Promise<number> =>
     executor.onClosed(() => onConnectionLost('local executor', 'lrm_connection_destroy'));
     await enterStartState(env['PCMK_node_start_state'], { cib, clock, log, membership });
     const boot = nodeBootId(env);
-    const [runDirectory = ''] = runDirectories(env);
     const starting = ControllerDriver.start({
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(

@@ -36,8 +36,13 @@ export type LauncherEvent =
   /** sbd has pinged the launcher, or has disconnected after learning of the completed shutdown. */
   | { readonly kind: 'sbd-ping' | 'sbd-disconnected' }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
-  /** The exit status of a survivor is unknown. */
-  | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
+  /** The exit status of a survivor is unknown, but its exit marker may show that it has failed. */
+  | {
+      readonly kind: 'ended';
+      readonly name: string;
+      readonly end: ProcessEnd | undefined;
+      readonly hasFailed?: boolean;
+    }
   | { readonly kind: 'answered'; readonly name: string }
   /** The connection to the cluster layer was lost or restored. */
   | { readonly kind: 'cluster'; readonly isConnected: boolean }
@@ -129,7 +134,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         this.handleStarted(event.name, event.pid);
         break;
       case 'ended':
-        this.handleExit(event.name, event.end, now);
+        this.handleExit(event.name, event.end, event.hasFailed ?? false, now);
         break;
       case 'answered':
         this.liveness.clear(event.name);
@@ -220,17 +225,18 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     }
   }
 
-  private handleExit(name: string, end: ProcessEnd | undefined, now: number): void {
+  private handleExit(name: string, end: ProcessEnd | undefined, hasFailed: boolean, now: number): void {
     const child = this.find(name);
     if (!child) return;
-    this.logEnd(child, end);
+    const isClean = end ? end.kind === 'exited' && end.status === 0 : this.stopping === child && !hasFailed;
+    this.logEnd(child, end, isClean);
     this.liveness.clear(name);
     child.isAlive = false;
     child.pid = undefined;
     child.exits = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.exits + 1 : 1;
     child.endedAt = now;
     const status = end?.kind === 'exited' ? end.status : undefined;
-    if (name === CONTROLLER) this.hasControllerFailed = end ? status !== 0 : this.stopping !== child;
+    if (name === CONTROLLER) this.hasControllerFailed = !isClean;
     if (status === FATAL) this.isFatal = true;
     if (status === PANIC) this.panic();
     else if (this.state === 'shutting_down' && !this.needsDaemons) this.stopNext(now);
@@ -261,11 +267,11 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.effects.push({ kind: 'exit', status: FATAL });
   }
 
-  private logEnd({ name, pid }: Child, end: ProcessEnd | undefined): void {
+  private logEnd({ name, pid }: Child, end: ProcessEnd | undefined, isClean: boolean): void {
     const label = `${name}[${pid ?? 0}]`;
     const report = (level: LogLevel, how: string) =>
       this.log(level, `${label} ${how}`, { kind: 'daemon', daemon: name, end: how });
-    if (!end && this.stopping?.name === name) this.log('info', `${label} terminated`);
+    if (!end && isClean) this.log('info', `${label} terminated`);
     else if (!end) report('error', 'terminated');
     else if (end.kind === 'signalled')
       report(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);

@@ -77,7 +77,7 @@ export async function runLauncher(version: string): Promise<number> {
       sbd = new SbdLink({ env, clock, log, node, state, isQuorate, post: machine.post });
       const roster = `${runDirectories(env)[0]}/daemons.json`;
       const awaitsSbd = await sbd.attach({ isResumed: hasSurvivors(roster) });
-      processes = new DaemonProcesses(roster, clock, (name, end) => machine.post({ kind: 'ended', name, end }));
+      processes = new DaemonProcesses(roster, clock, machine.post);
       machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
     begin().catch((error) => {

@@ -1,8 +1,11 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { removeExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { PANIC, panicRequest } from '../../lib/os/processes/panic.js';
 import { bootId, startTimeOf } from '../../lib/os/processes/process.js';
 import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import type { LauncherEvent } from './core.js';
 
 /** The start time guards against the reuse of a process id. */
 interface ProcessIdentity {
@@ -35,12 +38,12 @@ export class DaemonProcesses {
 
   /**
    * @param file of the roster, in the run directory; only the launcher that has the socket there may use it
-   * @param ended gets no exit status for an adopted process
+   * @param post receives an `ended` event for each exit
    */
   constructor(
     private readonly file: string,
     private readonly clock: Clock,
-    private readonly ended: (name: string, end: ProcessEnd | undefined) => void,
+    private readonly post: (event: LauncherEvent) => void,
   ) {
     const roster = readRoster(file);
     this.running = new Map(roster?.daemons.filter(([, known]) => isAlive(known) || wantsPanic(known)));
@@ -55,7 +58,7 @@ export class DaemonProcesses {
 
   /**
    * @param isRespawn the state that peers have for this node is still valid
-   * @returns undefined if the process could not be created; `ended` is then called too
+   * @returns undefined if the process could not be created; an `ended` event is then posted too
    */
   start(name: string, isRespawn: boolean): number | undefined {
     const environment = { ...process.env, METRONOME_RUN: this.run, ...(isRespawn && { PCMK_respawned: 'true' }) };
@@ -95,8 +98,10 @@ export class DaemonProcesses {
   }
 
   private exited(name: string, end: ProcessEnd | undefined): void {
+    const pid = this.running.get(name)?.pid;
     this.running.delete(name);
-    this.ended(name, end);
+    const hasFailed = pid !== undefined && removeExitMarker(dirname(this.file), pid);
+    this.post({ kind: 'ended', name, end, hasFailed });
   }
 }
 

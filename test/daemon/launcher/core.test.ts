@@ -154,6 +154,22 @@ t.test('sbd is notified of a stop only if the controller has exited cleanly', as
   t.same(stopped(100).last, ['exit 100']);
 });
 
+t.test('sbd is not notified of a stop if an adopted controller has failed', async (t) => {
+  const stopped = (hasFailed: boolean) => {
+    const [run, name] = [new LauncherRun(), 'pacemaker-controld'];
+    run.step({ kind: 'start', awaitsSbd: true, survivors: new Map([[name, 7]]) });
+    run.step({ kind: 'shutdown' });
+    run.step({ kind: 'ended', name, end: undefined, hasFailed });
+    return names
+      .slice(0, -1)
+      .reverse()
+      .map((each) => run.ended(each))
+      .at(-1);
+  };
+  t.same(stopped(false), [], 'it waits for sbd');
+  t.same(stopped(true), ['exit 0']);
+});
+
 t.test('a daemon that keeps exiting is respawned at intervals, and never given up', async (t) => {
   const run = new LauncherRun();
   run.step({ kind: 'start' });
