@@ -104,7 +104,10 @@ const NO_FORWARDING: HttpResponse = {
 const localOnly =
   (action: (host: PcsdHost, form: Form) => Promise<ProgramResult>): Route['run'] =>
   async (form, host) => {
-    if (!targetsOnlyThisNode(form, host)) return NO_FORWARDING;
+    if (!targetsOnlyThisNode(form, host)) {
+      const name = form.get('name');
+      return name === undefined || nodeNamesOf(host).includes(name) ? NO_FORWARDING : refused('Unknown node name');
+    }
     const { status, output } = await action(host, form);
     return status === 0 ? ok(output) : refused(output);
   };

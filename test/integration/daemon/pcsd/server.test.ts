@@ -197,8 +197,8 @@ t.test('a request for another node or all nodes is not applied to this one', asy
   host.files.set(PATHS.corosync, 'totem {\n}\n');
   host.running.add('pacemaker');
   for (const verb of ['start', 'enable', 'disable', 'stop', 'destroy'])
-    for (const form of ['name=elsewhere', 'all=1'])
-      t.equal((await post(`cluster_${verb}`, form, 'token=super'))[0], 501, `${verb} ${form}`);
+    for (const [form, status] of Object.entries({ 'name=unknown': 400, 'all=1': 501 }))
+      t.equal((await post(`cluster_${verb}`, form, 'token=super'))[0], status, `${verb} ${form}`);
   t.same([...host.running], ['pacemaker']);
 });
 
