@@ -14,6 +14,12 @@ const node = join(directory, 'node1');
 const lab = async (line: string, env = {}): Promise<string> =>
   (await runCrm({ ...env, METRONOME_LAB: directory }, ['lab', ...line.split(' ')])).stdout;
 
+const log = (): string => readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8');
+const controllerExit = () =>
+  log()
+    .match(/.*pacemaker-controld\[\d+\] terminated$/gm)
+    ?.at(-1);
+
 t.before(() => lab('up 1', { PCMK_node_start_state: 'standby' }));
 t.teardown(async () => {
   await lab('down');
@@ -26,7 +32,7 @@ t.test('the node joins in its configured start state', async (t) => {
 
 t.test('every daemon answers a ping without logging an error', async (t) => {
   await Promise.all(SUBDAEMONS.map(({ socket }) => ping(socket, { METRONOME_DIR: node })));
-  t.notMatch(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /unexpected message|internal error/);
+  t.notMatch(log(), /unexpected message|internal error/);
 });
 
 t.test('the next launcher takes the daemons over, and stops them', async (t) => {
@@ -40,6 +46,21 @@ t.test('the next launcher takes the daemons over, and stops them', async (t) => 
     SUBDAEMONS.filter(({ name }) => runsProgram(node, name)),
     [],
   );
+  t.match(controllerExit(), 'info:');
+});
+
+t.test('the next launcher detects that the controller failed during the shutdown', async (t) => {
+  await lab('up');
+  killPrograms(node, ['pacemakerd']);
+  await lab('start node1');
+  while (!(await lab('sh node1 crmadmin --pacemakerd').catch(() => '')).includes('running'));
+  const controller = Number([...log().matchAll(/existing pacemaker-controld process \(pid=(\d+)/g)].at(-1)?.[1]);
+  process.kill(controller, 'SIGSTOP');
+  const shutdown = lab('sh node1 pacemakerd --shutdown');
+  while (!(await lab('sh node1 crmadmin --pacemakerd')).includes('shutting'));
+  process.kill(controller, 'SIGKILL');
+  await shutdown;
+  t.match(controllerExit(), 'error:');
 });
 
 t.test('a node of which some daemons are left comes back with the lab', async (t) => {
@@ -54,7 +75,7 @@ t.test('a second launcher is refused, and records no start', async (t) => {
   const starts = () => readFileSync(join(node, 'log', 'events.jsonl'), 'utf8').split('"started"').length;
   const before = starts();
   await lab('sh node1 pacemakerd').catch(() => {});
-  t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), 'Pacemaker is already active');
+  t.match(log(), 'Pacemaker is already active');
   t.equal(starts(), before);
 });
 
@@ -82,5 +103,5 @@ t.test('Corosync cannot be shut down under a running node, but stops after a fat
   // Fatal on a node without SBD
   await lab('sh node1 crm_resource -r watchdog -p pcmk_host_list -v NODE1').catch(() => {});
   while (runsProgram(node, 'pacemakerd') || runsProgram(node, 'corosync')) await lab('status').catch(() => {});
-  t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /staying down.*Asking Corosync to shut down/s);
+  t.match(log(), /staying down.*Asking Corosync to shut down/s);
 });
