@@ -341,7 +341,7 @@ export class Session implements SetupContext {
     await this.switchTo(name);
     if (!edits) return;
     try {
-      const { reapplyEdits } = await import('../lib/editing/workspace/commit.js');
+      const { reapplyEdits } = await import('../lib/editing/workspace/write.js');
       this.space = await reapplyEdits(edits, (await this.workspace()).base);
     } catch (error) {
       await this.switchTo(before);

@@ -261,7 +261,7 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
     return forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
   }
   run.mustExist();
-  const { commitByReplace } = await import('../lib/editing/shadow/commit.js');
+  const { commitByReplace } = await import('../lib/editing/shadow/transfer.js');
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.withRealCib(async (client) =>
     commitByReplace(await run.readWithBase(), client, {
@@ -276,8 +276,8 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
   const [{ Branch }, { commitByMerge }, { defaultChecks }] = await Promise.all([
     import('../lib/editing/shadow/branch.js'),
-    import('../lib/editing/shadow/commit.js'),
-    import('../lib/editing/workspace/verify.js'),
+    import('../lib/editing/shadow/transfer.js'),
+    import('../lib/editing/checks/verify.js'),
   ]);
   const { context } = run;
   let lines: string[] = [];

@@ -6,7 +6,7 @@ import { serializePretty } from '../cib/xml/serialize.js';
 import { command } from '../lib/command/command.js';
 import { type Context, LOG_LEVELS } from '../lib/command/context.js';
 import { heuristicsWarnings } from '../lib/editing/checks/heuristics.js';
-import { verifyCib } from '../lib/editing/verification.js';
+import { verifyCib } from '../lib/editing/checks/scheduler.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';

@@ -1,3 +1,4 @@
+import { isExplicitDefault } from '../rules/nvpairs.js';
 import type { Element } from '../xml/element.js';
 import { addPairs, evaluate } from './context.js';
 import { warnDeprecated } from './log.js';
@@ -59,10 +60,8 @@ function readMeta(cluster: Cluster, { xml, parent }: WithMeta): Map<string, stri
   return meta;
 }
 
-const DEFAULT = '#default';
-
 function addUnlessDefault(cluster: Cluster, meta: Map<string, string>, name: string, value: string): void {
-  if (value.length === DEFAULT.length && value.toLowerCase() === DEFAULT) {
+  if (isExplicitDefault(value)) {
     const text = `Support for setting meta-attributes (such as ${name}) to the explicit value '#default' is deprecated and will be removed in a future release`;
     warnDeprecated(cluster, 'dup_attr', text);
   } else if (!meta.has(name)) meta.set(name, value);

@@ -1,3 +1,4 @@
+import { inheritedOperations } from '../view/operation.js';
 import type { Element } from '../xml/element.js';
 import { configError } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -31,18 +32,7 @@ export function withTemplate(cluster: Cluster, original: Element): Element | und
   return expanded;
 }
 
-/** Operations of the resource replace those of the template of the same name and role. */
 function mergeOperations(inherited: Element, own: Element): void {
-  const replaced = new Set([...own.elements()].map(operationKey));
-  for (const operation of [...inherited.elements()]) {
-    if (!replaced.has(operationKey(operation))) own.append(operation);
-  }
+  for (const operation of inheritedOperations(inherited.elements(), own.elements())) own.append(operation);
   inherited.remove();
-}
-
-/** Started and Unpromoted are equivalent to no role. */
-function operationKey(operation: Element): string {
-  const role = operation.get('role');
-  const ordinary = role === undefined || /^(?:started|unpromoted|slave)$/i.test(role);
-  return `${operation.get('name')}-${ordinary ? 'Unknown' : role}`;
 }

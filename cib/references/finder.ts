@@ -1,4 +1,4 @@
-import type { Element } from '../xml/element.js';
+import { type Element, rootOf } from '../xml/element.js';
 
 /** The element of that name and id, if there is one. */
 export type Finder = (name: string, id: string) => Element | undefined;
@@ -9,6 +9,20 @@ export function finderIn(root: Element): Finder {
   return (name, id) => {
     found ??= byNameAndId(root.child('configuration') ?? root);
     return found.get(name)?.get(id);
+  };
+}
+
+const indexes = new WeakMap<Element, Finder>();
+
+/** Like `finderIn`, for the tree of an element that is being edited: an outdated or missing entry renews the index. */
+export function liveFinder(member: Element): Finder {
+  const root = rootOf(member);
+  return (name, id) => {
+    const known = indexes.get(root)?.(name, id);
+    if (known?.name === name && known.id === id && rootOf(known) === root) return known;
+    const find = finderIn(root);
+    indexes.set(root, find);
+    return find(name, id);
   };
 }
 

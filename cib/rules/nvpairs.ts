@@ -3,7 +3,7 @@ import { earliest } from '../time/arithmetic.js';
 import type { DateTime } from '../time/date.js';
 import type { Element, Node } from '../xml/element.js';
 import type { RuleContext } from './context.js';
-import { resolveReference } from './reference.js';
+import { type Resolver, resolveReference } from './reference.js';
 import { evaluateRule } from './rule.js';
 import { passes } from './verdict.js';
 
@@ -44,7 +44,7 @@ export function addNvpairs(
   options: UnpackOptions = {},
 ): DateTime | undefined {
   let nextChange: DateTime | undefined;
-  for (const block of sortedBlocks(parent, elementName, context, options)) {
+  for (const block of sortedBlocks(parent.children, elementName, context, options)) {
     const rule = block.child('rule');
     if (rule) {
       const result = evaluateRule(rule, context);
@@ -56,10 +56,14 @@ export function addNvpairs(
   return nextChange;
 }
 
-/** The sets in descending order of precedence. */
-function sortedBlocks(parent: Element, name: string, context: RuleContext, options: UnpackOptions): Element[] {
+/** The sets of one name among `children`, with references resolved, in descending order of precedence. */
+export function sortedBlocks(
+  children: readonly Node[],
+  name: string,
+  context: Resolver,
+  options: UnpackOptions,
+): Element[] {
   const blocks: Element[] = [];
-  const { children } = parent;
   for (let i = 0; i < children.length; i++) {
     const child = children[i] as Node;
     const block = child.kind === 'element' && child.name === name ? resolveReference(child, context) : undefined;
@@ -76,7 +80,7 @@ function sortedBlocks(parent: Element, name: string, context: RuleContext, optio
   });
 }
 
-function scoreOf(block: Element, { report }: RuleContext): number {
+export function scoreOf(block: Element, { report }: Resolver = {}): number {
   const text = block.get('score');
   if (text === undefined) return 0;
   const score = parseScore(text);
@@ -91,20 +95,33 @@ function scoreOf(block: Element, { report }: RuleContext): number {
 
 const DEFAULT = '#default';
 
-function unpackBlock(block: Element, values: Map<string, string>, context: RuleContext): void {
+/** This deprecated value cancels the name's definitions of higher precedence. */
+export const isExplicitDefault = (value: string): boolean =>
+  value.length === DEFAULT.length && value.toLowerCase() === DEFAULT;
+
+/** Visits the pairs of a set. `entry` is the child of the set, which may be a reference to `pair`. */
+export function forEachPair(
+  block: Element,
+  context: Resolver,
+  visit: (name: string, value: string, pair: Element, entry: Element) => void,
+): void {
   // Old configurations wrap the pairs in an `attributes` element.
   const [first] = block.children;
-  const pairs = first?.kind === 'element' && first.name === 'attributes' ? first : block;
-  const { children } = pairs;
+  const { children } = first?.kind === 'element' && first.name === 'attributes' ? first : block;
   for (let i = 0; i < children.length; i++) {
-    const child = children[i] as Node;
-    if (child.kind !== 'element' || child.name !== 'nvpair') continue;
-    const pair = resolveReference(child, context);
+    const entry = children[i] as Node;
+    if (entry.kind !== 'element' || entry.name !== 'nvpair') continue;
+    const pair = resolveReference(entry, context);
     // Before schema 4.0, a reference may have its own name.
-    const name = child.get('name') ?? pair?.get('name');
+    const name = entry.get('name') ?? pair?.get('name');
     const value = pair?.get('value');
-    if (name === undefined || value === undefined) continue;
-    if (value.length === DEFAULT.length && value.toLowerCase() === DEFAULT) {
+    if (pair && name !== undefined && value !== undefined) visit(name, value, pair, entry);
+  }
+}
+
+function unpackBlock(block: Element, values: Map<string, string>, context: RuleContext): void {
+  forEachPair(block, context, (name, value) => {
+    if (isExplicitDefault(value)) {
       context.report?.({
         level: 'warning',
         source: 'unpack_nvpair',
@@ -115,7 +132,7 @@ function unpackBlock(block: Element, values: Map<string, string>, context: RuleC
     } else if (!values.has(name)) {
       values.set(name, value);
     }
-  }
+  });
 }
 
 function defaultIsDeprecated(name: string): string {

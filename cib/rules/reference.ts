@@ -1,11 +1,10 @@
-import type { Element } from '../xml/element.js';
+import { type Element, rootOf } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 
+export type Resolver = Pick<RuleContext, 'resolve' | 'report'>;
+
 /** Resolves an element's id-ref, if it has one. The target must be unique in the configuration. */
-export function resolveReference(
-  element: Element,
-  context: Pick<RuleContext, 'resolve' | 'report'>,
-): Element | undefined {
+export function resolveReference(element: Element, context: Resolver): Element | undefined {
   const id = element.get('id-ref');
   if (id === undefined) return element;
   const resolve = context.resolve ?? ((name, wanted) => onlyElement(rootOf(element), name, wanted));
@@ -17,12 +16,6 @@ export function resolveReference(
     message: `Ignoring invalid ${element.name} configuration: id-ref '${id}' does not reference a valid object`,
   });
   return undefined;
-}
-
-function rootOf(element: Element): Element {
-  let root = element;
-  while (root.parent) root = root.parent;
-  return root;
 }
 
 function onlyElement(root: Element, name: string, id: string): Element | undefined {

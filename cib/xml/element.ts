@@ -191,6 +191,12 @@ export function detach(node: Node): void {
   node.parent = null;
 }
 
+export function rootOf(element: Element): Element {
+  let root = element;
+  while (root.parent) root = root.parent;
+  return root;
+}
+
 /** Position among the parent's children of every kind; -1 for a root. */
 export function positionOf(node: Node): number {
   return node.parent ? node.parent.children.indexOf(node) : -1;

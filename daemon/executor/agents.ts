@@ -4,6 +4,7 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
+import { agentName } from '../../cib/view/agent.js';
 import { agentLimits, daemonEnvironment } from '../../lib/agents/environment.js';
 import {
   alreadyEnded,
@@ -12,7 +13,6 @@ import {
   serviceClass,
   startOperation,
 } from '../../lib/agents/execute.js';
-import { agentName } from '../../lib/agents/name.js';
 import { readMetadata } from '../../lib/agents/read.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';

@@ -1,7 +1,7 @@
 /** Simulated agents for a lab copy. They run no programs, and connect only to the lab's own nodes. */
 import { CibError } from '../../cib/result/error.js';
+import { agentName } from '../../cib/view/agent.js';
 import type { Execution } from '../../lib/agents/execute.js';
-import { agentName } from '../../lib/agents/name.js';
 import { readMetadata } from '../../lib/agents/read.js';
 import { runStandIn } from '../../lib/agents/stand-ins/resource.js';
 import type { CopyStore } from '../../lib/agents/stand-ins/store.js';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { type AgentName, agentName } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
 import { entries, isDirectory, isFile, isProgram } from './files.js';
-import { type AgentName, agentName } from './name.js';
 import { pluginFile, pluginNames } from './plugins.js';
 import { snapshotAgents, snapshotNames } from './snapshot.js';
 

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { type AgentName, agentText } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
 import { isLabCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
@@ -8,7 +9,6 @@ import { systemClock } from '../os/time/clock.js';
 import { readCached, writeCached } from './cache.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { AgentMetadata } from './metadata.js';
-import { type AgentName, agentText } from './name.js';
 import { parseMetadata } from './parse-metadata.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';

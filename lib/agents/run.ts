@@ -1,10 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
+import { type AgentName, agentText } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
 import { isLabCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { execute, ocfVariables } from './execute.js';
 import { agentFile } from './list.js';
-import { type AgentName, agentText } from './name.js';
 
 export interface AgentRun {
   /** Exit status of the agent; OCF's codes if it is an OCF agent. */

@@ -1,11 +1,11 @@
 import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
+import { definitionsOf } from '../../cib/view/precedence.js';
+import { setForModify, withoutRuleBased } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
-import { setForModify, withoutRuleBased } from '../editing/settings/assign.js';
 import { overridesIn, overridesOf } from '../editing/settings/overrides.js';
-import { definitionsOf } from '../editing/settings/precedence.js';
 import {
   type AttributeLocation,
   attributesPath,

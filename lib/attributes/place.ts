@@ -1,9 +1,9 @@
 import { sectionPath } from '../../cib/document/sections.js';
 import { CibError } from '../../cib/result/error.js';
+import { unusedId } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import { unusedId } from '../editing/settings/assign.js';
 
 /** Identifies the attribute sets to work on. */
 export interface AttributeLocation {

@@ -1,7 +1,7 @@
+import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
 import { REFERENCE_ELEMENTS } from '../../cib/references/targets.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
-import { ATTRIBUTE_SETS } from './elements.js';
 import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
 

@@ -1,6 +1,6 @@
+import { CONTAINERS, MEMBERS } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
 import { Comment, Element, type Node } from '../../cib/xml/element.js';
-import { CONTAINERS, MEMBERS } from './elements.js';
 import { ACL_TARGET, FENCING_TOPOLOGY, kindOf, NODE, OBJECT_KINDS, type ObjectKind } from './kinds.js';
 
 /** An object of the configuration, as commands name it. */

@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
+import { agentName, agentText } from '../../cib/view/agent.js';
+import { isPlainSet } from '../../cib/view/precedence.js';
 import { Element } from '../../cib/xml/element.js';
 import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../lib/agents/advise.js';
 import type { AgentMetadata } from '../../lib/agents/metadata.js';
-import { agentName, agentText } from '../../lib/agents/name.js';
 import { readAgent } from '../../lib/agents/read.js';
 import { REFERENCE } from '../../lib/editing/objects.js';
-import { isPlainSet } from '../../lib/editing/settings/precedence.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 

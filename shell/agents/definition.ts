@@ -1,12 +1,12 @@
+import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
 import type { RuleContext } from '../../cib/rules/context.js';
 import { resolveReference } from '../../cib/rules/reference.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import { localTime } from '../../cib/time/local.js';
+import { effectiveValues } from '../../cib/view/precedence.js';
 import { Element } from '../../cib/xml/element.js';
-import { RESOURCES } from '../../lib/editing/elements.js';
 import { noSuchObject } from '../../lib/editing/objects.js';
-import { effectiveValues } from '../../lib/editing/settings/precedence.js';
 import { withTemplate } from '../../lib/editing/workspace/template.js';
 import type { Session } from '../session.js';
 

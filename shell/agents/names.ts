@@ -1,5 +1,5 @@
+import { type AgentName, agentName } from '../../cib/view/agent.js';
 import { providersOf } from '../../lib/agents/list.js';
-import { type AgentName, agentName } from '../../lib/agents/name.js';
 import type { Environment } from '../../lib/os/environment.js';
 
 /** The default provider: heartbeat if it or no provider has the agent, then pacemaker, then the first. */

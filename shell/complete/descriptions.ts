@@ -1,5 +1,5 @@
 /** Default descriptions for the completion menu. */
-import { agentName, agentText } from '../../lib/agents/name.js';
+import { agentName, agentText } from '../../cib/view/agent.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Candidate } from '../grammar/expectation.js';
 

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
+import { CONTAINERS, RESOURCES } from '../../cib/document/elements.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
 import { CibError } from '../../cib/result/error.js';
-import { CONTAINERS, RESOURCES } from '../../lib/editing/elements.js';
 import type { ConfiguredObject } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { CompletionSources } from '../grammar/completion-sources.js';

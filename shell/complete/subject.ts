@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
+import { type AgentName, agentName } from '../../cib/view/agent.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised, type Parameter } from '../../lib/agents/metadata.js';
-import { type AgentName, agentName } from '../../lib/agents/name.js';
 import { readAgent } from '../../lib/agents/read.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { resolveAgent } from '../agents/names.js';

@@ -29,7 +29,7 @@ export async function editNow(
 }
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
-  const { commit } = await import('../../lib/editing/workspace/commit.js');
+  const { commit } = await import('../../lib/editing/workspace/write.js');
   try {
     await commit(await session.cib(), workspace);
     return true;

@@ -1,7 +1,7 @@
+import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
 import type { Element, Node } from '../../cib/xml/element.js';
-import { ATTRIBUTE_SETS } from '../../lib/editing/elements.js';
+import { areCompeting } from '../../lib/editing/competing-sets.js';
 import { defaultAttributesOf } from '../../lib/editing/objects.js';
-import { areCompeting } from '../../lib/editing/precedence.js';
 import { childrenOf, interleaved, sameOrder } from './children.js';
 
 /** Elements in which the order of the members has a meaning. */

@@ -1,5 +1,5 @@
+import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
 import type { Element } from '../../cib/xml/element.js';
-import { ATTRIBUTE_SETS } from '../../lib/editing/elements.js';
 import { SET_WORDS } from './nvset.js';
 
 /** A name without a special meaning in the positions that are checked here. */

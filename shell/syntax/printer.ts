@@ -1,9 +1,10 @@
+import { MEMBERS } from '../../cib/document/elements.js';
 import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
 import { idsInXpath } from '../../cib/references/mentions.js';
 import { ownId } from '../../cib/references/targets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { MEMBERS } from '../../lib/editing/elements.js';
+import { areCompeting, OPTION_KINDS } from '../../lib/editing/competing-sets.js';
 import { assignIds, isValidId, resolveReferences } from '../../lib/editing/identity.js';
 import { NODE } from '../../lib/editing/kinds.js';
 import {
@@ -15,7 +16,6 @@ import {
   objectsOf,
   REFERENCE,
 } from '../../lib/editing/objects.js';
-import { areCompeting, OPTION_KINDS } from '../../lib/editing/precedence.js';
 import { splitWords } from '../grammar/words.js';
 import { isShowable, shownComment } from './comment.js';
 import { equivalenceKey } from './equivalence.js';

@@ -1,8 +1,9 @@
 /** Tracks, from CIB patchsets, the objects that other clients have changed since the staged edits began. */
+
+import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
-import { RESOURCES_AND_TEMPLATES } from '../../lib/editing/elements.js';
 import { Configuration } from '../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 

@@ -1,6 +1,6 @@
+import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
 import { countChangedObjects } from '../../lib/editing/changes.js';
-import { RESOURCES } from '../../lib/editing/elements.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';

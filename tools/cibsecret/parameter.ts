@@ -2,14 +2,14 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { unpack } from '../../cib/cluster/unpack.js';
+import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
+import { isPlainSet } from '../../cib/view/precedence.js';
+import { unusedId } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import { SECRET } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { RESOURCES } from '../../lib/editing/elements.js';
 import { findResource } from '../../lib/editing/find-resource.js';
-import { unusedId } from '../../lib/editing/settings/assign.js';
-import { isPlainSet } from '../../lib/editing/settings/precedence.js';
 
 const KIND = 'instance_attributes';
 

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
+import { agentText } from '../../cib/view/agent.js';
 import { providers, standards, types } from '../../lib/agents/list.js';
-import { agentText } from '../../lib/agents/name.js';
 import { readAgent } from '../../lib/agents/read.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { parseAgent } from '../../tools/pcs/agents/name.js';

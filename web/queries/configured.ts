@@ -1,7 +1,7 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
+import { agentName, agentText } from '../../cib/view/agent.js';
 import type { Element } from '../../cib/xml/element.js';
-import { agentName, agentText } from '../../lib/agents/name.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
 

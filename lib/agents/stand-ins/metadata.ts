@@ -1,8 +1,8 @@
 /** Metadata for an agent that no snapshot describes. A lab copy never runs an installed agent. */
 import { UNFENCING_AGENTS } from '../../../cib/cluster/agent-caveats.js';
+import type { AgentName } from '../../../cib/view/agent.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import type { AgentName } from '../name.js';
 
 export const STAND_IN_DESCRIPTION = 'Stand-in for an agent whose metadata was not copied';
 

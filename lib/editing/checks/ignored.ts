@@ -1,7 +1,8 @@
 /** Settings that the schema allows, but that the cluster ignores. */
+
+import { MEMBERS } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import { MEMBERS } from '../elements.js';
 import type { ConfiguredObject } from '../objects.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
 

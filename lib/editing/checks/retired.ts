@@ -1,4 +1,6 @@
 /** Options that Pacemaker has retired, and what replaces them. */
+
+import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import type { Refusal } from '../../../cib/schema/grammar/nvset.js';
 import { REFUSED_META } from '../../../cib/schema/grammar/operations.js';
 import {
@@ -12,7 +14,6 @@ import { find } from '../../../cib/upgrade/from-2.10/replacements.js';
 import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/retired.js';
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { enclosingObject } from '../objects.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {

@@ -1,11 +1,12 @@
 /** Mistyped values that the schema allows, and that the cluster replaces by a default. */
+
+import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import type { Option } from '../../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import { RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { isInterval } from '../interval.js';
 import { type ConfiguredObject, enclosingObject } from '../objects.js';
 import { type CheckFinding, didYouMean, error } from './finding.js';

@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { warning } from '../checks/finding.js';
+import { type CheckSettings, type Verdict, verifyChange } from '../checks/verify.js';
 import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type ExposureFinder, type Impact, impactText } from '../impact/impact.js';
-import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
 import type { Edits } from './conflicts.js';
 import type { RemovalPolicy } from './removal.js';
 

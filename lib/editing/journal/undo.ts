@@ -4,10 +4,10 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { JournalEntry, LiveClient } from '../../clients/cib/client.js';
-import { type CommitRequest, commitReviewed } from '../commit/commit.js';
 import type { Edits } from '../commit/conflicts.js';
-import { writeChange } from '../workspace/commit.js';
+import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import { Conflicting } from '../workspace/merge-conflict.js';
+import { writeChange } from '../workspace/write.js';
 import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
 
 /**

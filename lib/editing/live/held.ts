@@ -1,9 +1,7 @@
 /** Adds holds (temporary `target-role=Stopped` settings) to a configuration, and checks that they still apply. */
+
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { canBeHeld, holdsIn, markHeld, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
-import { Element, positionOf } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../elements.js';
-import { withStatus } from '../impact/edits.js';
-import { holderOf } from '../settings/assign.js';
 import {
   type Definition,
   hasRule,
@@ -11,7 +9,10 @@ import {
   rankedSets,
   rankOf,
   reachableDefinitions,
-} from '../settings/precedence.js';
+} from '../../../cib/view/precedence.js';
+import { holderOf } from '../../../cib/view/write.js';
+import { Element, positionOf } from '../../../cib/xml/element.js';
+import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';
 
 const META = 'meta_attributes';

@@ -6,8 +6,8 @@ import type { CibClient } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
 import { beforeSignal } from '../../os/before-signal.js';
-import { writeOver } from '../workspace/commit.js';
 import { readCurrent } from '../workspace/current.js';
+import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';
 import type { Waiter } from './wait.js';
 

@@ -10,7 +10,7 @@ import { withStatus } from '../impact/edits.js';
 import { type Placement, placementOf } from '../live/goals.js';
 import { lookup } from '../resource-lookup.js';
 import { currentState } from '../state.js';
-import { commit } from '../workspace/commit.js';
+import { commit } from '../workspace/write.js';
 import { removedConstraints } from './constrain.js';
 import type { State } from './plan.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';

@@ -1,15 +1,21 @@
 /** Finds the settings that override a newly set value, now or while a rule applies. */
 
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { canonicalValue, restoresDefault } from '../../../cib/merge/equivalence.js';
 import { isHoldingBan, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { isTrue } from '../../../cib/options/boolean.js';
+import {
+  ancestorNamed,
+  type Definition,
+  hasRule,
+  rankedSets,
+  reachableDefinitions,
+} from '../../../cib/view/precedence.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { findReadable } from '../../clients/cib/find.js';
-import { RESOURCES } from '../elements.js';
 import { topmost } from '../objects.js';
-import { ancestorNamed, type Definition, hasRule, rankedSets, reachableDefinitions } from './precedence.js';
 
 const META = 'meta_attributes';
 

@@ -2,11 +2,11 @@
 
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
+import { isPlainSet, nameOfPair } from '../../../cib/view/precedence.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../checks/aliases.js';
 import { makeId, withIds } from '../identity.js';
 import { type ConfiguredObject, commentsOf, normalized } from '../objects.js';
-import { isPlainSet, nameOfPair } from '../settings/precedence.js';
 import type { ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 

@@ -2,8 +2,8 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { retrying } from '../../clients/cib/retry.js';
-import { writeChange } from './commit.js';
 import { nodesOf } from './nodes.js';
+import { writeChange } from './write.js';
 
 /**
  * Edit the whole CIB, including the status, in one write. Concurrent changes are kept.

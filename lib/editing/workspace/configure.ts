@@ -1,8 +1,8 @@
 import type { CibClient } from '../../clients/cib/client.js';
 import type { DraftObject } from '../objects.js';
-import { commit } from './commit.js';
 import { update } from './update.js';
 import { Workspace } from './workspace.js';
+import { commit } from './write.js';
 
 /**
  * Create or update objects, and commit the result.

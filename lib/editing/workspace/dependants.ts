@@ -1,7 +1,8 @@
 /** Deletion with dependants, for crm, pcs and merges. */
+
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { ownId, REFERENCE_ELEMENTS, targetsOf } from '../../../cib/references/targets.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../elements.js';
 import { addTo } from '../lists.js';
 import { isConstraint } from './constraints.js';
 

@@ -1,9 +1,10 @@
 /** Turns the statements of a text into one draft for each object. */
 
+import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
-import { CONTAINERS, MEMBERS } from '../elements.js';
+import { isOptions } from '../competing-sets.js';
 import { kindOf, NODE, type ObjectKind } from '../kinds.js';
 import { addTo } from '../lists.js';
 import {
@@ -16,7 +17,6 @@ import {
   type PlacedDraft,
   REFERENCE,
 } from '../objects.js';
-import { isOptions } from '../precedence.js';
 import type { Configuration } from './configuration.js';
 import type { Remark } from './remove.js';
 

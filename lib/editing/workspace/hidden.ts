@@ -1,3 +1,4 @@
+import { MEMBERS } from '../../../cib/document/elements.js';
 import {
   type Field,
   fieldsOf,
@@ -15,7 +16,6 @@ import {
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
-import { MEMBERS } from '../elements.js';
 import { kindOf, type ObjectKind } from '../kinds.js';
 import { addTo } from '../lists.js';
 import { defaultAttributesOf } from '../objects.js';

@@ -1,3 +1,4 @@
+import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import type { Conflict, ConflictKind, ConflictValue } from '../../../cib/merge/conflict.js';
 import { isWrapper } from '../../../cib/merge/table.js';
 import { maskedAttribute, maskedValue } from '../../../cib/options/secrets.js';
@@ -6,7 +7,6 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import { configuredSecrets } from '../crm-conf.js';
-import { CONTAINERS, MEMBERS } from '../elements.js';
 import { changedIds } from '../journal/changed-ids.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { kindOf } from '../kinds.js';

@@ -1,9 +1,9 @@
+import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
 import { isTrue } from '../../../cib/options/boolean.js';
+import { assign, plainPairs } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
-import { ATTRIBUTE_SETS } from '../elements.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../identity.js';
 import { enclosingObject, topmost } from '../objects.js';
-import { assign, plainPairs } from '../settings/assign.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */

@@ -1,10 +1,10 @@
+import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { CONTAINERS, MEMBERS } from '../elements.js';
+import { isOptions } from '../competing-sets.js';
 import { assignIds, isValidId, resolveReferences } from '../identity.js';
 import { ACL_TARGET, NODE, type ObjectKind } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../objects.js';
-import { isOptions } from '../precedence.js';
 import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, hasNoEffect, isConstraint, renameIn, resourcesOf } from './constraints.js';

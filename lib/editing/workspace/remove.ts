@@ -1,5 +1,5 @@
+import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt, topmost } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';

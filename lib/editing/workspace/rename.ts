@@ -1,8 +1,8 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { hasRemoteAgent, nodeAttributeOf } from '../../../cib/references/mentions.js';
 import { retarget } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../elements.js';
 import { FENCING_TOPOLOGY, type ObjectKind } from '../kinds.js';
 import { type ConfiguredObject, enclosingObject, noSuchObject } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';

@@ -1,12 +1,12 @@
+import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { completeIntervals } from '../../agents/advise.js';
-import { CONTAINERS, MEMBERS } from '../elements.js';
+import { areCompeting, isOptions, OPTION_KINDS } from '../competing-sets.js';
 import { reserveIds } from '../identity.js';
 import { CLONE, LOCATION, MASTER, NODE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDraft, REFERENCE } from '../objects.js';
-import { areCompeting, isOptions, OPTION_KINDS } from '../precedence.js';
 import { keepNodeState } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, isConstraint, needsCopies, removeFrom } from './constraints.js';

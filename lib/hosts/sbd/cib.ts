@@ -10,11 +10,11 @@ import {
   watchdogSeconds,
   withMargin,
 } from '../../../cib/options/watchdog.js';
+import { assign } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { SbdSetup } from '../../clients/sbd/description.js';
 import { clusterOptions, primitive } from '../../editing/make.js';
 import type { DraftObject } from '../../editing/objects.js';
-import { assign } from '../../editing/settings/assign.js';
 import { ConfigurationEditor } from '../../editing/workspace/configuration.js';
 import { remove } from '../../editing/workspace/remove.js';
 import { updateThrough } from '../../editing/workspace/update.js';

@@ -1,13 +1,13 @@
 /** Edits of the CIB's fencing configuration. They do no I/O, so a step's `run` and `effect` can share them. */
 
 import { CibError } from '../../../cib/result/error.js';
+import { plainPairs } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { retrying } from '../../clients/cib/retry.js';
-import { plainPairs } from '../../editing/settings/assign.js';
-import { writeOver } from '../../editing/workspace/commit.js';
 import { readCurrent } from '../../editing/workspace/current.js';
 import { templateOf } from '../../editing/workspace/template.js';
+import { writeOver } from '../../editing/workspace/write.js';
 import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 

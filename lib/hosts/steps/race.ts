@@ -6,10 +6,10 @@
 import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
+import { addPair } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { votesIn } from '../../corosync/votes.js';
-import { addPair } from '../../editing/settings/assign.js';
 import { templateOf } from '../../editing/workspace/template.js';
 import { namesByAddress } from '../corosync/names.js';
 import type { Step } from '../driver.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
+import { agentText } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { agentOf } from '../../../lib/editing/checks/agents.js';
 import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { create } from '../../../lib/editing/workspace/put.js';

@@ -4,14 +4,14 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import { Review, replacing } from '../../../lib/editing/commit/review.js';
 import { Branch } from '../../../lib/editing/shadow/branch.js';
+import type { Shadow } from '../../../lib/editing/shadow/store.js';
 import {
   type Committed,
   commitByMerge,
   commitByReplace,
   overwrittenBy,
   rebaseShadow,
-} from '../../../lib/editing/shadow/commit.js';
-import type { Shadow } from '../../../lib/editing/shadow/store.js';
+} from '../../../lib/editing/shadow/transfer.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';

@@ -124,7 +124,7 @@ async function planChanges(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { verifyChange } = await import('../../../lib/editing/workspace/verify.js');
+  const { verifyChange } = await import('../../../lib/editing/checks/verify.js');
   const [client, settings] = [await session.cib(), await checkSettings(session)];
   const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
   const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
@@ -143,7 +143,7 @@ async function commitChanges(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { commitReviewed } = await import('../../../lib/editing/commit/commit.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit/reviewed.js');
   const isShadow = session.env['CIB_shadow'] !== undefined;
   const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow })), test };
   try {

@@ -23,7 +23,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     session.say('info', 'try changing something first');
     return true;
   }
-  const { commitReviewed } = await import('../../../lib/editing/commit/commit.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit/reviewed.js');
   const { adopt } = await import('../../following.js');
   let version: Version | undefined;
   try {

@@ -1,11 +1,11 @@
+import { agentText } from '../../../cib/view/agent.js';
+import { reachableDefinitions } from '../../../cib/view/precedence.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { type AgentMetadata, advised } from '../../../lib/agents/metadata.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { isYes } from '../../../lib/editing/boolean.js';
 import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
 import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
-import { reachableDefinitions } from '../../../lib/editing/settings/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
 import { dropTemplateCopies, ownOperations } from '../../../lib/editing/workspace/operations.js';

@@ -1,8 +1,8 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { localTime } from '../../../cib/time/local.js';
+import { effectiveValues } from '../../../cib/view/precedence.js';
 import { isYes } from '../../../lib/editing/boolean.js';
-import { effectiveValues } from '../../../lib/editing/settings/precedence.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';

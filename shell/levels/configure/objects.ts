@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { isOptions } from '../../../lib/editing/competing-sets.js';
 import { MASTER, NODE, PROPERTY } from '../../../lib/editing/kinds.js';
 import type { DraftObject } from '../../../lib/editing/objects.js';
-import { isOptions } from '../../../lib/editing/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';

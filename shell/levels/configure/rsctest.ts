@@ -1,6 +1,6 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../../../lib/editing/elements.js';
 import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
 import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';

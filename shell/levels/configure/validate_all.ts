@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
+import { agentText } from '../../../cib/view/agent.js';
 import { agentFile } from '../../../lib/agents/list.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { runAgent } from '../../../lib/agents/run.js';
 import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
 import { isLabCopy } from '../../../lib/os/lab.js';

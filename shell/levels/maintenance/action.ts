@@ -1,5 +1,5 @@
+import { type AgentName, agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type AgentName, agentText } from '../../../lib/agents/name.js';
 import { readAgent } from '../../../lib/agents/read.js';
 import { runAgent } from '../../../lib/agents/run.js';
 import { agentOf } from '../../../lib/editing/checks/agents.js';

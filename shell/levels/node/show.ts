@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { resolveReference } from '../../../cib/rules/reference.js';
+import { nameOfPair } from '../../../cib/view/precedence.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { nameOfPair } from '../../../lib/editing/settings/precedence.js';
 import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';

@@ -1,6 +1,6 @@
+import { plainPairs } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../lib/editing/boolean.js';
-import { plainPairs } from '../../../lib/editing/settings/assign.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { setAttribute } from '../../../lib/editing/workspace/meta.js';
 import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';

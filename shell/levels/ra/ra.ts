@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
+import { agentName, agentText } from '../../../cib/view/agent.js';
 import { providers, providersOf, standards, types } from '../../../lib/agents/list.js';
-import { agentName, agentText } from '../../../lib/agents/name.js';
 import { AGENT_OUTPUT, type AgentDescription, agentDescription, describeAgent } from '../../agents/describe.js';
 import { resolveAgent } from '../../agents/names.js';
 import { list, object, text } from '../../answer/shape.js';

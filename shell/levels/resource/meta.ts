@@ -1,9 +1,9 @@
+import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
+import { holderOf, holdsEndedBy } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES_AND_TEMPLATES } from '../../../lib/editing/elements.js';
 import { glob } from '../../../lib/editing/glob.js';
 import type { ConfiguredObject } from '../../../lib/editing/objects.js';
-import { holderOf, holdsEndedBy } from '../../../lib/editing/settings/assign.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import {
   clonedIn,

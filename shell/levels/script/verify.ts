@@ -73,7 +73,7 @@ async function verifyConfiguration(session: Session, actions: readonly Action[])
     import('../../../lib/editing/workspace/workspace.js'),
     import('../../syntax/read.js'),
     import('../../../lib/editing/workspace/put.js'),
-    import('../../../lib/editing/workspace/verify.js'),
+    import('../../../lib/editing/checks/verify.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
   const drafts = readText(actions.map(commandsOf).join(''), await session.parseContextOf(workspace));

@@ -1,5 +1,5 @@
+import type { AgentName } from '../../../cib/view/agent.js';
 import { agentFile, standards, types, unitFile } from '../../../lib/agents/list.js';
-import type { AgentName } from '../../../lib/agents/name.js';
 import type { Environment } from '../../../lib/os/environment.js';
 import { isLabCopy } from '../../../lib/os/lab.js';
 import { Fault } from '../report.js';

@@ -1,7 +1,7 @@
 import { agentCapabilities } from '../../../cib/cluster/model/agent.js';
 import { CibError } from '../../../cib/result/error.js';
+import { type AgentName, agentName } from '../../../cib/view/agent.js';
 import { Element, Text } from '../../../cib/xml/element.js';
-import { type AgentName, agentName } from '../../../lib/agents/name.js';
 import { readMetadata } from '../../../lib/agents/read.js';
 import type { Job } from '../job.js';
 import { Fault } from '../report.js';

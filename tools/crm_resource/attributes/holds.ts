@@ -1,6 +1,6 @@
 import { withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
-import { holdsEndedBy } from '../../../lib/editing/settings/assign.js';
+import { holdsEndedBy } from '../../../cib/view/write.js';
 import type { ResourceJob } from '../job.js';
 import { findConfigured } from './element.js';
 
@@ -20,7 +20,7 @@ export async function changeAndReleaseHolds(
   const [{ editedCopy }, { FileClient }, { commit }] = await Promise.all([
     import('../../../lib/editing/impact/preview.js'),
     import('../../../lib/clients/cib/file.js'),
-    import('../../../lib/editing/workspace/commit.js'),
+    import('../../../lib/editing/workspace/write.js'),
   ]);
   // Keep the emptied sets, which an ACL-restricted user may not be allowed to delete. Leave validation to the cluster,
   // because such a user may see only part of the CIB.

@@ -1,7 +1,7 @@
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { CibError } from '../../../cib/result/error.js';
+import { type AgentName, agentText } from '../../../cib/view/agent.js';
 import type { AgentMetadata, Parameter } from '../../../lib/agents/metadata.js';
-import { type AgentName, agentText } from '../../../lib/agents/name.js';
 import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from '../system/tool.js';

@@ -1,4 +1,4 @@
-import type { AgentName } from '../../../lib/agents/name.js';
+import type { AgentName } from '../../../cib/view/agent.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from '../system/tool.js';
 

@@ -1,5 +1,5 @@
+import { type AgentName, agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type AgentName, agentText } from '../../../lib/agents/name.js';
 import { templateOf } from '../../../lib/editing/workspace/template.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -1,5 +1,5 @@
+import { agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
 import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';

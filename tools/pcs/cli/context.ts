@@ -9,8 +9,8 @@ import { newCycles } from '../../../lib/editing/checks/cycles.js';
 import { newHeuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
 import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
 import { watchingTrials } from '../../../lib/editing/trial/watch.js';
-import { commit } from '../../../lib/editing/workspace/commit.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { commit } from '../../../lib/editing/workspace/write.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
@@ -106,7 +106,7 @@ export class PcsContext {
     try {
       const client = await this.cib();
       if (removal)
-        await (await import('../../../lib/editing/commit/commit.js')).commitInOrder(client, workspace, removal);
+        await (await import('../../../lib/editing/commit/reviewed.js')).commitInOrder(client, workspace, removal);
       else await commit(client, workspace);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

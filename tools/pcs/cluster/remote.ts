@@ -1,5 +1,5 @@
+import { agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf, namedAgent } from '../agents/name.js';

@@ -1,7 +1,7 @@
 import { TARGET_ROLE } from '../../../cib/merge/holds.js';
+import { nameOfPair } from '../../../cib/view/precedence.js';
+import { addPair, assign, type Maker } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
-import { addPair, assign, type Maker } from '../../../lib/editing/settings/assign.js';
-import { nameOfPair } from '../../../lib/editing/settings/precedence.js';
 import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { byCharacters } from '../output/text.js';
 

@@ -1,7 +1,7 @@
+import { definitionsOf, hasRule } from '../../../cib/view/precedence.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
-import { definitionsOf, hasRule } from '../../../lib/editing/settings/precedence.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

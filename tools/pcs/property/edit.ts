@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
+import { isPlainSet } from '../../../cib/view/precedence.js';
 import { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
-import { isPlainSet } from '../../../lib/editing/settings/precedence.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 

@@ -1,5 +1,5 @@
 import { forced } from '../../../lib/clients/cib/forced.js';
-import { commit } from '../../../lib/editing/workspace/commit.js';
+import { commit } from '../../../lib/editing/workspace/write.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

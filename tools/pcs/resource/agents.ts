@@ -1,4 +1,4 @@
-import { agentText } from '../../../lib/agents/name.js';
+import { agentText } from '../../../cib/view/agent.js';
 import { type Agent, isStonith, readAgent } from '../agents/agent.js';
 import { parameterData } from '../agents/data.js';
 import { parameterLines } from '../agents/describe.js';

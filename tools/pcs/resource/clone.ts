@@ -1,5 +1,5 @@
+import { agentText } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';

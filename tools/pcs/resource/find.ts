@@ -1,5 +1,5 @@
+import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { type Finder, finderIn, notFound, notOfType } from '../editing/elements.js';

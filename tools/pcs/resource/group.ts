@@ -1,5 +1,5 @@
+import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
-import { CONTAINERS, RESOURCES } from '../../../lib/editing/elements.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import { checkMemberChange } from '../editing/containers.js';

@@ -1,6 +1,6 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../../../lib/editing/elements.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

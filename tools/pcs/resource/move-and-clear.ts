@@ -16,7 +16,7 @@ import {
 import type { State } from '../../../lib/editing/locations/plan.js';
 import { type Relocation, relocate, relocateCopy } from '../../../lib/editing/locations/relocate.js';
 import { currentState, instancesNamed, unmanagedPart } from '../../../lib/editing/state.js';
-import { commit } from '../../../lib/editing/workspace/commit.js';
+import { commit } from '../../../lib/editing/workspace/write.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -1,5 +1,5 @@
+import { agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

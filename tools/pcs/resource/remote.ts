@@ -1,5 +1,5 @@
+import { agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
 import type { Agent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';

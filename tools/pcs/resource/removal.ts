@@ -1,6 +1,6 @@
+import { agentText } from '../../../cib/view/agent.js';
+import { definitionsOf } from '../../../cib/view/precedence.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentText } from '../../../lib/agents/name.js';
-import { definitionsOf } from '../../../lib/editing/settings/precedence.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { finderIn, RESOURCES } from '../editing/elements.js';

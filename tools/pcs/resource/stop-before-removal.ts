@@ -22,7 +22,7 @@ export async function pushInOrder<T>(context: PcsContext, push: (on: PcsContext)
   const [{ editedCopy }, { needsStop }, { commitInOrder }] = await Promise.all([
     import('../../../lib/editing/impact/preview.js'),
     import('../../../lib/editing/commit/removal.js'),
-    import('../../../lib/editing/commit/commit.js'),
+    import('../../../lib/editing/commit/reviewed.js'),
   ]);
   const base = (await client.call({ operation: 'query' })).output as Element;
   let result: T | undefined;

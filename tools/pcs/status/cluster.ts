@@ -83,7 +83,7 @@ export async function verification(context: PcsContext): Promise<string[]> {
   const status = parseXml(output).child('status');
   if (status?.get('code') !== '78') return [];
   const errors = (status.child('errors')?.elements('error') ?? []).map(({ text }) => text);
-  const { FAILED_VALIDATION } = await import('../../../lib/editing/verification.js');
+  const { FAILED_VALIDATION } = await import('../../../lib/editing/checks/scheduler.js');
   // crm_verify blames the schema for any error, but a live CIB always conforms to it
   const isLive = context.value('f') === undefined;
   // Matched as text, because `PCS_SETTINGS_crm_verify_exec` can name Pacemaker's own program.

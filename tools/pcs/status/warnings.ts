@@ -4,8 +4,8 @@ import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/docum
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
+import { rankedSets } from '../../../cib/view/precedence.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { rankedSets } from '../../../lib/editing/settings/precedence.js';
 import { findBlocks } from '../../../lib/status/blocks.js';
 import { agentNameOf } from '../agents/name.js';
 import { listed } from '../output/text.js';

@@ -1,7 +1,7 @@
 import { ownId } from '../../../cib/references/targets.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { validate } from '../../../lib/editing/checks/schema.js';
 import { referableIds, referrersIn } from '../../../lib/editing/workspace/dependants.js';
-import { validate } from '../../../lib/editing/workspace/validate.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { typeName } from '../editing/elements.js';
 

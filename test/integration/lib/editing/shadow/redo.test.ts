@@ -5,10 +5,10 @@ import { Element } from '../../../../../cib/xml/element.js';
 import type { HistoryRange, JournalEntry, LiveClient } from '../../../../../lib/clients/cib/client.js';
 import { openCib } from '../../../../../lib/clients/cib/open.js';
 import { localDaemons } from '../../../../../lib/command/daemons.js';
+import { defaultChecks } from '../../../../../lib/editing/checks/verify.js';
 import { droppedChanges } from '../../../../../lib/editing/journal/dropped.js';
 import { revisionOf } from '../../../../../lib/editing/journal/past.js';
 import { redoChange } from '../../../../../lib/editing/journal/redo.js';
-import { defaultChecks } from '../../../../../lib/editing/workspace/verify.js';
 import { startSite } from './site.js';
 
 const { env, crm, show } = await startSite(t);

@@ -5,15 +5,15 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { changedObjects } from '../changes.js';
-import { type CommitRequest, commitInOrder, commitReviewed } from '../commit/commit.js';
+import { validateMerge } from '../checks/schema.js';
 import { type ConflictPolicy, discardWarnings, type Edits } from '../commit/conflicts.js';
 import { needsStop, type RemovalPolicy } from '../commit/removal.js';
 import { replacing } from '../commit/review.js';
+import { type CommitRequest, commitInOrder, commitReviewed } from '../commit/reviewed.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
-import type { WriteOptions } from '../workspace/commit.js';
-import { validateMerge } from '../workspace/validate.js';
 import { Workspace } from '../workspace/workspace.js';
+import type { WriteOptions } from '../workspace/write.js';
 import { Branch } from './branch.js';
 import type { Shadow } from './store.js';
 

@@ -1,6 +1,6 @@
 import t from 'tap';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { clusterFindings } from '../../../lib/editing/verification.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { clusterFindings } from '../../../../lib/editing/checks/scheduler.js';
 
 const primitive = (id: string, name: string, value: string): string =>
   `<primitive id="${id}" class="lsb" type="x"><meta_attributes id="${id}-meta">

@@ -1,8 +1,9 @@
 /** Where a setter writes a value: never into a set with a rule, unless the user names that set. */
-import { holdsIn, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
-import { resolveReference } from '../../../cib/rules/reference.js';
-import { type Element, positionOf } from '../../../cib/xml/element.js';
-import { RESOURCES } from '../elements.js';
+
+import { RESOURCES } from '../document/elements.js';
+import { holdsIn, releaseHolds, TARGET_ROLE } from '../merge/holds.js';
+import { resolveReference } from '../rules/reference.js';
+import { type Element, positionOf } from '../xml/element.js';
 import { definitionsOf, hasRule, isPlainSet, nameOfPair, rankOf } from './precedence.js';
 
 /** The owner's pairs of a name that apply at all times and on all nodes. */

@@ -1,12 +1,12 @@
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import type { LogEntry } from '../../cib/cluster/model/finding.js';
-import { CibError } from '../../cib/result/error.js';
-import type { Finding } from '../../cib/schema/finding.js';
-import { LATEST_SCHEMA } from '../../cib/schema/versions.js';
-import { remarkText } from '../../cib/upgrade/report.js';
-import type { UpgradeStep } from '../../cib/upgrade/step.js';
-import { Element } from '../../cib/xml/element.js';
-import type { CheckFinding } from './checks/finding.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { LogEntry } from '../../../cib/cluster/model/finding.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Finding } from '../../../cib/schema/finding.js';
+import { LATEST_SCHEMA } from '../../../cib/schema/versions.js';
+import { remarkText } from '../../../cib/upgrade/report.js';
+import type { UpgradeStep } from '../../../cib/upgrade/step.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CheckFinding } from './finding.js';
 
 /** Receives the results of a verification as they are found. */
 export interface Listener {
@@ -59,8 +59,8 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   });
   const root = await verifier.upgrade(cib);
   const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
-    import('../scheduler/actions/recurring.js'),
-    import('../../cib/cluster/kinds/status.js'),
+    import('../../scheduler/actions/recurring.js'),
+    import('../../../cib/cluster/kinds/status.js'),
   ]);
   // Check recurring operations explicitly: crm_verify does so while scheduling actions, which needs a status.
   const checkOperations = ({ resources }: Cluster): void => {
@@ -94,7 +94,7 @@ class Verifier {
       this.fault(UNCHECKED);
       return true;
     }
-    const { validateConfigured } = await import('../../cib/schema/validate.js');
+    const { validateConfigured } = await import('../../../cib/schema/validate.js');
     try {
       const findings = await validateConfigured(cib);
       if (findings.length === 0) return true;
@@ -109,7 +109,7 @@ class Verifier {
 
   /** @returns the upgraded configuration, or undefined if the upgrade fails */
   async upgrade(cib: Element): Promise<Element | undefined> {
-    const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
+    const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
     if (cib.get('validate-with') === 'none') this.fault(UNCHECKED);
     try {
       const { root } = await upgradeConfigured(cib, {
@@ -135,7 +135,7 @@ class Verifier {
   }
 
   private async logActions(cluster: Cluster): Promise<void> {
-    const { changeLog } = await import('../scheduler/graph/summary.js');
+    const { changeLog } = await import('../../scheduler/graph/summary.js');
     for (const text of changeLog(cluster.changes))
       this.listener.log({ level: 'notice', source: 'log_list_item', text: `Actions: ${text}` });
   }
@@ -143,8 +143,8 @@ class Verifier {
   /** @param validateOnly skip the passes that need a status */
   async schedule(root: Element, now: number, validateOnly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
     const [{ schedule }, { orderingCycles }] = await Promise.all([
-      import('../scheduler/schedule.js'),
-      import('../scheduler/orderings/cycles.js'),
+      import('../../scheduler/schedule.js'),
+      import('../../scheduler/orderings/cycles.js'),
     ]);
     try {
       const cluster = schedule(root, { now, noCounts: true, validateOnly });

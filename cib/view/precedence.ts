@@ -1,10 +1,10 @@
 /** Which of the sets of a resource, node or section define a name, and in which order the cluster reads them. */
 
-import { parseScore } from '../../../cib/number/score.js';
-import type { RuleContext } from '../../../cib/rules/context.js';
-import { unpackNvpairs } from '../../../cib/rules/nvpairs.js';
-import { resolveReference } from '../../../cib/rules/reference.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { parseScore } from '../number/score.js';
+import type { RuleContext } from '../rules/context.js';
+import { unpackNvpairs } from '../rules/nvpairs.js';
+import { resolveReference } from '../rules/reference.js';
+import type { Element } from '../xml/element.js';
 
 export interface Definition {
   readonly pair: Element;

@@ -3,17 +3,17 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import { changedObjects } from '../changes.js';
-import { type CheckFinding, warning, withHint } from '../checks/finding.js';
-import { heuristicsWarnings, newHeuristicsWarnings } from '../checks/heuristics.js';
-import { KnownProblems } from '../checks/known.js';
-import { removalFindings } from '../checks/removals.js';
-import { stallFindings } from '../checks/stall.js';
-import { watchdogFindings } from '../checks/watchdog.js';
 import type { Edits } from '../commit/conflicts.js';
 import { TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, objectKey } from '../objects.js';
-import { validate } from './validate.js';
-import { Workspace } from './workspace.js';
+import { Workspace } from '../workspace/workspace.js';
+import { type CheckFinding, warning, withHint } from './finding.js';
+import { heuristicsWarnings, newHeuristicsWarnings } from './heuristics.js';
+import { KnownProblems } from './known.js';
+import { removalFindings } from './removals.js';
+import { validate } from './schema.js';
+import { stallFindings } from './stall.js';
+import { watchdogFindings } from './watchdog.js';
 
 export interface Verdict {
   /** Schema and reference errors. */
@@ -27,7 +27,7 @@ export interface Verdict {
 /** The scheduler's findings, as `crm_verify` reports them. */
 async function schedulerFindings(cib: Element, now: number): Promise<CheckFinding[]> {
   const [{ clusterFindings }, { NEEDS_FENCING }] = await Promise.all([
-    import('../verification.js'),
+    import('./scheduler.js'),
     import('../../../cib/cluster/resources.js'),
   ]);
   const resources = cib.child('configuration')?.child('resources');
@@ -141,7 +141,7 @@ async function checkObjects(
   isFull: boolean,
 ): Promise<CheckFinding[]> {
   if (frequency === 'never') return [];
-  const { check } = await import('../checks/check.js');
+  const { check } = await import('./check.js');
   return check(workspace, objects, { env, agents: frequency === 'always' || isFull, ignoreMissing });
 }
 

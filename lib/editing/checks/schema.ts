@@ -4,17 +4,17 @@ import { CibError } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
-import { invalidEnumValues } from '../checks/values.js';
 import { enclosingObject, objectName } from '../objects.js';
-import { referrersIn } from './dependants.js';
-import type { Workspace } from './workspace.js';
+import { referrersIn } from '../workspace/dependants.js';
+import type { Workspace } from '../workspace/workspace.js';
+import { invalidEnumValues } from './values.js';
 
 /** Validate a configuration against its schema, and check its references. @returns the errors */
 export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
-  const { retiredOptions } = await import('../checks/retired.js');
+  const { retiredOptions } = await import('./retired.js');
   const explained = [
     ...(await duplicateIds(workspace.cib)),
     ...invalidEnumValues(workspace.cib),

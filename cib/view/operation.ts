@@ -1,0 +1,67 @@
+/** The operations of a resource. */
+import { booleanValue } from '../options/boolean.js';
+import { CibError } from '../result/error.js';
+import { parseInterval } from '../time/interval.js';
+import type { Element } from '../xml/element.js';
+import type { Definition } from './setting.js';
+import { definitionsIn, Settings, type Subject } from './settings.js';
+
+export interface OperationView {
+  readonly element: Element;
+  readonly name: string;
+  /** 0 if the interval is missing or invalid. */
+  readonly intervalMs: number;
+  readonly role: string | undefined;
+  readonly isEnabled: boolean;
+  /** It is stored in the resource itself: not in its template, and not behind an `id-ref`. */
+  readonly isOwn: boolean;
+}
+
+/** A template's operations, without those that the resource replaces by one of the same name and role. */
+export function inheritedOperations(ofTemplate: readonly Element[], own: readonly Element[]): Element[] {
+  const replaced = new Set(own.map(operationKey));
+  return ofTemplate.filter((operation) => !replaced.has(operationKey(operation)));
+}
+
+/** Started and Unpromoted are equivalent to no role. */
+function operationKey(operation: Element): string {
+  const role = operation.get('role');
+  const ordinary = role === undefined || /^(?:started|unpromoted|slave)$/i.test(role);
+  return `${operation.get('name')}-${ordinary ? 'Unknown' : role}`;
+}
+
+export function operationsOf({ element, resolve }: Subject, template: Element | undefined): OperationView[] {
+  const [own, inherited] = [element.child('operations'), template?.child('operations')];
+  const reference = (own ?? inherited)?.get('id-ref');
+  const listed = (holder: Element | undefined): Element[] => holder?.elements('op') ?? [];
+  const all =
+    reference === undefined
+      ? [...listed(own), ...inheritedOperations(listed(inherited), listed(own))]
+      : listed(resolve('operations', reference));
+  return all.map((op) => ({
+    element: op,
+    name: op.get('name') ?? '',
+    intervalMs: intervalOf(op),
+    role: op.get('role'),
+    isEnabled: booleanValue(op.get('enabled')) !== false,
+    isOwn: op.parent === own,
+  }));
+}
+
+function intervalOf(op: Element): number {
+  try {
+    return parseInterval(op.get('interval') ?? '0');
+  } catch (error) {
+    if (error instanceof CibError) return 0;
+    throw error;
+  }
+}
+
+/** The meta attributes of an action: the XML attributes of its `op`, if it has one, then its sets, then the defaults. */
+export function operationMeta(subject: Subject, op: Element | undefined, defaults: Element | undefined): Settings {
+  const attributes = (op?.attributes() ?? []).flatMap(([name, value]): Definition[] =>
+    op && name !== 'id' ? [{ name, value, pair: op, entry: op, set: op, rule: undefined, isOwn: true }] : [],
+  );
+  const sets = [op, defaults].flatMap((owner) => definitionsIn(subject, [owner], 'meta_attributes'));
+  return new Settings(subject, [...attributes, ...sets]);
+}

@@ -1,0 +1,144 @@
+/** A configured resource as the cluster reads it: with its template, references, containers and defaults. */
+import { CONTAINERS, RESOURCES } from '../document/elements.js';
+import { isTrue } from '../options/boolean.js';
+import { liveFinder } from '../references/finder.js';
+import type { Element } from '../xml/element.js';
+import type { AgentName } from './agent.js';
+import { sectionOf } from './cluster.js';
+import { type OperationView, operationMeta, operationsOf } from './operation.js';
+import { mayBe } from './setting.js';
+import { definitionsIn, type SetKind, Settings, type Subject } from './settings.js';
+
+export type ResourceKind = 'primitive' | 'group' | 'clone' | 'bundle' | 'template';
+
+/** The current names of a clone's meta attributes, by former name. */
+export const CURRENT_META_NAMES: ReadonlyMap<string, string> = new Map([
+  ['master-max', 'promoted-max'],
+  ['master-node-max', 'promoted-node-max'],
+]);
+
+/**
+ * The view of a resource or template. Its members read the tree each time, so they follow edits.
+ * @param scope any element of the configuration, if `element` is a draft that is not part of it
+ */
+export const resourceView = (element: Element, scope = element): ResourceView => new ResourceView(element, scope);
+
+/** The views of all resources in the configuration that an element belongs to, containers before their members. */
+export function resourcesIn(member: Element): ResourceView[] {
+  const top = sectionOf(member, 'resources')?.elements() ?? [];
+  return top.filter(({ name }) => RESOURCES.has(name)).flatMap((element) => resourceView(element).within());
+}
+
+export class ResourceView {
+  constructor(
+    readonly element: Element,
+    private readonly scope: Element,
+  ) {}
+
+  get id(): string {
+    return this.element.id ?? '';
+  }
+
+  /** The `master` of older schemas is a clone. */
+  get kind(): ResourceKind {
+    return this.element.name === 'master' ? 'clone' : (this.element.name as ResourceKind);
+  }
+
+  get parent(): ResourceView | undefined {
+    const { parent } = this.element;
+    return parent && CONTAINERS.has(parent.name) ? resourceView(parent, this.scope) : undefined;
+  }
+
+  get members(): ResourceView[] {
+    const members = this.element.elements().filter(({ name }) => RESOURCES.has(name));
+    return members.map((member) => resourceView(member, this.scope));
+  }
+
+  /** The resource itself, and its members at all depths. */
+  within(): ResourceView[] {
+    return [this, ...this.members.flatMap((member) => member.within())];
+  }
+
+  /** Undefined if it has no template, or names one that does not exist. */
+  get template(): Element | undefined {
+    const id = this.element.get('template');
+    return id === undefined ? undefined : liveFinder(this.scope)('template', id);
+  }
+
+  /** Undefined for a container, and if the template is missing. */
+  get agent(): AgentName | undefined {
+    const source = this.template ?? this.element;
+    const [standard = '', provider, type] = ['class', 'provider', 'type'].map((name) => source.get(name));
+    return type === undefined ? undefined : { standard, ...(provider === undefined ? {} : { provider }), type };
+  }
+
+  get isFenceDevice(): boolean {
+    return this.agent?.standard.toLowerCase() === 'stonith';
+  }
+
+  /** Whether it connects to a remote node, which is named after it. */
+  get isRemoteConnection(): boolean {
+    const { standard, provider, type } = this.agent ?? {};
+    return `${standard}:${provider}:${type}`.toLowerCase() === 'ocf:pacemaker:remote';
+  }
+
+  /** Whether it is a promotable clone, at least while a rule applies. */
+  get isPromotable(): boolean {
+    return this.element.name === 'master' || (this.kind === 'clone' && mayBe(this.meta.get('promotable'), isTrue));
+  }
+
+  /** Whether it is a member of a promotable clone, directly or through its group. */
+  get isInPromotable(): boolean {
+    const { parent } = this;
+    return parent !== undefined && (parent.isPromotable || parent.isInPromotable);
+  }
+
+  /** Its own and its template's parameters, then those of its containers. */
+  get parameters(): Settings {
+    return this.read('instance_attributes', this.lineage());
+  }
+
+  /** Its own and its template's meta attributes, then those of its containers, then the resource defaults. */
+  get meta(): Settings {
+    return this.read('meta_attributes', [...this.lineage(), [sectionOf(this.scope, 'rsc_defaults')]]);
+  }
+
+  get utilization(): Settings {
+    return this.local('utilization');
+  }
+
+  /** What the resource defines itself, through its template or by reference; not what it inherits from outside. */
+  local(kind: SetKind): Settings {
+    return this.read(kind, [[this.template, this.element]]);
+  }
+
+  get operations(): OperationView[] {
+    return operationsOf(this.subject(), this.template);
+  }
+
+  /** The settings of an action, such as its timeout, whether or not an operation is configured for it. */
+  operationMeta(name: string, intervalMs = 0): Settings {
+    const op = this.operations.find((each) => each.name === name && each.intervalMs === intervalMs)?.element;
+    const subject = { ...this.subject(), element: op ?? this.element, operation: { name, intervalMs } };
+    return operationMeta(subject, op, sectionOf(this.scope, 'op_defaults'));
+  }
+
+  /** The owners of sets, nearest first. The sets of a template compete with those of its primitive by score. */
+  private lineage(): (Element | undefined)[][] {
+    return [[this.template, this.element], ...(this.parent?.lineage() ?? [])];
+  }
+
+  private read(kind: SetKind, layers: readonly (Element | undefined)[][]): Settings {
+    const isMeta = kind === 'meta_attributes';
+    // Only the rules of meta attributes can test the agent.
+    const subject = isMeta ? this.subject() : { ...this.subject(), agent: undefined };
+    const all = layers.flatMap((owners) => definitionsIn(subject, owners, kind));
+    return new Settings(subject, all, isMeta ? CURRENT_META_NAMES : undefined);
+  }
+
+  private subject(): Subject {
+    const { standard, ...rest } = this.agent ?? {};
+    const agent = { ...rest, ...(standard === undefined ? {} : { class: standard }) };
+    return { element: this.element, resolve: liveFinder(this.scope), agent };
+  }
+}
