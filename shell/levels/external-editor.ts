@@ -49,7 +49,7 @@ async function editUntilValid(session: Session, excerpt: Excerpt, file: string, 
       lines = decodeText(readWhole(file))
         .split('\n')
         .filter((each) => !isHint(each));
-      if (lines.join('\n') !== excerpt.text) excerpt.take(lines.join('\n'));
+      if (lines.join('\n') !== excerpt.text) await excerpt.take(lines.join('\n'));
       return true;
     } catch (thrown) {
       if (!(thrown instanceof CibError)) throw thrown;

@@ -2,7 +2,9 @@
 
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { isPlainSet, nameOfPair } from '../../../cib/view/precedence.js';
+import { resolveReference } from '../../../cib/rules/reference.js';
+import { settingsOf } from '../../../cib/view/cluster.js';
+import type { Settings } from '../../../cib/view/settings.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../checks/aliases.js';
 import { makeId, withIds } from '../identity.js';
@@ -71,7 +73,8 @@ function setPair(editor: ConfigurationEditor, set: Element, given: Element, done
   // An earlier reference to a pair of this name would override the new value.
   if (value !== undefined && (first || editor.pairIn(set, ''))) {
     for (const pair of set.elements('nvpair')) {
-      if (pair.has('id-ref') && !done.has(pair) && nameOfPair(pair) === name) editor.detach(pair);
+      if (!pair.has('id-ref') || done.has(pair)) continue;
+      if ((nameOf(pair) ?? resolveReference(pair, {})?.get('name')) === name) editor.detach(pair);
     }
   }
   const copy = given.clone();
@@ -108,23 +111,15 @@ function conditionOf(set: Element): Element {
 }
 
 /** A node stays in standby or maintenance mode unless its new version has that attribute. */
-export function keepNodeState(editor: ConfigurationEditor, old: Element, node: Element, remark: Remark): void {
-  const pairsOf = (owner: Element): Element[] =>
-    owner
-      .elements('instance_attributes')
-      .filter(isPlainSet)
-      .flatMap((set) => set.elements('nvpair'));
+export function keepNodeState(editor: ConfigurationEditor, old: Settings, node: Element, remark: Remark): void {
+  const uname = node.get('uname') ?? '';
   for (const name of ['standby', 'maintenance']) {
-    const pair = pairsOf(old).findLast((each) => nameOf(each) === name);
-    if (!pair || !isTrue(pair.get('value')) || pairsOf(node).some((each) => nameOf(each) === name)) continue;
-    const uname = node.get('uname') ?? '';
+    const value = old.usual(name) ?? '';
+    if (!isTrue(value) || settingsOf(node, 'instance_attributes').usual(name) !== undefined) continue;
     const set =
-      node.elements('instance_attributes').find(isPlainSet) ??
+      node.elements('instance_attributes').find((each) => !each.child('rule') && !each.has('id-ref')) ??
       editor.insert(node, withIds(editor, new Element('instance_attributes'), uname));
-    editor.insert(
-      set,
-      withIds(editor, new Element('nvpair', { name, value: pair.get('value') as string }), set.id ?? uname),
-    );
-    remark(`node ${uname} keeps ${name}=${pair.get('value')}; to end that, set ${name}=off`);
+    editor.insert(set, withIds(editor, new Element('nvpair', { name, value }), set.id ?? uname));
+    remark(`node ${uname} keeps ${name}=${value}; to end that, set ${name}=off`);
   }
 }

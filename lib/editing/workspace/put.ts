@@ -8,7 +8,6 @@ import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../obj
 import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, hasNoEffect, isConstraint, renameIn, resourcesOf } from './constraints.js';
-import { restoreSecrets } from './hidden.js';
 import { remarkOnPatterns } from './patterns.js';
 import { hanging, type Remark, removeObjects } from './remove.js';
 
@@ -23,11 +22,10 @@ type IsStated = (object: ConfiguredObject) => boolean;
 export function create(
   editor: ConfigurationEditor,
   { kind, element }: DraftObject,
-  remark: Remark = ignoreRemark,
-  isStated?: IsStated,
+  remark: Remark,
+  isStated: IsStated,
 ): string {
   const id = checkedId(kind, element);
-  restoreSecrets(editor, element, kind);
   resolveReferences(element, (named) => editor.findResource(named)?.element);
   const existing = editor.findAs(kind, id);
   if (isOptions(kind) && (!existing || existing.kind === kind)) {
@@ -43,7 +41,7 @@ export function create(
     addToNode(editor, existing, element);
     return existing.id;
   }
-  if (existing) throw idTaken(kind, id, existing);
+  if (existing) throw idTaken(kind, existing);
   assignIds(element, undefined, editor.ids);
   return place(editor, { kind, element }, { parent: editor.section(kind.section), remark, isStated });
 }
@@ -53,8 +51,8 @@ export function replace(
   editor: ConfigurationEditor,
   draft: DraftObject,
   existing: ConfiguredObject,
-  remark: Remark = ignoreRemark,
-  isStated?: IsStated,
+  remark: Remark,
+  isStated: IsStated,
 ): string {
   const { element } = existing;
   const parent = element.parent as Element;
@@ -65,8 +63,8 @@ export function replace(
   return place(editor, draft, { parent, old: element, remark, isStated });
 }
 
-function idTaken(kind: ObjectKind, id: string, existing: ConfiguredObject): CibError {
-  const problem = `Cannot create ${kind.name} with ID '${id}': Found existing ${existing.kind.name} with same ID.`;
+export function idTaken(kind: ObjectKind, { id, kind: other }: ConfiguredObject): CibError {
+  const problem = `Cannot create ${kind.name} with ID '${id}': Found existing ${other.name} with same ID.`;
   return new CibError('EEXIST', problem, { object: id });
 }
 
@@ -78,14 +76,12 @@ function checkedId(kind: ObjectKind, element: Element): string {
   return id;
 }
 
-const ignoreRemark: Remark = () => {};
-
 interface Destination {
   readonly parent: Element;
   /** The element to replace, if any. */
   readonly old?: Element;
   readonly remark: Remark;
-  readonly isStated: IsStated | undefined;
+  readonly isStated: IsStated;
 }
 
 /** Insert a complete element, replacing the old one if there is one. */
@@ -124,12 +120,9 @@ function gatherMembers(
     return member;
   });
   const members = new Set(named.map((member) => member.id));
-  const nested = container.elements().filter(({ name, id = '' }) => MEMBERS.has(name) && !members.has(id));
-  const replaced = nested.flatMap(({ id = '' }) => editor.findResource(id) ?? []);
-  for (const member of replaced) checkFree(container, member, old);
-  for (const { id = '' } of nested) members.add(id);
+  // A member in XML that has no id is still nested.
+  for (const { name, id = '' } of container.elements()) if (MEMBERS.has(name)) members.add(id);
   if (members.size === 0 && container.name !== 'bundle') throw new CibError('EINVAL', `${id} has no resources in it`);
-  for (const { element } of replaced) editor.detach(element);
   // A bundle's resource keeps its position. Other containers have their members last.
   if (container.name === 'bundle') {
     for (const [at, { element }] of named.entries()) editor.swap(references[at] as Element, element);
@@ -177,7 +170,7 @@ function redirectConstraints(
 ): void {
   for (const constraint of constraintsOn(editor, member)) {
     const { kind, element, id } = constraint;
-    if (id === container || isStated?.(constraint)) continue;
+    if (id === container || isStated(constraint)) continue;
     renameIn(editor, constraint, container);
     editor.changed.add(id);
     if (hasNoEffect(editor, element)) {

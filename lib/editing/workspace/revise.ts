@@ -18,13 +18,13 @@ import type { Workspace } from './workspace.js';
  * @param readOriginal reads the text as it was before the edit
  * @returns a message for each side effect
  */
-export function revise(
+export async function revise(
   workspace: Workspace,
-  readOriginal: () => readonly DraftObject[],
+  readOriginal: () => Promise<readonly DraftObject[]>,
   edited: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-): string[] {
-  const renaming = detectRename(workspace, readOriginal, edited);
+): Promise<string[]> {
+  const renaming = await detectRename(workspace, readOriginal, edited);
   const remarks: string[] = [];
   workspace.edit((editor) => {
     let renamed: string[] = [];
@@ -47,15 +47,15 @@ export function revise(
 }
 
 /** Detects a rename: exactly one object is missing, and exactly one new object equals it apart from ids. */
-function detectRename(
+async function detectRename(
   configuration: Configuration,
-  readOriginal: () => readonly DraftObject[],
+  readOriginal: () => Promise<readonly DraftObject[]>,
   edited: readonly DraftObject[],
-): { readonly from: ConfiguredObject; readonly to: string } | undefined {
+): Promise<{ readonly from: ConfiguredObject; readonly to: string } | undefined> {
   const after = objectsByKey(edited);
   const appeared = [...after.values()].filter(({ id }) => !configuration.find(id));
   if (appeared.length === 0) return undefined;
-  const before = objectsByKey(readOriginal());
+  const before = objectsByKey(await readOriginal());
   const [from, ...alsoVanished] = [...before].flatMap(([key, object]) => (after.has(key) ? [] : object));
   if (!from || alsoVanished.length > 0 || from.kind === NODE) return undefined;
   const definition = withoutIds(from.element);

@@ -1,20 +1,16 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
-import { versionOf } from '../../../cib/schema/versions.js';
+import { settingsOf } from '../../../cib/view/cluster.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
-import { completeIntervals } from '../../agents/advise.js';
 import { areCompeting, isOptions, OPTION_KINDS } from '../competing-sets.js';
-import { reserveIds } from '../identity.js';
-import { CLONE, LOCATION, MASTER, NODE } from '../kinds.js';
+import { CLONE, MASTER, NODE, TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDraft, REFERENCE } from '../objects.js';
 import { keepNodeState } from './add.js';
+import { admit, withLineNumber } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, isConstraint, needsCopies, removeFrom } from './constraints.js';
-import { draftsByKey, existingOf, keyOf } from './drafts.js';
-import { restoreSecrets } from './hidden.js';
-import { hasFormerParts, numberParts } from './location-parts.js';
-import { modernized } from './modern.js';
-import { create, releaseMembers, replace } from './put.js';
+import { existingOf, keyOf } from './drafts.js';
+import { create, idTaken, releaseMembers, replace } from './put.js';
 import { describe, hanging, type Remark, removeObjects } from './remove.js';
 import type { Workspace } from './workspace.js';
 
@@ -34,7 +30,7 @@ export function update(
 ): void {
   let outcome: Outcome = { changed: [], remarks: [] };
   workspace.edit((editor) => {
-    outcome = updateThrough(editor, written, part, { adding });
+    outcome = updateThrough(editor, written, part, { method: adding ? 'add' : 'replace' });
     return outcome.changed;
   });
   for (const text of outcome.remarks) remark(text);
@@ -45,32 +41,46 @@ interface Outcome {
   readonly remarks: readonly string[];
 }
 
-/** As `update`, inside an edit. `isFresh`: the text was just printed from this configuration. */
+/**
+ * What a statement does if its object exists.
+ * - `replace`: it replaces the object
+ * - `add`: the same, but an option set keeps its other options, and a node its standby and maintenance mode
+ * - `define`: it is refused, or adds to an option set or a node
+ */
+type Method = 'replace' | 'add' | 'define';
+
+interface Options {
+  readonly method?: Method;
+  /** The text was just printed from this configuration. */
+  readonly isFresh?: boolean;
+  /** Receives a warning for each retired property, instead of the remarks. */
+  readonly warn?: Remark | undefined;
+}
+
+/** Enter a typed statement. It may be called inside `Workspace.editInPlace`. */
+export const define = (editor: ConfigurationEditor, draft: DraftObject, warn?: Remark): Outcome =>
+  updateThrough(editor, [{ ...draft, line: 0, isUnchanged: false }], [], { method: 'define', warn });
+
+/** As `update`, inside an edit. Every statement enters the configuration here. */
 export function updateThrough(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  { adding = false, isFresh = false }: { adding?: boolean; isFresh?: boolean },
+  { method = 'replace', isFresh = false, warn }: Options,
 ): Outcome {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
-  const { modern, superseded } = convertToSchema(editor, written, part, remark);
-  const stated = draftsByKey({ configuration: editor, isFresh, remark }, modern);
-  const drafts = [...stated.values()];
-  const needsValues = Number(versionOf(editor.cib.get('validate-with'))) >= 4;
-  for (const draft of drafts.filter(({ isUnchanged }) => !isUnchanged)) {
-    withLineNumber(draft.line, () => restoreSecrets(editor, draft.element, draft.kind));
-    if (needsValues) withLineNumber(draft.line, () => checkValues(draft));
-    completeIntervals(draft.element);
-    reserveIds(draft.element, editor.ids);
-  }
+  const { stated, superseded } = admit({ configuration: editor, part, isFresh, remark, warn: warn ?? remark }, written);
+  if (method === 'define')
+    for (const draft of written) refuseExisting(draft, superseded[0] ?? existingOf(editor, draft));
   const covered = [...new Set([...part, ...superseded].flatMap(({ kind, id }) => editor.findAs(kind, id) ?? []))];
   const gone = covered.filter((object) => !stated.has(keyOf(object)));
   const retyped = covered.filter((object) => (stated.get(keyOf(object)) ?? object).kind !== object.kind);
-  const expected = new Map(editor.objects.map((object) => [keyOf(object), object]));
+  refuseOrphans(stated.values(), gone);
+  const expected = new Map((gone.length > 0 ? editor.objects : []).map((object) => [keyOf(object), object]));
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
-  const changed = putAll(editor, { stated, gone, retyped, remark, adding });
+  const changed = putAll(editor, { stated, gone, retyped, remark, method });
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
@@ -79,39 +89,18 @@ export function updateThrough(
   return { changed, remarks: [...new Set([...remarks, ...lost.map(hanging)])] };
 }
 
-/** Converts drafts to the CIB's schema, and lists the objects that they replace under another id. */
-function convertToSchema(
-  editor: ConfigurationEditor,
-  written: readonly PlacedDraft[],
-  part: readonly ConfiguredObject[],
-  remark: Remark,
-): { modern: PlacedDraft[]; superseded: ConfiguredObject[] } {
-  const superseded: ConfiguredObject[] = [];
-  const ids = new Set(written.map(({ element }) => element.id));
-  const modern = written.flatMap((draft) => {
-    const parts = draft.isUnchanged ? [draft] : modernized(draft, editor.cib.get('validate-with'), remark);
-    if (parts.length > 1) {
-      const former = withLineNumber(draft.line, () => numberParts(editor, draft.element, parts, ids));
-      for (const object of former) superseded.push(object);
-      const [oldIds, newIds] = [former, parts].map((list) => list.map(({ element }) => element.id).join(' '));
-      if (oldIds !== newIds)
-        remark(`location:${draft.element.id} is stored as ${newIds}${oldIds && ` instead of ${oldIds}`}`);
-    } else if (draft.kind === LOCATION && part.length === 0 && hasFormerParts(editor, draft.element)) {
-      const { id } = draft.element;
-      remark(`${id}-1 and ${id}-2 still apply: delete them if location:${id} replaces them`);
-    }
-    return parts;
-  });
-  return { modern, superseded };
+function refuseExisting({ kind }: DraftObject, existing: ConfiguredObject | undefined): void {
+  if (existing && !(existing.kind === kind && (kind === NODE || isOptions(kind)))) throw idTaken(kind, existing);
 }
 
-/** From schema 4.0, every attribute has a value. The schema's own error names neither the word nor the line. */
-function checkValues({ kind, element }: DraftObject): void {
-  for (const pair of element.walk()) {
-    const name = pair.name === 'nvpair' && !pair.has('value') && !pair.has('id-ref') && pair.get('name');
-    if (!name) continue;
-    const asId = isOptions(kind) ? `, or '${name}:' as the id of the set` : '';
-    throw new CibError('EINVAL', `${kind.name}: '${name}' has no value: expected ${name}=<value>${asId}`);
+/** Deleting a template deletes its primitives, which must not happen to one that the text defines. */
+function refuseOrphans(drafts: Iterable<PlacedDraft>, gone: readonly ConfiguredObject[]): void {
+  const templates = new Set(gone.filter(({ kind }) => kind === TEMPLATE).map(({ id }) => id));
+  for (const { element, line } of drafts) {
+    const template = element.get('template');
+    if (template === undefined || !templates.has(template)) continue;
+    const problem = `primitive ${element.id} needs the template ${template}, which would be deleted`;
+    throw new CibError('ENXIO', `${problem}: keep the template, or remove the primitive too`, { line });
   }
 }
 
@@ -130,7 +119,7 @@ interface Update {
   /** Objects whose id a draft of another kind takes over. */
   readonly retyped: readonly ConfiguredObject[];
   readonly remark: Remark;
-  readonly adding: boolean;
+  readonly method: Method;
 }
 
 /** @returns the ids of the drafts; `editor.changed` gets those of the objects that changed as a consequence */
@@ -203,12 +192,12 @@ function isInPlace(editor: ConfigurationEditor, draft: PlacedDraft): boolean {
  * The order of the statements. Earlier versions saved option sets sorted by id, so a file's order may be
  * unintended: a difference is reported, and an update that only adds keeps the order of the existing sets.
  */
-function wantedOrder(stated: Element[], former: readonly Element[], { adding, remark }: Update): Element[] {
+function wantedOrder(stated: Element[], former: readonly Element[], { method, remark }: Update): Element[] {
   const existing = new Set(former);
   const restated = stated.filter((set) => existing.has(set));
   if (restated.every((set, at) => set === former[at]) || !areCompeting(former)) return stated;
   const [oldIds, newIds] = [former, restated].map((sets) => sets.map((set) => set.id ?? set.get('id-ref')).join(' '));
-  if (!adding) {
+  if (method === 'replace') {
     remark(`the order of the option sets changes from ${oldIds} to ${newIds}, which can change the effective values`);
     return stated;
   }
@@ -233,23 +222,13 @@ function releaseDroppedMembers(editor: ConfigurationEditor, draft: DraftObject):
   releaseMembers(editor, existing.element, new Set(draft.element.elements().map(({ id }) => id)));
 }
 
-/** Add a line number to the errors of an action. */
-function withLineNumber<T>(line: number, action: () => T): T {
-  try {
-    return action();
-  } catch (error) {
-    if (!(error instanceof CibError) || error.place.line !== undefined) throw error;
-    throw new CibError(error.code, error.message, { ...error.place, line }, error.details);
-  }
-}
-
-function putOne(editor: ConfigurationEditor, draft: DraftObject, { stated, remark, adding }: Update): string {
+function putOne(editor: ConfigurationEditor, draft: DraftObject, { stated, remark, method }: Update): string {
   const existing = existingOf(editor, draft);
   const isStated = (object: ConfiguredObject): boolean => stated.has(keyOf(object));
-  if (!existing || !isSameKind(existing, draft) || (adding && isOptions(draft.kind))) {
-    return create(editor, draft, remark, isStated);
-  }
+  const isAdded = isOptions(draft.kind) ? method !== 'replace' : draft.kind === NODE && method === 'define';
+  if (!existing || !isSameKind(existing, draft) || isAdded) return create(editor, draft, remark, isStated);
+  const state = method === 'add' && draft.kind === NODE && settingsOf(existing.element, 'instance_attributes');
   const id = replace(editor, draft, existing, remark, isStated);
-  if (adding && draft.kind === NODE) keepNodeState(editor, existing.element, draft.element, remark);
+  if (state) keepNodeState(editor, state, draft.element, remark);
   return id;
 }

@@ -40,7 +40,7 @@ export interface SbdFit {
 export const DELAY_ALLOWANCE_SECONDS = 30;
 
 const put = (cib: Element, draft: DraftObject): unknown =>
-  updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { adding: true });
+  updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { method: 'add' });
 
 /** sbd reports success once a majority of the disks hold the message, so each node must read half of them. */
 function disksToWrite({ target, former, readable }: SbdFit): readonly string[] | undefined {

@@ -3,7 +3,7 @@ import { agentText } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
 import { agentOf } from '../../../lib/editing/checks/agents.js';
 import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
-import { create } from '../../../lib/editing/workspace/put.js';
+import { define } from '../../../lib/editing/workspace/update.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
@@ -86,7 +86,9 @@ const WEAK_BOND = command({
       ['colocation', constraint, 'inf:', '(', ...ids, ')', dummy],
     ];
     const parseContext = await session.parseContextOf(workspace);
-    workspace.edit((editor) => statements.map((words) => create(editor, readObject(plainWords(words), parseContext))));
+    workspace.edit((editor) =>
+      statements.flatMap((words) => define(editor, readObject(plainWords(words), parseContext)).changed),
+    );
     return session.answer && { value: { constraint, dummy } };
   },
   output: object({ constraint: text('ID of the created object'), dummy: text('ID of the created object') }),

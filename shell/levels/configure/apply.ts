@@ -12,10 +12,10 @@ import type { Session } from '../../session.js';
 import { impactNow } from '../edits.js';
 import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
-import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
-import { contentOf, parseDrafts } from './load.js';
+import { contentOf } from './load.js';
 import { SELECTOR, selectExisting } from './selection.js';
+import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
 
 interface Apply {
   readonly file: string;
@@ -101,9 +101,10 @@ async function applyFile(session: Session, { file, plan, test, selectors }: Appl
   const workspace = await session.workspace();
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
-  const drafts = parseDrafts(text, file, xml, await session.parseContextOf(workspace));
+  const drafts = await readStatements(session, workspace, text, { xml, file });
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, file);
+  await warnOfOrder(session, workspace, drafts);
   const { declare } = await import('../../plan/declare.js');
   declare(workspace, drafts, selectExisting(workspace, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;

@@ -27,7 +27,7 @@ export const FILTER = command({
     // The program may exit without reading its input.
     const reason = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
     if (reason || status !== 0) throw new CibError('error', `${program} failed${reason}`);
-    if (stdout !== excerpt.text) excerpt.take(stdout);
+    if (stdout !== excerpt.text) await excerpt.take(stdout);
     return undefined;
   },
 });

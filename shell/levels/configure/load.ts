@@ -15,9 +15,8 @@ import { command } from '../../level.js';
 import { updateKeepingState } from '../../plan/declare.js';
 import { clusterState, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
-import { readText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
-import { draftsOfXml, refuseEmpty } from './excerpt.js';
+import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
 
 interface Load {
   readonly xml: boolean;
@@ -100,9 +99,12 @@ async function applyText(
   keepsState: boolean,
 ): Promise<void> {
   const { xml, method, file } = load;
-  const drafts = parseDrafts(text, file, xml, await session.parseContextOf(workspace));
+  const drafts = await readStatements(session, workspace, text, { xml, file });
   await maskAsInSnapshot(session, workspace.base, drafts);
-  if (method !== 'update') refuseEmpty(session, drafts, file);
+  if (method !== 'update') {
+    refuseEmpty(session, drafts, file);
+    await warnOfOrder(session, workspace, drafts);
+  }
   const replacedObjects = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
   if (method === 'push') keepClusterState(workspace, drafts);
   const adding = method === 'update' && !xml;
@@ -145,11 +147,3 @@ async function download(url: string): Promise<string> {
   }
   return new TextDecoder().decode(Buffer.concat(chunks));
 }
-
-/** Parse the objects in a text of crm syntax or XML. @throws CibError with the position in the file */
-export const parseDrafts = (
-  text: string,
-  file: string,
-  xml: boolean,
-  context: Parameters<typeof readText>[1],
-): PlacedDraft[] => (xml ? draftsOfXml(text, { file }) : readText(text, context, file));

@@ -2,9 +2,10 @@ import { CibError } from '../../../cib/result/error.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions } from '../../../lib/editing/competing-sets.js';
-import { MASTER, NODE, PROPERTY } from '../../../lib/editing/kinds.js';
+import { MASTER, PROPERTY } from '../../../lib/editing/kinds.js';
 import type { DraftObject } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { existingOf } from '../../../lib/editing/workspace/drafts.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
@@ -96,54 +97,36 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
       const { completeObject } = await import('../../agents/complete.js');
-      const workspace = await session.workspace();
-      await completeObject(draft.element, session, workspace);
-      avoidDuplicates(draft, workspace);
+      await completeObject(draft.element, session, await session.workspace());
       return putDraft(draft, session);
     },
   });
 });
 
-/**
- * Reuse an existing node's spelling, since node names are case-insensitive. Drop recipient ids that are already in
- * use: a renamed alert keeps the ids derived from its former name.
- */
-function avoidDuplicates({ kind, element }: DraftObject, workspace: Workspace): void {
-  const known = kind === NODE && !element.has('id') && workspace.nodeName(element.get('uname') ?? '');
-  if (known) element.set('uname', known);
-  for (const recipient of element.elements('recipient'))
-    if (workspace.ids.has(recipient.id ?? '')) recipient.unset('id');
-}
-
 const asClone = (words: readonly string[]): string =>
   [...words, ...(words.includes('meta') ? [] : ['meta']), 'promotable=true'].join(' ');
 
-async function putDraft(typed: DraftObject, session: Session): Promise<undefined> {
+async function putDraft(draft: DraftObject, session: Session): Promise<undefined> {
   const workspace = await session.workspace();
-  const [{ create }, { modernized }, { overridesOfSet }] = await Promise.all([
-    import('../../../lib/editing/workspace/put.js'),
-    import('../../../lib/editing/workspace/modern.js'),
+  const [{ define }, { overridesOfSet }] = await Promise.all([
+    import('../../../lib/editing/workspace/update.js'),
     import('../../../lib/editing/settings/overrides.js'),
   ]);
-  const drafts = modernized(typed, workspace.cib.get('validate-with'), (text) => {
-    if (!session.options.regression) session.say('warning', text);
-  });
-  const { id = '' } = typed.element;
-  if (drafts.length > 1 && workspace.findResource(id))
-    throw new CibError('EEXIST', `${id}: id is already in use`, { object: id });
-  for (const draft of drafts) await checkSupport(draft, workspace);
-  const cleared = await conflictingMaintenance(typed, session, workspace);
-  const createAll = (editor: ConfigurationEditor) =>
-    drafts.map((draft) => {
-      const pairs = isOptions(draft.kind) ? draft.element.elements('nvpair') : [];
-      const id = create(editor, draft, (remark) => session.say('info', remark));
-      const set = pairs.length > 0 ? editor.findAs(draft.kind, id)?.element : undefined;
-      const values = pairs.map((pair) => [pair.get('name') ?? '', pair.get('value') ?? ''] as const);
-      for (const text of set ? overridesOfSet(set, values) : []) session.say('warning', text);
-      return id;
+  await checkSupport(draft, workspace);
+  const cleared = await conflictingMaintenance(draft, session, workspace);
+  const enter = (editor: ConfigurationEditor): readonly string[] => {
+    const { changed, remarks } = define(editor, draft, (text) => {
+      if (!session.options.regression) session.say('warning', text);
     });
-  if (cleared.length === 0) workspace.editInPlace(createAll);
-  else workspace.edit((editor) => [...clearRedundant(editor, cleared), ...createAll(editor)]);
+    for (const text of remarks) session.say('info', text);
+    const set = isOptions(draft.kind) && existingOf(editor, draft)?.element;
+    const pairs = draft.element.elements('nvpair');
+    const values = pairs.map((pair) => [pair.get('name') ?? '', pair.get('value') ?? ''] as const);
+    for (const text of set && pairs.length > 0 ? overridesOfSet(set, values) : []) session.say('warning', text);
+    return changed;
+  };
+  if (cleared.length === 0) workspace.editInPlace(enter);
+  else workspace.edit((editor) => [...clearRedundant(editor, cleared), ...enter(editor)]);
   return undefined;
 }
 
@@ -153,7 +136,8 @@ const REFERENCE_SCHEMAS: readonly Version[] = ['1.2', '4.0'];
 /** Check that the schema supports the object type. @throws CibError `ENOTSUP` */
 async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promise<void> {
   const version = versionOf(workspace.cib.get('validate-with'));
-  if (version === undefined) return;
+  // A schema without `ms` stores it as a promotable clone.
+  if (version === undefined || kind === MASTER) return;
   const { identifiersIn } = await import('../../../cib/schema/identifiers.js');
   const knownIn = (one: Version) => identifiersIn(one).has(kind.element);
   if (!knownIn(version) && REFERENCE_SCHEMAS.some(knownIn)) {

@@ -12,13 +12,14 @@ import { completeShutdowns, startCopy } from '../../../lib/lab/copy/start.js';
 import type { Lab } from '../../../lib/lab/lab.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { Session } from '../../session.js';
-import { contentOf, parseDrafts } from '../configure/load.js';
+import { contentOf } from '../configure/load.js';
+import { readStatements } from '../configure/statements.js';
 
 async function readCib(session: Session, file: string): Promise<Element> {
   const text = await contentOf(file);
   if (text.trimStart().startsWith('<')) return inFile(file, () => parseXml(text));
   const workspace = new Workspace(emptyCib());
-  update(workspace, parseDrafts(text, file, false, await session.parseContextOf(workspace)), [], () => {}, true);
+  update(workspace, await readStatements(session, workspace, text, { file }), [], () => {}, true);
   return workspace.cib;
 }
 

@@ -22,8 +22,8 @@ import { nodeName } from '../node/names.js';
 import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
-  const [{ create }, { readObject }, { plainWords }] = await Promise.all([
-    import('../../../lib/editing/workspace/put.js'),
+  const [{ define }, { readObject }, { plainWords }] = await Promise.all([
+    import('../../../lib/editing/workspace/update.js'),
     import('../../syntax/read.js'),
     import('../../grammar/words.js'),
   ]);
@@ -32,7 +32,7 @@ async function setMaintenanceMode(session: Session, value: string): Promise<bool
       plainWords(['property', `maintenance-mode=${value}`]),
       await session.parseContextOf(workspace),
     );
-    workspace.edit((editor) => [create(editor, draft)]);
+    workspace.edit((editor) => define(editor, draft).changed);
     const owner = workspace.cib.child('configuration')?.child('crm_config') as Element;
     const setting = { owner, kind: 'cluster_property_set', name: 'maintenance-mode', value };
     for (const text of overridesOf(setting)) session.say('warning', text);

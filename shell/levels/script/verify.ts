@@ -67,17 +67,17 @@ export async function verifyScript(session: Session, script: Script, given: User
   return actions;
 }
 
-/** Verifies the resulting configuration without committing it. */
+/** Enters the statements as `run` does, with `load update`, and verifies the result without committing it. */
 async function verifyConfiguration(session: Session, actions: readonly Action[]): Promise<void> {
-  const [{ Workspace }, { readText }, { create }, { verifyChange }] = await Promise.all([
+  const [{ Workspace }, { readStatements }, { update }, { verifyChange }] = await Promise.all([
     import('../../../lib/editing/workspace/workspace.js'),
-    import('../../syntax/read.js'),
-    import('../../../lib/editing/workspace/put.js'),
+    import('../configure/statements.js'),
+    import('../../../lib/editing/workspace/update.js'),
     import('../../../lib/editing/checks/verify.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
-  const drafts = readText(actions.map(commandsOf).join(''), await session.parseContextOf(workspace));
-  workspace.edit((editor) => drafts.map((draft) => create(editor, draft)));
+  const drafts = await readStatements(session, workspace, actions.map(commandsOf).join(''));
+  update(workspace, drafts, [], () => {}, true);
   const { errors, findings } = await verifyChange(
     workspace,
     await session.cib(),

@@ -193,9 +193,9 @@ const APPLY = command({
   async run({ method = 'replace', name }, session) {
     const text = generateConfig(session, resolveConfigName(session, name));
     if (text === '') return failure();
-    const [workspace, { readText }, { update }] = await Promise.all([
+    const [workspace, { readStatements }, { update }] = await Promise.all([
       session.workspace(),
-      import('../../syntax/read.js'),
+      import('../configure/statements.js'),
       import('../../../lib/editing/workspace/update.js'),
     ]);
     const question = 'This operation will erase all changes. Do you want to proceed?';
@@ -204,13 +204,7 @@ const APPLY = command({
     }
     const replacedObjects = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
     const remark = (message: string) => session.say('info', message);
-    update(
-      workspace,
-      readText(text, await session.parseContextOf(workspace)),
-      replacedObjects,
-      remark,
-      method === 'update',
-    );
+    update(workspace, await readStatements(session, workspace, text), replacedObjects, remark, method === 'update');
     return undefined;
   },
 });

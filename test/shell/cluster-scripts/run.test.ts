@@ -232,11 +232,11 @@ t.test('scripts are listed, shown and checked', async (t) => {
 
 t.test('verify checks the resulting configuration', async (t) => {
   const { on } = scripted(t.testdir(), {
-    'twice.yml': 'version: 2.2\nshortdesc: Twice\nactions:\n  - cib: primitive vip Dummy\n',
+    'twice.yml': 'version: 2.2\nshortdesc: Twice\nactions:\n  - cib: group vip web\n',
     'good.yml': 'version: 2.2\nshortdesc: Good\nactions:\n  - cib: |\n      primitive d Dummy\n\n      clone c d\n',
   });
   t.equal(await on.run('script verify twice'), false);
-  t.equal(on.output(), "ERROR: Cannot create primitive with ID 'vip': Found existing primitive with same ID.\n");
+  t.equal(on.output(), "ERROR: 1: Cannot create group with ID 'vip': Found existing primitive with same ID.\n");
   t.ok(await on.run('script verify good'));
   t.equal(on.output(), '1. Configure cluster resources\n\n\tprimitive d Dummy\n\t\n\tclone c d\n\n');
 });

@@ -4,7 +4,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { normalized, objectsOf } from '../../../lib/editing/objects.js';
 import { update } from '../../../lib/editing/workspace/update.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
-import { draftsOfXml } from '../../../shell/levels/configure/excerpt.js';
+import { draftsOfXml } from '../../../shell/levels/configure/statements.js';
 import { xmlOf } from '../../../shell/levels/configure/xml.js';
 import { parseContextFor } from '../../../shell/syntax/context.js';
 import { showAll } from '../../../shell/syntax/printer.js';

@@ -1,0 +1,80 @@
+/** Reads the statements of a file, an edited text or a script. */
+
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { checkXmlLimits } from '../../../cib/xml/limits.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { inDisplayOrder, normalized, objectsOf, type PlacedDraft, topmost } from '../../../lib/editing/objects.js';
+import { existingOf } from '../../../lib/editing/workspace/drafts.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import type { Session } from '../../session.js';
+import { readText } from '../../syntax/read.js';
+
+interface Source {
+  readonly xml?: boolean;
+  /** The name to use in errors. */
+  readonly file?: string;
+}
+
+/**
+ * Parse crm syntax or XML. A value that the schema requires is completed as at the prompt; optional defaults are not.
+ * @throws CibError with the position in the text
+ */
+export async function readStatements(
+  session: Session,
+  workspace: Workspace,
+  text: string,
+  { xml = false, file }: Source = {},
+): Promise<PlacedDraft[]> {
+  const context = await session.parseContextOf(workspace);
+  const drafts = xml ? draftsOfXml(text, file === undefined ? {} : { file }) : readText(text, context, file);
+  const { adviseIntervals, findMetadata } = await import('../../agents/complete.js');
+  for (const { element, isUnchanged } of drafts)
+    if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session));
+  return drafts;
+}
+
+function parseXmlAt(text: string, place: CibError['place']): Element {
+  try {
+    checkXmlLimits(text);
+    return parseXml(text);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    throw new CibError(error.code, error.message, { ...error.place, ...place }, error.details);
+  }
+}
+
+/** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
+export function draftsOfXml(text: string, place: CibError['place'] = {}): PlacedDraft[] {
+  const root = parseXmlAt(text, place);
+  if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB', place);
+  const objects = objectsOf(normalized(root)).filter(({ element }) => topmost(element) === element);
+  return objects.map(({ kind, element }) => {
+    const { line } = element;
+    const copy: Element = element.clone();
+    copy.parent = null;
+    return { kind, element: copy, line };
+  });
+}
+
+/** A failed export or filter leaves empty input, which must not delete the configuration. */
+export function refuseEmpty({ options }: Session, drafts: readonly PlacedDraft[], source: string): void {
+  if (drafts.length > 0 || options.force) return;
+  const name = source === '-' ? 'standard input' : source;
+  throw new CibError('EINVAL', `${name} has no statements; to delete the configuration, run crm with --force`);
+}
+
+/** With sorting off, the text shows the order of the resources, so the user may expect a new order to be stored. */
+export async function warnOfOrder(
+  session: Session,
+  workspace: Workspace,
+  drafts: readonly PlacedDraft[],
+): Promise<void> {
+  if ((await session.preferences()).isOn('core.sort_elements')) return;
+  const stated = drafts
+    .flatMap((draft) => existingOf(workspace, draft) ?? [])
+    .filter(({ element }) => element.parent?.name === 'resources');
+  const shown = inDisplayOrder(stated, workspace.bySequence);
+  if (inDisplayOrder(stated, () => 0).every((object, at) => object === shown[at])) return;
+  session.say('warning', 'the resources keep their order; to reorder them, use `cibadmin --replace --scope resources`');
+}
