@@ -1,11 +1,9 @@
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentName } from '../../cib/view/agent.js';
-import { agentLimits, daemonEnvironment } from '../../lib/agents/environment.js';
+import { agentLimits, resourceEnvironment } from '../../lib/agents/environment.js';
 import {
   alreadyEnded,
   missingAgentResult,
@@ -19,7 +17,6 @@ import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clie
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
-import { commandDirectory } from '../../lib/os/processes/subdaemon.js';
 import { logFacility } from '../../lib/os/settings.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
@@ -81,7 +78,6 @@ function startProgramAgent(
     instance: resource,
     timeoutMs: timeout,
     onSpawn,
-    spareGroup: parameters.get('CRM_meta_on_fail') === 'block',
   };
   const running = startOperation(agent, operation, env);
   const ended = running.ended.then((execution) =>
@@ -112,39 +108,19 @@ function runAlert({ path, timeout, variables }: AlertRun, sequence: number, env:
   }).ended;
 }
 
-const DEFAULT_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
-const AGENT_STATE_DIRECTORY = '/run/resource-agents';
-
 /**
- * The environment of agents, apart from their parameters. `ocf-shellfuncs` and `ocf-directories` read the log and
- * directory settings from it.
+ * The environment of agents, with the log settings that `ocf-shellfuncs` reads. Without them it logs to stderr.
  * @param logFile this daemon's log
  */
 export function agentEnvironment(env: Environment, logFile: string, daemon = 'pacemaker-execd'): Environment {
   const debug = env['PCMK_debug'] ?? '';
-  const lab = env['METRONOME_DIR'];
-  const commands = commandDirectory();
   const facility = logFacility(env);
-  const stateDirectory = lab === undefined ? AGENT_STATE_DIRECTORY : join(lab, 'run', 'resource-agents');
-  try {
-    mkdirSync(stateDirectory, { recursive: true, mode: 0o755 });
-  } catch {
-    // An agent that needs the directory reports the error.
-  }
   return {
-    ...daemonEnvironment(env, daemon),
+    ...resourceEnvironment(env, daemon),
     PCMK_logfile: logFile,
     HA_logfile: logFile,
     HA_LOGFILE: logFile,
     HA_debug: isTrue(debug) || debug.split(',').includes(daemon) ? '1' : '0',
     ...(facility === undefined ? {} : { HA_LOGFACILITY: facility, HA_logfacility: facility }),
-    // Agents must call our tools, even if Pacemaker's are installed too.
-    ...(commands === undefined
-      ? {}
-      : { HA_SBIN_DIR: env['HA_SBIN_DIR'] ?? commands, PATH: `${commands}:${env['PATH'] ?? DEFAULT_PATH}` }),
-    // Lab nodes must not share agent state. A node with a private /run sets these variables itself.
-    ...(lab === undefined
-      ? {}
-      : { HA_RSCTMP: env['HA_RSCTMP'] ?? stateDirectory, HA_VARRUN: env['HA_VARRUN'] ?? join(lab, 'run') }),
   };
 }

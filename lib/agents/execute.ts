@@ -6,7 +6,7 @@ import type { AgentReference, ExecutionStatus } from '../clients/executor/execut
 import type { Environment } from '../os/environment.js';
 import { type ProgramEnd, startProgram } from '../os/processes/program.js';
 import { agentLimits } from './environment.js';
-import { agentFile, ocfDirectory, unitFile } from './list.js';
+import { agentFile, initScript, ocfDirectory, unitFile } from './list.js';
 import { CopyStore } from './stand-ins/store.js';
 
 /** The result of an agent's operation. */
@@ -22,11 +22,11 @@ export interface Execution {
 export interface Operation {
   readonly action: string;
   /** Only OCF agents get these. */
-  readonly parameters: Iterable<readonly [name: string, value: string]>;
+  readonly parameters: ReadonlyMap<string, string>;
   readonly instance: string;
   readonly timeoutMs: number;
-  /** At a timeout, kill only the agent, not its process group. */
-  readonly spareGroup?: boolean | undefined;
+  /** Standard error goes to standard output, in the order of writing. */
+  readonly mergesOutput?: boolean;
   readonly onSpawn?: ((pid: number) => void) | undefined;
 }
 
@@ -42,6 +42,12 @@ const DENIED = 4;
 const NOT_INSTALLED = 5;
 const EXIT_REASON_PREFIX = 'ocf-exit-reason:';
 
+export const TIMED_OUT: Execution = {
+  status: 'timeout',
+  exit: ERROR,
+  reason: 'Resource agent did not exit within specified timeout',
+};
+
 /** An operation whose result is known without running an agent. */
 export const alreadyEnded = (execution: Execution): RunningOperation => ({
   ended: Promise.resolve(execution),
@@ -54,10 +60,6 @@ export const failureOf = (error: unknown): Execution => ({
   exit: ERROR,
   reason: error instanceof Error ? error.message : String(error),
 });
-
-/** Run an operation of an agent on this host, as the cluster would. */
-export const execute = (agent: AgentReference, operation: Operation, env: Environment): Promise<Execution> =>
-  startOperation(agent, operation, env).ended;
 
 /** Starts an operation of an OCF agent or an init script. */
 export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
@@ -74,14 +76,15 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     const reason = `Manual execution of the ${standard} standard is unsupported`;
     return alreadyEnded({ status: 'error', exit: UNIMPLEMENTED, reason });
   }
-  const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
+  const action = kind === 'lsb' ? initAction(operation.action) : operation.action;
   const { file, errorCode } = locate(kind, agent, env);
   if (errorCode !== undefined) return alreadyEnded(spawnFailure(file, errorCode));
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
     limits: agentLimits(env),
-    spareGroup: operation.spareGroup,
+    spareGroup: operation.parameters.get('CRM_meta_on_fail') === 'block',
+    mergesOutput: operation.mergesOutput,
     onSpawn: operation.onSpawn,
   });
   const ended = program.ended.then((end) => {
@@ -112,7 +115,7 @@ function locate(
 ): { file: string; errorCode?: string | undefined } {
   const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
   if (known !== undefined) return { file: known };
-  const file = kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type;
+  const file = kind === 'lsb' ? initScript(agent.type) : agent.type;
   return { file, errorCode: kind === 'ocf' ? ocfLookupErrorOf(agent, env) : statErrorOf(file) };
 }
 
@@ -182,10 +185,7 @@ function executionOf(file: string, { stdout, stderr, ...end }: ProgramEnd): Exec
   const output = { ...(stdout === '' ? {} : { stdout }), ...(stderr === '' ? {} : { stderr }) };
   if (end.kind === 'exited') return { status: 'done', exit: end.status, ...output };
   if (end.kind === 'refused') return spawnFailure(file, end.code);
-  if (end.kind === 'timeout') {
-    const reason = 'Resource agent did not exit within specified timeout';
-    return { status: 'timeout', exit: ERROR, reason, ...output };
-  }
+  if (end.kind === 'timeout') return { ...TIMED_OUT, ...output };
   const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal] ?? end.signal}`;
   return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...output };
 }
@@ -213,12 +213,15 @@ function parseExitReason(stderr = ''): string | undefined {
   return reason === '' ? undefined : reason;
 }
 
-const ocfExit = (exit: number): number => (exit <= 9 || exit === 190 || exit === 191 ? exit : ERROR);
+export const ocfExit = (exit: number): number => (exit <= 9 || exit === 190 || exit === 191 ? exit : ERROR);
+
+/** The name of an action for an init script or for systemctl. */
+export const initAction = (action: string): string => (action === 'monitor' ? 'status' : action);
 
 /** OCF codes, indexed by the exit status of an LSB `status`. */
 const LSB_STATUS: readonly number[] = [0, 7, 7, 7];
 
-function lsbExit(action: string, exit: number): number {
+export function lsbExit(action: string, exit: number): number {
   if (action !== 'status') return exit <= 7 ? exit : ERROR;
   if (exit === 150) return NOT_INSTALLED;
   return exit === 151 ? DENIED : (LSB_STATUS[exit] ?? ERROR);

@@ -1,5 +1,11 @@
 import { endText, startProgram } from '../os/processes/program.js';
 
+/** Device parameters for the fencer, which are not passed to the agent. */
+export const FENCER_PARAMETERS = /^(?:pcmk_|CRM_meta_|provides$|stonith-timeout$|crm_feature_set$)/;
+
+/** cluster-glue's STONITH plugins, such as `external/ssh` and `ibmhmc`, run through a wrapper. */
+export const fenceProgram = (agent: string): string => (agent.startsWith('fence_') ? agent : 'fence_legacy');
+
 /** How an action of a fence agent ended. */
 export interface FenceRun {
   /** Undefined if the agent timed out or was killed. */

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type AgentName, agentName } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
 import { entries, isDirectory, isFile, isProgram } from './files.js';
@@ -108,6 +108,8 @@ export function agentFile(agent: AgentName, env: Environment): string | undefine
     .map((directory) => join(directory, type))
     .find(isFile);
 }
+
+export const initScript = (type: string): string => resolve(INIT_DIRECTORY, type);
 
 /** The full unit name. The default suffix is `.service`. */
 export const unitName = (name: string): string => (UNIT.test(name) ? name : `${name}.service`);

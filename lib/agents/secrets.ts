@@ -6,7 +6,7 @@ import type { Environment } from '../os/environment.js';
 import { nodeFile } from '../os/lab.js';
 import type { Execution } from './execute.js';
 
-const DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
+export const SECRETS_DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
 
 /** The placeholder for a secret in the CIB. */
 export const SECRET = 'lrm://';
@@ -17,7 +17,7 @@ export class SecretStore {
 
   /** Uses Pacemaker's directory, unless `PCMK_secrets_dir` is set. */
   static of(env: Environment): SecretStore {
-    return new SecretStore(env['PCMK_secrets_dir'] || nodeFile(env, DIRECTORY));
+    return new SecretStore(env['PCMK_secrets_dir'] || nodeFile(env, SECRETS_DIRECTORY));
   }
 
   fileOf(resource: string, parameter: string): string {
@@ -67,8 +67,8 @@ export class SecretStore {
   }
 }
 
-/** Unlike "not configured", this status bans the resource only from this node. Other nodes may have the secret. */
-const INVALID_PARAMETER = 2;
+/** Unlike "not configured", "invalid parameter" bans the resource only from this node. Others may have the secret. */
+export const SECRETS_FAILURE: Execution = { status: 'done', exit: 2, reason: 'Unable to load CIB secrets' };
 
 /**
  * Replaces the placeholders in `values` with their secrets.
@@ -87,8 +87,7 @@ export function revealSecrets(
     const value = store.check(resource, name) === 'good' ? store.get(resource, name) : undefined;
     if (value !== undefined) values.set(name, value);
     // A stop is attempted even without its secrets.
-    else if (action !== 'stop')
-      return { status: 'done', exit: INVALID_PARAMETER, reason: 'Unable to load CIB secrets' };
+    else if (action !== 'stop') return SECRETS_FAILURE;
   }
   return undefined;
 }

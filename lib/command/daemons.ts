@@ -1,3 +1,4 @@
+import { CibError } from '../../cib/result/error.js';
 import type { Attributes } from '../clients/attributes/attributes.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import type { ControllerClient } from '../clients/controller/controller.js';
@@ -18,3 +19,14 @@ export const localDaemons = (env: ClientEnvironment, program: string): Daemons =
   fencer: async (tag) =>
     (await import('../clients/fencer/live.js')).connectFencer(env, tag ? `${program}.${tag}` : program),
 });
+
+/** The local node's name, which corosync.conf may set apart from the host name. Undefined without a controller. */
+export async function controllerNodeName(daemons: Daemons): Promise<string | undefined> {
+  try {
+    const controller = await daemons.controller();
+    return (await controller.nodes().finally(() => controller.close())).self.name;
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
-import { fenceInput } from '../agents/fence.js';
+import { fenceInput, fenceProgram } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
 import { parseAgentXml } from '../agents/metadata-xml.js';
 import { readMetadata } from '../agents/read.js';
@@ -16,13 +16,10 @@ import type { AgentRecords } from './agent-records.js';
 import type { AgentRun } from './device.js';
 import { type AgentTraits, traitsOf } from './device.js';
 
-/** The wrapper for cluster-glue's STONITH plugins: `external/ssh`, `ibmhmc` … */
-const LEGACY = 'fence_legacy';
-
 const MAX_LOGGED_LINES = 500;
 
 const fileOf = (agent: string, env: Environment): string | undefined =>
-  agentFile({ standard: 'stonith', type: agent.startsWith('fence_') ? agent : LEGACY }, env);
+  agentFile({ standard: 'stonith', type: fenceProgram(agent) }, env);
 
 /** Fence agents of this host. */
 export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {

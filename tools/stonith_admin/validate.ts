@@ -1,5 +1,5 @@
 import { Element, Text } from '../../cib/xml/element.js';
-import { runFenceAgent } from '../../lib/agents/fence.js';
+import { FENCER_PARAMETERS, runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -14,8 +14,6 @@ export interface Validation {
   readonly stderr: string;
 }
 
-/** Device parameters for the fencer, which are not passed to the agent. */
-const FENCER_PARAMETERS = /^(?:pcmk_|CRM_meta_|provides$|stonith-timeout$|crm_feature_set$)/;
 /** A placeholder for agents that require a target. */
 const ANY_TARGET = 'node1';
 

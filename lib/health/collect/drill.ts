@@ -1,17 +1,15 @@
 /** Runs `validate-all` on this node, to check whether resources that run elsewhere could start here. */
+
 import { existsSync } from 'node:fs';
 import { join, normalize } from 'node:path';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { FEATURE_SET } from '../../../cib/document/empty.js';
-import { execute } from '../../agents/execute.js';
-import { revealSecrets } from '../../agents/secrets.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { agentCall } from '../../agents/call.js';
+import { runAgent } from '../../agents/run.js';
 import type { Environment } from '../../os/environment.js';
-import { metaName } from '../../scheduler/graph/attributes.js';
-import { kindOf } from '../../scheduler/kinds/kind.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { mayRun, runsOnHost } from '../checks/agents.js';
 import type { DrillResult } from '../facts.js';
@@ -63,26 +61,13 @@ interface Validation extends Omit<DrillResult, 'resource'> {
 }
 
 async function validate(primitive: Primitive, node: Node, env: Environment): Promise<Validation> {
-  const { provider, type } = primitive.agent;
-  const values = new Map(parameters(primitive, node));
-  for (const [name, value] of primitive.meta) values.set(metaName(name), value);
-  // An agent may require the clone's limits, which are meta attributes only if they are configured.
-  for (let each: Resource | undefined = primitive; each; each = each.parent)
-    kindOf(each).addMeta(each, (name, value) => values.set(name, value));
-  values.set('CRM_meta_on_node', node.name).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));
-  values.set('crm_feature_set', FEATURE_SET);
+  const call = agentCall(primitive, node.name, 'validate-all');
+  const values = new Map(call.parameters).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));
   // With replication, pgsql's validate-all edits postgresql.conf; older releases do so at every check level.
-  if (type === 'pgsql') values.set('rep_mode', 'none');
-  const [action, instance] = ['validate-all', configuredId(primitive)];
-  const operation = { action, instance, parameters: values, timeoutMs: VALIDATE_TIMEOUT_MS };
+  if (call.agent.type === 'pgsql') values.set('rep_mode', 'none');
   // At level 0 an agent may check only the parameters, and not the host.
-  const {
-    status,
-    exit,
-    reason,
-    stderr = '',
-  } = revealSecrets(values, instance, action, env) ??
-  (await execute({ standard: 'ocf', provider, type }, operation, { ...env, OCF_CHECK_LEVEL: '10' }));
+  const validation = { ...call, parameters: values.set('OCF_CHECK_LEVEL', '10'), timeoutMs: VALIDATE_TIMEOUT_MS };
+  const { status, exit, reason, stderr = '' } = await runAgent(validation, env);
   if (status === 'timeout') return { verdict: 'unchecked', reason: 'validate-all timed out' };
   if (exit === OCF_UNIMPLEMENTED) return { verdict: 'unchecked', reason: 'its agent has no validate-all' };
   if (exit !== 0)

@@ -1,11 +1,12 @@
+import { Exit } from '../../../cib/cluster/history/operation.js';
+import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
-import { withTemplate } from '../../../lib/editing/workspace/template.js';
+import { agentCall } from '../../../lib/agents/call.js';
+import { SHELL_STANDARDS } from '../../../lib/agents/shell-run.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
-import { definitionOn } from '../../agents/definition.js';
-import { canRunDirectly, runDirectly } from '../../agents/direct-run.js';
+import { type AgentOutcome, runOn, stagedPrimitives } from '../../agents/run.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -22,25 +23,23 @@ export const RSCTEST = command({
   skill: 'expert',
   async run(ids, session): Promise<CommandResult<never>> {
     const workspace = await session.workspace();
-    const { resources, nodes } = parseTargets(workspace, ids);
-    const unsupported = resources.find((resource) => !canRunDirectly(resource));
-    if (unsupported)
-      throw new CibError(
-        'ENOTSUP',
-        `${unsupported.id}: agents of class ${unsupported.get('class')} cannot be executed directly`,
-      );
+    const { primitives, nodes } = parseTargets(workspace, ids);
+    const resources = await stagedPrimitives(session, primitives);
+    for (const { xml, agent } of resources)
+      if (!SHELL_STANDARDS.has(agent.class))
+        throw new CibError('ENOTSUP', `${xml.id}: agents of class ${agent.class} cannot be executed directly`);
     const tester = new ResourceTester(session, resources);
     if (!(await tester.areStopped(workspace.nodes))) return failure('Stop all resources before testing!');
     for (const node of nodes.length > 0 ? nodes : workspace.nodes) {
       if (!(await tester.testOn(node))) return { failed: true };
     }
-    return remarks(`${resources.map(({ id }) => id).join(', ')}: started and stopped on every node`);
+    return remarks(`${primitives.join(', ')}: started and stopped on ${nodes.join(', ') || 'every node'}`);
   },
 });
 
 /** Resources first, then nodes. @throws CibError */
-function parseTargets(workspace: Workspace, ids: readonly string[]): { resources: Element[]; nodes: string[] } {
-  const resources: Element[] = [];
+function parseTargets(workspace: Workspace, ids: readonly string[]): { primitives: string[]; nodes: string[] } {
+  const primitives: string[] = [];
   const nodes: string[] = [];
   for (const id of ids) {
     const found = workspace.find(id) ?? workspace.findNode(id);
@@ -48,48 +47,42 @@ function parseTargets(workspace: Workspace, ids: readonly string[]): { resources
     if (found.element.name === 'node') nodes.push(found.element.get('uname') ?? id);
     else if (!RESOURCES.has(found.element.name) || nodes.length > 0)
       throw new CibError('EINVAL', `${id} is not a resource`);
-    else resources.push(...[...found.element.walk()].filter(({ name }) => name === 'primitive'));
+    else for (const each of found.element.walk()) if (each.name === 'primitive') primitives.push(each.id ?? '');
   }
-  if (resources.length === 0) throw new CibError('EINVAL', 'specify at least one resource');
+  if (primitives.length === 0) throw new CibError('EINVAL', 'specify at least one resource');
   if (workspace.nodes.length === 0) throw new CibError('ENXIO', 'cannot test resources: no node is configured');
-  return { resources: resources.map((resource) => withTemplate(workspace, resource) ?? resource), nodes };
+  return { primitives, nodes };
 }
+
+const NOT_STOPPED: Readonly<Record<number, string>> = { [Exit.ok]: 'running', [Exit.runningPromoted]: 'is promoted' };
+
+const isFenceDevice = ({ agent }: Primitive): boolean => agent.class === 'stonith';
+const isPromotable = (resource: Primitive): boolean => cloneOf(resource)?.promotable === true;
 
 class ResourceTester {
   constructor(
     private readonly session: Session,
-    private readonly resources: readonly Element[],
+    private readonly resources: readonly Primitive[],
   ) {}
 
-  private async runAction(node: string, resource: Element, action: string) {
-    const runner = await this.session.runner();
-    const host = node === this.session.host ? undefined : node;
-    return runDirectly(
-      runner,
-      host,
-      await definitionOn(this.session, resource, node, action),
-      action,
-      this.session.env,
-    );
+  private runAction(node: string, resource: Primitive, action: string): Promise<AgentOutcome> {
+    return runOn(this.session, agentCall(resource, node, action), node);
   }
 
-  private reportFailure(node: string, resource: Element, text: string, output: string): void {
-    this.session.say('error', `${resource.id}: ${text} on ${node}${output.trim() === '' ? '' : `\n${output.trim()}`}`);
+  private reportFailure(node: string, { xml }: Primitive, text: string, lines: readonly string[]): void {
+    this.session.say('error', [`${xml.id}: ${text} on ${node}`, ...lines].join('\n'));
   }
 
-  /** Resources that already run must not be tested. */
+  /** Probes the resources: those that already run must not be tested. */
   async areStopped(nodes: readonly string[]): Promise<boolean> {
     let stopped = true;
-    for (const resource of this.resources.filter((each) => each.get('class') !== 'stonith')) {
+    for (const resource of this.resources.filter((each) => !isFenceDevice(each))) {
       for (const node of nodes) {
-        const { state } = await this.runAction(node, resource, 'monitor');
-        if (state === 'stopped') continue;
-        const text = {
-          ok: 'resource running at',
-          promoted: 'resource is promoted at',
-          failed: 'resource not clean at',
-        };
-        this.session.say('warning', `${resource.id}: ${text[state]} ${node}`);
+        const { status, lines } = await this.runAction(node, resource, 'monitor');
+        if (status === Exit.notRunning) continue;
+        const state = NOT_STOPPED[status];
+        const text = `${resource.xml.id}: resource ${state ?? 'not clean'} at ${node}`;
+        this.session.say('warning', [text, ...(state ? [] : lines)].join('\n'));
         stopped = false;
       }
     }
@@ -98,17 +91,16 @@ class ResourceTester {
 
   /** Start the resources, then stop them in reverse order, even after a failure. */
   async testOn(node: string): Promise<boolean> {
-    this.session.say('info', `testing on ${node}: ${this.resources.map(({ id }) => id).join(' ')}`);
-    const started: Element[] = [];
+    this.session.say('info', `testing on ${node}: ${this.resources.map(({ xml }) => xml.id).join(' ')}`);
+    const started: Primitive[] = [];
     let ok = true;
     for (const resource of this.resources) {
-      const actions =
-        resource.get('class') === 'stonith' ? ['monitor'] : isInPromotable(resource) ? ['start', 'promote'] : ['start'];
+      const actions = isFenceDevice(resource) ? ['monitor'] : isPromotable(resource) ? ['start', 'promote'] : ['start'];
       for (const action of actions) {
-        const { state, status, stdout, stderr } = await this.runAction(node, resource, action);
+        const { status, lines } = await this.runAction(node, resource, action);
         if (action === 'start') started.unshift(resource);
-        if (state === 'ok') continue;
-        this.reportFailure(node, resource, `${action} failed with rc=${status}`, stdout + stderr);
+        if (status === Exit.ok) continue;
+        this.reportFailure(node, resource, `${action} failed with rc=${status}`, lines);
         ok = false;
         break;
       }
@@ -118,11 +110,11 @@ class ResourceTester {
     return ok;
   }
 
-  private async stop(node: string, resource: Element): Promise<boolean> {
-    if (isInPromotable(resource)) await this.runAction(node, resource, 'demote');
-    const { state, stdout, stderr } = await this.runAction(node, resource, 'stop');
-    if (state === 'ok') return true;
-    this.reportFailure(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
+  private async stop(node: string, resource: Primitive): Promise<boolean> {
+    if (isPromotable(resource)) await this.runAction(node, resource, 'demote');
+    const { status, lines } = await this.runAction(node, resource, 'stop');
+    if (status === Exit.ok) return true;
+    this.reportFailure(node, resource, 'resource failed to stop, clean it up!', lines);
     return false;
   }
 }

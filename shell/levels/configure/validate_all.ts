@@ -1,17 +1,16 @@
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
-import { agentText } from '../../../cib/view/agent.js';
+import { agentName, agentText } from '../../../cib/view/agent.js';
+import { agentCall } from '../../../lib/agents/call.js';
 import { agentFile } from '../../../lib/agents/list.js';
-import { runAgent } from '../../../lib/agents/run.js';
-import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
+import { metadataOf } from '../../../lib/editing/checks/agents.js';
 import { isLabCopy } from '../../../lib/os/lab.js';
-import { definitionOn } from '../../agents/definition.js';
-import { agentParameters } from '../../agents/direct-run.js';
+import { asMessages, runOn, stagedPrimitives } from '../../agents/run.js';
 import { word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
-import { command, type Message } from '../../level.js';
-
-/** The prefixes of agents' log lines. */
-const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WARNING: 'warning', INFO: 'info' };
+import { command } from '../../level.js';
+import { remarks } from '../../result.js';
+import { nodeName } from '../node/names.js';
 
 export const VALIDATE_ALL = command({
   name: 'validate-all',
@@ -29,22 +28,15 @@ export const VALIDATE_ALL = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);
-    const resource = await definitionOn(session, found.element, session.host, 'validate-all');
-    if (isLabCopy(session.env)) return { messages: parseLogLine(`${id}: a stand-in accepts any parameters`) };
-    const agent = agentOf(resource);
+    const [primitive] = await stagedPrimitives(session, [id]);
+    if (isLabCopy(session.env)) return remarks(`${id}: a stand-in accepts any parameters`);
+    const call = agentCall(primitive as Primitive, await nodeName(session), 'validate-all');
+    const agent = agentName(call.agent.standard, call.agent.provider, call.agent.type);
     const metadata = agent.standard === 'ocf' ? await metadataOf(agent, session.env) : undefined;
     const file = agentFile(agent, session.env);
     if (!file || !metadata?.actions.some(({ name }) => name === 'validate-all')) {
       throw new CibError('ENOTSUP', `${id}: Cannot run validate-all for agent: ${agentText(agent)}`);
     }
-    const parameters = agentParameters(resource, 'validate-all');
-    const { status, lines } = await runAgent(agent, 'validate-all', parameters, session.env, { instance: id });
-    return { messages: lines.flatMap(parseLogLine), failed: status !== 0 };
+    return asMessages(await runOn(session, call));
   },
 });
-
-function parseLogLine(line: string): Message[] {
-  if (line.trim() === '') return [];
-  const [, mark = '', text] = /^(ERROR|WARNING|INFO|DEBUG): (.*)$/.exec(line) ?? [];
-  return [{ level: LEVELS[mark] ?? 'info', text: text ?? line }];
-}

@@ -1,12 +1,10 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { configuredOptions } from '../../../cib/options/read.js';
 import { CibError } from '../../../cib/result/error.js';
-import { localTime } from '../../../cib/time/local.js';
-import { effectiveValues } from '../../../cib/view/precedence.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { Configuration } from '../../../lib/editing/workspace/configuration.js';
-import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { choice, optional, sequence } from '../../grammar/argument.js';
@@ -79,12 +77,10 @@ const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-al
 
 /** `maintenance on` sets the attribute on the clone of a primitive, and members inherit it. */
 function isInMaintenance(cib: Element, id: string, now: Date): boolean {
-  if (isTrue(configuredOptions(cib, now.getTime()).get('maintenance-mode'))) return true;
-  const valueIn = (owner: Element | undefined): string | undefined =>
-    owner && effectiveValues(owner, 'meta_attributes', { now: localTime(now) }).get('maintenance');
-  const inherited = (owner: Element | null): string | undefined =>
-    owner ? (valueIn(owner) ?? inherited(owner.parent)) : valueIn(cib.child('configuration')?.child('rsc_defaults'));
-  return isTrue(inherited(new Configuration(cib).findResource(id)?.element ?? null));
+  const moment = { now: now.getTime() };
+  if (isTrue(clusterOptions(cib).at('maintenance-mode', moment))) return true;
+  const element = new Configuration(cib).findResource(id)?.element;
+  return element !== undefined && isTrue(resourceView(element).meta.at('maintenance', moment));
 }
 
 /** The action is real, so maintenance mode in a shadow copy alone does not protect the resource. */
@@ -96,18 +92,31 @@ async function checkInMaintenance(session: Session, cib: Element, id: string): P
   throw new CibError('EPERM', `${id} is in maintenance mode only in the shadow copy, not in the cluster`);
 }
 
-async function checkRunsHere(session: Session, id: string): Promise<void> {
+/** Where the live cluster last saw a resource. Undefined for a copy of the CIB, and with --force. */
+async function liveState(session: Session, id: string): Promise<{ nodes: string[]; instances: number } | undefined> {
   const client = await session.cib();
-  if (client.backend !== 'live' || session.options.force) return;
-  const { activeResources, currentState } = await import('../../../lib/editing/state.js');
-  const localNode = await nodeName(session);
-  if (
-    activeResources((await currentState(client, session.now())).cluster)
-      .get(id)
-      ?.nodes.has(localNode)
-  )
-    return;
-  throw new CibError('EINVAL', `Resource ${id} must be running on this node (${localNode})`);
+  if (client.backend !== 'live' || session.options.force) return undefined;
+  const { activeResources, currentState, instancesNamed } = await import('../../../lib/editing/state.js');
+  const { cluster } = await currentState(client, session.now());
+  return { nodes: [...(activeResources(cluster).get(id)?.nodes ?? [])], instances: instancesNamed(cluster, id).length };
+}
+
+async function checkRunsHere(session: Session, id: string): Promise<void> {
+  const [state, localNode] = [await liveState(session, id), await nodeName(session)];
+  if (state && !state.nodes.includes(localNode))
+    throw new CibError('EINVAL', `Resource ${id} must be running on this node (${localNode})`);
+}
+
+/** A script only gets a warning: in maintenance mode, the cluster does not notice a resource that was stopped by hand. */
+async function confirmStart(session: Session, id: string): Promise<boolean> {
+  const [state, localNode] = [await liveState(session, id), await nodeName(session)];
+  const others = state?.instances === 1 ? state.nodes.filter((node) => node !== localNode) : [];
+  if (others.length === 0) return true;
+  session.say(
+    'warning',
+    `${id} was last seen running on ${others.join(', ')}; unless it has stopped, it will run twice`,
+  );
+  return !session.canAsk || session.ask(`Start ${id} on ${localNode}?`);
 }
 
 const ACTION = command({
@@ -116,7 +125,8 @@ const ACTION = command({
   help:
     'The resource or the cluster must be in maintenance mode. The action runs on this node, where the resource ' +
     'must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, ' +
-    'except for start, promote, demote, recover and meta-data. A monitor fails on a node where the resource is not running.',
+    'except for start, promote, demote, recover and meta-data. A monitor fails on a node where the resource is ' +
+    'not running. A start warns if the cluster last saw the resource on another node.',
   examples: ['action vip monitor', 'action vip validate-all'],
   grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',
@@ -132,19 +142,14 @@ const ACTION = command({
     if (!found) throw new CibError('ENXIO', `Resource not found: ${id}`);
     if (found.kind.section !== 'resources') throw new CibError('EINVAL', `Not a resource: ${id}`);
     if (!session.options.force) await checkInMaintenance(session, workspace.cib, id);
-    const { runAction, runEverywhere } = await import('./action.js');
-    const definition = withTemplate(workspace, found.element) ?? found.element;
+    const { runAction } = await import('./action.js');
     if (ssh !== undefined && !LOCAL_ACTIONS.has(action)) {
       const members = workspace.ofKind('node').filter(({ element }) => element.get('type') !== 'remote');
-      return runEverywhere(
-        definition,
-        action,
-        session,
-        members.map(({ element }) => element.get('uname') ?? '').sort(),
-      );
+      return runAction(found.element, action, session, members.map(({ element }) => element.get('uname') ?? '').sort());
     }
     if (ssh === undefined && !STATELESS_ACTIONS.has(action)) await checkRunsHere(session, id);
-    return runAction(definition, action, session);
+    if (action === 'start' && !(await confirmStart(session, id))) return { failed: true };
+    return runAction(found.element, action, session);
   },
 });
 

@@ -6,7 +6,7 @@ import { resolveAgent } from '../../agents/names.js';
 import { list, object, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources } from '../../grammar/expectation.js';
-import { command, type Message } from '../../level.js';
+import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 
@@ -131,7 +131,7 @@ async function commonParameters(standard: string) {
   return FENCING_PARAMETERS.options;
 }
 
-const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WARNING: 'warning' };
+const VALIDATE_TIMEOUT_MS = 60_000;
 
 const VALIDATE = command({
   name: 'validate',
@@ -143,9 +143,9 @@ const VALIDATE = command({
   async run({ agent: text, parameters }, session) {
     const agent = resolveAgent(text, session.env);
     if (agent?.standard !== 'ocf') throw new CibError('EINVAL', 'Only OCF agents are supported by this command');
-    const [{ readAgent }, { runAgent }] = await Promise.all([
+    const [{ readAgent }, { asMessages, runOn }] = await Promise.all([
       import('../../../lib/agents/read.js'),
-      import('../../../lib/agents/run.js'),
+      import('../../agents/run.js'),
     ]);
     const { actions } = await readAgent(agent, session.env);
     if (!actions.some(({ name }) => name === 'validate-all')) {
@@ -156,12 +156,8 @@ const VALIDATE = command({
       if (at < 1) throw new CibError('EINVAL', `Expected <param>=<value>, got '${pair}'`);
       return [pair.slice(0, at), pair.slice(at + 1)];
     });
-    const { status, lines } = await runAgent(agent, 'validate-all', pairs, session.env);
-    const messages = lines.map((line): Message => {
-      const [, name = 'INFO', rest = line] = /^(ERROR|WARNING|INFO|DEBUG): (.*)$/.exec(line) ?? [];
-      return { level: LEVELS[name] ?? 'info', text: rest };
-    });
-    return { messages, failed: status !== 0 };
+    const call = { agent, action: 'validate-all', instance: agent.type, timeoutMs: VALIDATE_TIMEOUT_MS };
+    return asMessages(await runOn(session, { ...call, parameters: new Map(pairs) }));
   },
 });
 

@@ -1,9 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { Element } from '../../../cib/xml/element.js';
-import type { Runner } from '../../../lib/hosts/runner.js';
-import { runDirectly } from '../../../shell/agents/direct-run.js';
+import { localRunner } from '../../lib/agents/local-runner.js';
 import { bench } from '../harness.js';
 
 const ACTIONS = ['start', 'stop', 'promote', 'demote', 'notify', 'reload', 'migrate_from', 'migrate_to', 'recover'];
@@ -13,15 +11,10 @@ echo '<resource-agent name="IPaddr2"><version>1.1</version><parameters><paramete
 ${ACTIONS.map((name) => `<action name="${name}" timeout="20s"/>`).join('')}</actions></resource-agent>'
 `;
 
-/** Prints the command instead of running it. */
-const runner = {
-  run: async (_: unknown, argv: readonly string[]) => ({ status: 0, stdout: argv.join(' '), stderr: '' }),
-} as unknown as Runner;
-
 function open(t: Test) {
   const directory = t.testdir({ ocf: { 'resource.d': { heartbeat: { IPaddr2: AGENT } } } });
   chmodSync(join(directory, 'ocf/resource.d/heartbeat/IPaddr2'), 0o755);
-  return bench(directory, { now: Date.UTC(2026, 0), outside: { runner } });
+  return bench(directory, { now: Date.UTC(2026, 0), outside: { runner: localRunner({}) } });
 }
 
 t.test('each action reaches the agent, with the default timeout', async (t) => {
@@ -30,7 +23,7 @@ t.test('each action reaches the agent, with the default timeout', async (t) => {
   for (const [words, prints] of [
     ...ACTIONS.map((name) => [name, `ran ${name} 600000`]),
     ['meta-data', /<resource-agent/],
-    ['stop ssh', /^\[alpha\] .*IPaddr2 stop\n\[beta\] .*IPaddr2 stop$/m],
+    ['stop ssh', /^\[alpha\] ran stop 600000\n\[beta\] ran stop 600000$/m],
     ['start ssh', /^INFO: vip: start on host: ok\nran start \d+\n$/],
   ]) {
     t.ok(await run(`maintenance action vip ${words}`));
@@ -53,11 +46,6 @@ for (const [statement, isAllowed] of [
   });
 }
 
-t.test('a systemd unit keeps its suffix', async (t) => {
-  const timer = new Element('primitive', { id: 'trim', class: 'systemd', type: 'fstrim.timer' });
-  t.equal((await runDirectly(runner, undefined, timer, 'stop', {})).stdout, 'systemctl stop fstrim.timer');
-});
-
 t.test('maintenance mode in a shadow copy alone allows no action', async (t) => {
   const { run, output } = open(t);
   t.notOk(await run('cib new copy', 'maintenance on', 'maintenance action vip start'));
@@ -75,6 +63,6 @@ for (const [rule, timeoutMs] of [
     const { run, output } = open(t);
     t.ok(await run(`configure op_defaults slow: rule ${rule} timeout=600s`, 'maintenance on'), output());
     t.ok(await run('maintenance action vip stop ssh'));
-    t.match(output(), `CRM_meta_timeout=${timeoutMs} `);
+    t.match(output(), `ran stop ${timeoutMs}\n`);
   });
 }

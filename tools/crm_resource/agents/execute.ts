@@ -1,12 +1,12 @@
-import { parameters } from '../../../cib/cluster/meta.js';
+import { hostname } from 'node:os';
 import { bundleOf, isAnonymousClone, isClone, isGroup, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { findConfig } from '../../../cib/cluster/operations/config.js';
-import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { hashOrder } from '../../../cib/order/hash.js';
-import { execute } from '../../../lib/agents/execute.js';
-import { revealSecrets } from '../../../lib/agents/secrets.js';
+import { agentCall } from '../../../lib/agents/call.js';
+import { type AgentCall, runAgent } from '../../../lib/agents/run.js';
+import { controllerNodeName } from '../../../lib/command/daemons.js';
 import type { Job, ResourceJob } from '../job.js';
 import { activeInstancesOf } from '../locations/locate.js';
 import { Fault } from '../report.js';
@@ -24,7 +24,7 @@ function actionOf(operation: string): string {
 }
 
 /** Run an operation of a resource's agent on this host. @returns the exit status of the agent */
-export function executeResource(job: ResourceJob): Promise<number> {
+export async function executeResource(job: ResourceJob): Promise<number> {
   const { request, report } = job;
   const { operation = '', resource: requestedId = '', force } = request;
   if (/^force-(?:start|demote|promote)$/.test(operation) && isClone(job.resource) && !force) {
@@ -36,14 +36,20 @@ export function executeResource(job: ResourceJob): Promise<number> {
     report.error(`Sorry, the ${operation} option doesn't support ${unsupported} resources`);
     throw new Fault('UNIMPLEMENT_FEATURE');
   }
-  const { class: standard, provider, type } = resource.agent;
-  const action = actionOf(operation);
-  return perform(job, {
-    name: isAnonymousClone(resource.parent) ? requestedId : resource.id,
-    agent: { standard, provider, type },
-    parameters: ownParameters(resource),
-    timeoutMs: request.timeoutMs || configuredTimeout(resource, action),
-  });
+  const call = agentCall(resource, await localNodeName(job), actionOf(operation));
+  return perform(
+    job,
+    call,
+    { provider: undefined, ...call.agent },
+    isAnonymousClone(resource.parent) ? requestedId : resource.id,
+  );
+}
+
+async function localNodeName({ cluster, client, context }: ResourceJob): Promise<string> {
+  const host = context.env['METRONOME_NODE'] ?? hostname();
+  const node = findNode(cluster, host) ?? findNode(cluster, host.replace(/\..*/, ''));
+  if (node || client.backend !== 'live') return node?.name ?? host;
+  return (await controllerNodeName(context)) ?? host;
 }
 
 function refuse({ report, resource }: ResourceJob, operation: string): never {
@@ -52,49 +58,27 @@ function refuse({ report, resource }: ResourceJob, operation: string): never {
   throw new Fault('UNSAFE');
 }
 
-/** The parameters and meta-attributes, named as the cluster passes them to an agent. */
-function ownParameters(resource: Resource): Map<string, string> {
-  const values = new Map(parameters(resource));
-  for (const [name, value] of resource.meta) values.set(`CRM_meta_${name.replaceAll('-', '_')}`, value);
-  return values;
-}
-
-function configuredTimeout(resource: Resource, action: string): number {
-  const meta = operationMeta(resource, undefined, action, 0, findConfig(resource, action, 0));
-  return Number(meta.get('timeout')) || DEFAULT_TIMEOUT_MS;
-}
-
 /** Run an operation of the agent given by --class, --provider and --agent. @returns its exit status */
 export function executeAgentSpec(job: Job, agent: AgentSpec): Promise<number> {
-  const { request } = job;
-  const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
-  return perform(job, { name: undefined, agent, parameters: new Map(request.parameters), timeoutMs });
+  const { operation = '', parameters } = job.request;
+  const call = { action: actionOf(operation), instance: 'test', parameters, timeoutMs: DEFAULT_TIMEOUT_MS };
+  return perform(job, { ...call, agent: agentOf(agent) }, agent, undefined);
 }
 
-interface Run {
-  /** The resource id. */
-  readonly name: string | undefined;
-  readonly agent: AgentSpec;
-  readonly parameters: Map<string, string>;
-  readonly timeoutMs: number;
-}
-
-async function perform({ request, context, report }: Job, run: Run): Promise<number> {
+/** @param agent and `name`, the resource id, are for the output */
+async function perform(job: Job, call: AgentCall, agent: AgentSpec, name: string | undefined): Promise<number> {
+  const { request, context, report } = job;
   const { operation = '', checkLevel, overrides = new Map<string, string>() } = request;
-  const { name, agent, timeoutMs } = run;
-  const env: Record<string, string | undefined> = { OCF_TRACE_FILE: '/dev/stderr', ...context.env };
-  if (checkLevel !== undefined && checkLevel >= 0) env['OCF_CHECK_LEVEL'] = String(checkLevel);
-  env['OCF_OUTPUT_FORMAT'] = context.format === 'xml' ? 'xml' : 'text';
-  env['PCMK_debug'] = env['HA_debug'] = context.verbosity > 0 ? '1' : '0';
-  if (context.verbosity > 1) env['OCF_TRACE_RA'] = '1';
-  const values = new Map(run.parameters);
-  values.set('CRM_meta_timeout', String(timeoutMs)).set('crm_feature_set', FEATURE_SET);
-  for (const [key, value] of overrides) values.set(key, value);
-  const instance = name ?? 'test';
-  const action = actionOf(operation);
-  const result =
-    revealSecrets(values, instance, action, context.env) ??
-    (await execute(agentOf(agent), { action, parameters: values, instance, timeoutMs }, env));
+  const timeoutMs = request.timeoutMs || call.timeoutMs;
+  const variables: Record<string, string> = { OCF_TRACE_FILE: context.env['OCF_TRACE_FILE'] ?? '/dev/stderr' };
+  variables['OCF_OUTPUT_FORMAT'] = context.format === 'xml' ? 'xml' : 'text';
+  variables['PCMK_debug'] = variables['HA_debug'] = context.verbosity > 0 ? '1' : '0';
+  if (context.verbosity > 1) variables['OCF_TRACE_RA'] = '1';
+  const parameters = new Map(call.parameters);
+  parameters.set('CRM_meta_timeout', String(timeoutMs)).set('crm_feature_set', FEATURE_SET);
+  if (checkLevel !== undefined && checkLevel >= 0) parameters.set('OCF_CHECK_LEVEL', String(checkLevel));
+  for (const [key, value] of overrides) parameters.set(key, value);
+  const result = await runAgent({ ...call, parameters, timeoutMs }, context.env, variables);
   const shown = hashOrder(overrides.keys()).map((key) => [key, overrides.get(key) ?? ''] as const);
   const execution: Execution = { operation, name, agent, overrides: shown, result };
   report.show(executionView(execution, report.quiet));

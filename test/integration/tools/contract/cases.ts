@@ -161,6 +161,13 @@ const OUTCOMES: readonly Case[] = [
   },
   { given: 'meta a maintenance true', run: 'crm maintenance action a monitor', status: 0, output: /: ok/ },
   refused('crm maintenance action b monitor', /not running/, 'meta b maintenance true'),
+  {
+    given: 'meta b maintenance true',
+    run: 'crm maintenance action b start; crm -F maintenance action b stop',
+    status: 0,
+    output: /WARNING: b was last seen running on node2/,
+    actions: 'start b@node1, stop b@node1',
+  },
 ];
 
 const deletesG1 = (run: string): Case => ({ run, status: 0, actions: G1_GOES, lacks: /"g1"/ });

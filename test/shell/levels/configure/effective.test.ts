@@ -2,11 +2,12 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Runner } from '../../../../lib/hosts/runner.js';
-import { fakeCluster } from '../../../lib/hosts/fake.js';
+import { localRunner } from '../../../lib/agents/local-runner.js';
 import { type BenchOptions, bench, CONFIGURE } from '../../harness.js';
 
 const ACTIONS = ['start', 'stop', 'promote', 'migrate_to', 'validate-all'];
 const AGENT = `#!/bin/sh
+[ "$1" != monitor ] || exit 7
 [ "$1" = meta-data ] || { echo "$OCF_RESOURCE_INSTANCE x=$OCF_RESKEY_x"; exit; }
 echo '<resource-agent name="A"><version>1</version>
 <parameters><parameter name="x"><content type="string"/></parameter></parameters>
@@ -19,11 +20,12 @@ function configure(t: Test, options: BenchOptions = {}) {
   mkdirSync(agents, { recursive: true });
   writeFileSync(join(agents, 'A'), AGENT, { mode: 0o755 });
   const starts: string[] = [];
-  const run: Runner['run'] = async (host, argv) => {
-    if (argv.at(-1) === 'start') starts.push(`${host} ${argv.find((word) => word.startsWith('OCF_RESKEY_x='))}`);
-    return { status: argv.at(-1) === 'monitor' ? 7 : 0, stdout: '', stderr: '' };
+  const run: Runner['run'] = async (host, argv, input) => {
+    const ran = await localRunner({}).run(host, argv, input);
+    if (String(input).includes('/A start ')) starts.push(`${host} ${ran.stdout.trim()}`);
+    return ran;
   };
-  const shell = bench(directory, { outside: { runner: { ...fakeCluster([]).runner, run } }, ...options });
+  const shell = bench(directory, { outside: { runner: { ...localRunner({}), run } }, ...options });
   shell.session.stack.push(CONFIGURE);
   const output = async (...lines: string[]): Promise<string> => {
     await shell.run(...lines);
@@ -78,6 +80,7 @@ const CASES: Readonly<Record<string, readonly [commands: string, expected: RegEx
     'primitive a A params x=1 params rule #uname eq beta x=2; validate-all a',
     /INFO: a x=1/,
   ],
+  'rsctest names the nodes that it tested': ['primitive a A; rsctest a beta', /a: started and stopped on beta\n/],
   'rsctest needs a node': ['primitive a A; erase nodes; rsctest a', /ERROR: .*no node is configured/],
   'get_property evaluates rules': [
     'property w: rule date gt 2090-01-01 maintenance-mode=true; get_property maintenance-mode',
@@ -109,7 +112,7 @@ t.test("rsctest and maintenance action pass each node's parameters", async (t) =
     'rsctest a',
     'rsctest b beta',
   );
-  t.same(starts, ['alpha OCF_RESKEY_x=1', 'beta OCF_RESKEY_x=2', 'beta OCF_RESKEY_x=1']);
+  t.same(starts, ['alpha a x=1', 'beta a x=2', 'beta b x=1']);
   t.match(await output('property maintenance-mode=true', 'commit', 'up', 'maintenance action a validate-all'), 'a x=1');
 });
 
