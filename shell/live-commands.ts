@@ -5,7 +5,7 @@ const LIVE_COMMANDS = [
   /^cluster\.(?!status|health|wait_for_startup|diff|patch)/,
   /^corosync\.(?!status|show|get|log|diff|link\.show)/,
   /^sbd\.(?!status)/,
-  /^(?:configure\.rsctest|maintenance\.action|script\.run)$/,
+  /^(?:configure\.rsctest|maintenance\.action)$/,
 ];
 const NAVIGATION = /\.(?:help|ls|cd|up|quit)$/;
 

@@ -54,19 +54,20 @@ export interface Action {
   readonly isTemplate: boolean;
 }
 
-/** The parameter values as plain data, for a script's helper programs. */
+/** The parameter values as plain data, for a script's helper programs. As in crmsh, a given boolean is text. */
 export function plainSettings(script: Script, resolved: Resolved): Record<string, unknown> {
   const { settings } = resolved;
   const expander = new Expander();
   expander.actions({ ...script, actions: [] }, settings);
-  const plain = (from: Settings): Record<string, unknown> =>
+  const plain = (from: Settings, given: unknown): Record<string, unknown> =>
     Object.fromEntries(
-      [...from].map(([name, value]) => [
-        name,
-        value instanceof Map ? plain(value) : isTemplate(value) ? expander.resolve(value) : value,
-      ]),
+      [...from].map(([name, value]) => {
+        const own: unknown = given instanceof Map ? given.get(name) : undefined;
+        if (value instanceof Map) return [name, plain(value, own)];
+        return [name, isTemplate(value) ? expander.resolve(value) : own === undefined ? value : String(value)];
+      }),
     );
-  return { ...plain(settings), ...Object.fromEntries(visibleCommon(script, resolved)) };
+  return { ...plain(settings, resolved.given), ...Object.fromEntries(visibleCommon(script, resolved)) };
 }
 
 /** Expands a template with the script's parameter values. */
@@ -155,6 +156,8 @@ class Expander {
   private expandAction(kind: ActionKind, raw: RawAction, values: Values): Action[] {
     if ('when' in raw && !this.isConditionMet(raw['when'], values)) return [];
     const text = (key: string) => this.text(raw[key], values).trim();
+    // An optional agent that was left out has no id.
+    if ('optionalId' in raw && text('optionalId') === '') return [];
     const isCib = kind === 'cib' || kind === 'crm';
     const value = isCib ? tidyCib(this.text(raw[kind], values, true).trim()) : text(kind);
     const packages = kind === 'install' ? listOf(raw[kind], (item) => this.text(item, values)) : [];
@@ -251,10 +254,11 @@ function displayText(
   }
 }
 
-/** Appends an action, merging it into the previous one if the kind and nodes match. */
+/** Appends an action, merging it into the previous one if the kind and nodes match, and it would not lose its `force`. */
 function add(actions: Action[], action: Action): void {
   const last = actions.at(-1);
-  if (!last || last.kind !== action.kind || last.nodes !== action.nodes || !MERGEABLE_KINDS.includes(action.kind)) {
+  const isAlike = last?.kind === action.kind && last.nodes === action.nodes && (last.force || !action.force);
+  if (!isAlike || !MERGEABLE_KINDS.includes(action.kind)) {
     actions.push(action);
     return;
   }

@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import { parseXml } from '../../cib/xml/parse.js';
+import { parseAgentXml } from '../../lib/agents/metadata-xml.js';
 import type { Draft, Loaders } from './assemble.js';
 import type { Parameter, RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
@@ -11,7 +11,7 @@ import { override } from './steps.js';
  */
 export async function includeAgent(draft: Draft, include: Source, loaders: Loaders): Promise<[string, RawAction]> {
   const agent = textIn(include, 'agent');
-  const metadata = parseXml((await loaders.agent(agent)).replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
+  const metadata = parseAgentXml(await loaders.agent(agent));
   const name = textIn(include, 'name') || metadata.get('name') || (agent.split(':').at(-1) as string);
   const step = stepNamed(draft.steps, name);
   step.longdesc = textIn(include, 'longdesc') || textOf(metadata, 'longdesc');
@@ -27,7 +27,8 @@ export async function includeAgent(draft: Draft, include: Source, loaders: Loade
     override(parameter, overrides, draft.scope);
   }
   hoistOrScope(draft, step, agent, textIn(include, 'ops'));
-  return [name, { cib: step.expansion }];
+  const id = step.name === undefined ? 'id' : `${name}:id`;
+  return [name, { cib: step.expansion, ...(!step.required && { optionalId: `{{${id}}}` }) }];
 }
 
 function stepNamed(steps: Step[], name: string): Step {
@@ -63,12 +64,15 @@ function describe(step: Step, element: Element): void {
   parameter.required = isYesValue(element.get('required') ?? false);
   parameter.unique = isYesValue(element.get('unique') ?? false);
   parameter.advanced = !parameter.required;
+  parameter.isFromAgent = true;
   parameter.longdesc = textOf(element, 'longdesc');
   parameter.shortdesc = textOf(element, 'shortdesc').trim();
   const content = element.child('content');
   const [type, example] = [content?.get('type'), content?.get('default')];
   if (type !== undefined) parameter.type = type;
   if (example !== undefined) parameter.example = example;
+  const options = content?.elements('option') ?? [];
+  if (options.length > 0) parameter.values = options.map((option) => option.get('value'));
 }
 
 const textOf = (element: Element, name: string): string => element.child(name)?.text ?? '';

@@ -1,17 +1,20 @@
 import { isIPv4, isIPv6 } from 'node:net';
-import type { Parameter } from './model.js';
-import { isYesValue } from './source.js';
+import { booleanValue } from '../../cib/options/boolean.js';
+import type { Parameter, Scalar } from './model.js';
 
 /** Validates and normalizes a parameter value. Problems are added to `errors`. */
-export function validateValue(parameter: Parameter, given: unknown, errors: string[]): string {
+export function validateValue(parameter: Parameter, given: unknown, errors: string[]): Scalar {
   const value = given == null ? '' : String(given);
   const reportError = (problem: string) => void errors.push(`${parameter.name}=${value} ${problem}`);
   switch (parameter.type) {
     case '':
     case 'string':
       break;
-    case 'boolean':
-      return isYesValue(given) ? 'true' : 'false';
+    case 'boolean': {
+      const truth = booleanValue(value || 'false');
+      if (truth === undefined && !parameter.isFromAgent) reportError('is not a boolean: expected true or false');
+      return truth ?? value;
+    }
     case 'integer':
       if (!INTEGER.test(value)) reportError('is not an integer');
       break;
@@ -20,6 +23,8 @@ export function validateValue(parameter: Parameter, given: unknown, errors: stri
       break;
     case 'enum':
       return oneOf(parameter.values, value, reportError);
+    case 'select':
+      return parameter.values == null ? value : oneOf(parameter.values, value, reportError);
     case 'ip_address':
       if (!isAddress(value)) reportError('is not an IP address');
       break;
@@ -34,7 +39,7 @@ export function validateValue(parameter: Parameter, given: unknown, errors: stri
       if (!/^[^@]+@[^@]+/.test(value)) reportError('is not a valid email address');
       break;
     default:
-      reportError(`is unknown type ${parameter.type}`);
+      if (!parameter.isFromAgent) reportError(`is unknown type ${parameter.type}`);
   }
   return value;
 }

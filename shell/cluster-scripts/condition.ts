@@ -24,7 +24,7 @@ export function evaluate(expression: string, named: (name: string) => Result | u
   return result;
 }
 
-/** The string `false` is falsy too, because boolean parameters are strings. */
+/** The string `false` is falsy too, because a parameter without a type is a string. */
 export const isTruthy = (result: Result): boolean => !['', 'false', 0, false, null].includes(result);
 
 interface State {
@@ -107,13 +107,17 @@ function comparison(state: State): Result {
   }
 }
 
+/** Scripts compare a boolean with `True` or with `'true'`. */
+const isEqual = (left: Result, right: Result): boolean =>
+  [left, right].some((each) => typeof each === 'boolean') ? String(left) === String(right) : left === right;
+
 function compare(operator: string, left: Result, right: Result): boolean {
   switch (operator) {
     case '==':
     case 'is':
-      return left === right;
+      return isEqual(left, right);
     case '!=':
-      return left !== right;
+      return !isEqual(left, right);
     case 'in':
       return String(right ?? '').includes(String(left ?? ''));
   }

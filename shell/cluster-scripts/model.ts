@@ -41,8 +41,10 @@ export interface Parameter {
   /** The default value. */
   value?: Scalar | Template;
   example?: Scalar;
-  /** The allowed values of an `enum`. */
+  /** The allowed values of an `enum` or `select`. */
   values?: unknown;
+  /** Its type comes from an agent's metadata. Agents invent types, and accept more words than true and false. */
+  isFromAgent?: boolean;
 }
 
 export interface Step {

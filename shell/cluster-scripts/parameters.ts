@@ -1,7 +1,9 @@
+import { booleanValue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import { validateValue } from './check.js';
 import {
   isRecord,
+  isTemplate,
   type Parameter,
   type Scalar,
   type Script,
@@ -29,6 +31,8 @@ export type Settings = Map<string, Scalar | Template | Settings>;
 
 export interface Resolved {
   readonly settings: Settings;
+  /** The same without the defaults. */
+  readonly given: Settings;
   readonly common: Readonly<Record<CommonName, string | undefined>>;
 }
 
@@ -78,10 +82,11 @@ export function resolve(script: Script, given: UserValues): Resolved {
   const errors: string[] = [];
   const settings = settingsOf(script, own, [], errors);
   if (errors.length > 0) throw new CibError('EINVAL', errors[0] as string, {}, errors.slice(1));
+  const withoutDefaults = structuredClone(settings);
   const missing: string[] = [];
   applyDefaults(settings, script, [], true, missing);
   if (missing.length > 0) throw new CibError('EINVAL', `Missing required parameter(s): ${missing.join(', ')}`);
-  return { settings, common: common as Resolved['common'] };
+  return { settings, given: withoutDefaults, common: common as Resolved['common'] };
 }
 
 interface StepContainer {
@@ -139,9 +144,10 @@ function applyDefaults(
   missing: string[],
 ): void {
   const required = container.required === undefined ? needed : needed && (container.required || settings.size > 0);
-  for (const { name, value, required: isMandatory } of container.parameters ?? []) {
+  for (const { name, value, required: isMandatory, type, isFromAgent } of container.parameters ?? []) {
     if (settings.has(name)) continue;
-    if (value !== undefined) settings.set(name, value);
+    const truth = type === 'boolean' && !isFromAgent && isTemplate(value) ? booleanValue(value.template) : undefined;
+    if (value !== undefined) settings.set(name, truth ?? value);
     else if (required && isMandatory) missing.push([...path, name].join(':'));
   }
   for (const step of container.steps) {

@@ -19,6 +19,8 @@ export interface ScriptHost {
   /** The directory of crmsh's Python helper modules. */
   readonly helpers: string;
   readonly isRoot: boolean;
+  /** Called before a run that acts on hosts, which a shadow copy does not protect. */
+  announceLiveActions(): Promise<void>;
 }
 
 /**
@@ -41,6 +43,8 @@ export async function runScript(
   const nodes = common.nodes ? common.nodes.split(/[\s,]+/).filter(Boolean) : await host.nodes();
   if (nodes.length === 0) throw new CibError('EINVAL', 'No hosts');
   const chosen = selectActions(actions, common.action, common.statefile);
+  const actsOnHosts = chosen.some(({ kind }) => kind !== 'cib' && kind !== 'crm');
+  if (actsOnHosts && !isYesValue(common.dry_run)) await host.announceLiveActions();
   progress.started(script, nodes);
   const executor = new Executor(script, resolved, nodes, isYesValue(common.dry_run), progress, host);
   try {

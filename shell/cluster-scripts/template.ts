@@ -8,7 +8,8 @@ export type Resolve = (template: Template) => string;
 
 /**
  * Fill in a template: `{{a}}` and `{{a:b}}` are values, `{{#a}}…{{/a}}` is kept if there is a value
- * (once for each, if it is a list) and `{{^a}}…{{/a}}` if there is none.
+ * (once for each, if it is a list) and `{{^a}}…{{/a}}` if there is none. False counts as no value, except for a block
+ * that prints it, such as `{{#a}}a={{a}}{{/a}}`.
  * @param isCib the template is crm syntax, so quotes in the value of `"{{a}}"` are escaped unless they already are
  * @throws CibError `EINVAL` if a block is not closed
  */
@@ -40,7 +41,8 @@ function filled(template: string, context: readonly Values[], resolve: Resolve, 
     rest = rest.slice(at + end.length);
     // A block tag on its own line leaves no empty line.
     if (body.startsWith('\n') && (text === '' || text.endsWith('\n'))) text = text.slice(0, -1);
-    for (const inner of contexts(block === '^', item, path, context)) text += filled(body, inner, resolve, isCib);
+    const tested = block === '#' && item === false && body.includes(`{{${key}}}`) ? 'false' : item;
+    for (const inner of contexts(block === '^', tested, path, context)) text += filled(body, inner, resolve, isCib);
     if (text.endsWith('\n') && rest.startsWith('\n')) rest = rest.slice(1);
   }
 }

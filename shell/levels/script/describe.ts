@@ -50,7 +50,14 @@ const describedStep = (step: Step): DescribedStep => ({
   ...(step.has.has('steps') ? { steps: step.steps.map(describedStep) } : {}),
 });
 
-const describedParameter = ({ type, value, example, values: _, ...rest }: Parameter): DescribedParameter => ({
+const describedParameter = ({
+  type,
+  value,
+  example,
+  values: _,
+  isFromAgent: __,
+  ...rest
+}: Parameter): DescribedParameter => ({
   ...rest,
   longdesc: wrapParagraphs(rest.longdesc),
   ...(type === '' ? {} : { type }),

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { liveNotice } from '../../../lib/command/live-notice.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { parseAssignments } from '../../cluster-scripts/parameters.js';
 import { recordedProgress, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
@@ -43,6 +44,10 @@ export async function scriptHostOf(session: Session): Promise<ScriptHost> {
     crm: (mode, file, force) => runInNewSession(session, mode, file, force),
     helpers: join(preferences.get('path.sharedir'), 'utils'),
     isRoot: process.getuid?.() === 0,
+    async announceLiveActions() {
+      const notice = await liveNotice(session.env, 'crm');
+      if (notice !== undefined) session.say('warning', notice);
+    },
   };
 }
 

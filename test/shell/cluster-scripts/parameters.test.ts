@@ -180,7 +180,7 @@ t.test('parameter values are normalized', async (t) => {
     'nodes=a,b',
   ];
   const { settings, common } = resolve(found, parseAssignments(given));
-  t.match(Object.fromEntries(settings), { integer: '-0x1F', boolean: 'true', enum: 'One', port: '22' });
+  t.match(Object.fromEntries(settings), { integer: '-0x1F', boolean: true, enum: 'One', port: '22' });
   t.match(common, { nodes: 'a,b', dry_run: 'no', timeout: '600', action: undefined });
 });
 

@@ -89,6 +89,20 @@ t.test('actions run on their target nodes', async (t) => {
   ]);
 });
 
+t.test('in a shadow copy, only a script that acts on hosts warns', async (t) => {
+  const files = {
+    'only.yml': 'version: 2.2\nactions: [{cib: tag t vip}]',
+    'setup/main.yml': SETUP,
+    'setup/thing.conf': '',
+  };
+  const { on } = scripted(t.testdir(), files);
+  t.ok(await on.run('cib new copy', 'script run only', 'script run setup id=d dry_run=yes'));
+  t.notMatch(on.output(), 'live cluster');
+  t.notMatch(on.saved(), '<tag');
+  t.ok(await on.run('script run setup id=d'));
+  t.match(on.output(), /^WARNING: shadow copy copy is in use, but this command acts on the live cluster/);
+});
+
 t.test('a run stops at the first failure', async (t) => {
   const { on } = scripted(t.testdir(), { 'setup/main.yml': SETUP, 'setup/thing.conf': '' });
   t.equal(await on.run('script run setup id=d fail=yes nodes=alpha'), false);
