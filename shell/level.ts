@@ -58,6 +58,8 @@ export interface Command<Input = any, Value = any> {
   readonly waits?: boolean;
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
+  /** Overrides the level's `actsLive`. */
+  readonly actsLive?: boolean;
   /** The exit status for a usage error; 1 by default. */
   readonly usageExitStatus?: number;
   /** The minimum `core.skill_level`. */
@@ -96,6 +98,8 @@ export interface Level {
   /** Paragraphs of help. */
   readonly help: string;
   readonly entries: readonly Entry[];
+  /** Its commands change hosts or run agents, whichever CIB is in use. In a shadow copy or file, they warn first. */
+  readonly actsLive: boolean;
   /**
    * The level's commands edit the configuration. They mark a shadow copy as edited, even if they fail or change
    * nothing.

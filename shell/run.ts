@@ -1,4 +1,5 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
+import { liveNotice } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
@@ -7,7 +8,6 @@ import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
-import { announceLiveCommand } from './live-commands.js';
 import { entryOf, findEntry, findInOtherLevels } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
@@ -203,7 +203,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if ((session.prompter || session.line > 0) && !command.isStatement) {
     session.commandArguments = await recordedArguments(session, words);
   }
-  await announceLiveCommand(session);
+  const notice = (command.actsLive ?? session.level.actsLive) ? await liveNotice(session.env, 'crm') : undefined;
+  if (notice !== undefined) session.say('warning', notice);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const result = (await command.run(input, session)) ?? {};

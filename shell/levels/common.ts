@@ -10,6 +10,7 @@ import type { Session } from '../session.js';
 
 const HELP = command({
   name: 'help',
+  actsLive: false,
   aliases: ['?', '-h', '--help'],
   summary: 'Show help for a command, level or topic',
   help:
@@ -29,6 +30,7 @@ const HELP = command({
 
 export const CD = command({
   name: 'cd',
+  actsLive: false,
   edits: () => false,
   summary: 'Go to another level',
   help:
@@ -56,6 +58,7 @@ async function enter(session: Session, name: string): Promise<void> {
 
 const LS = command({
   name: 'ls',
+  actsLive: false,
   summary: 'List the sublevels and commands of the current level',
   grammar: nothing,
   run: (_, session) => ({
@@ -84,6 +87,7 @@ function columns(names: readonly string[]): string {
 
 const QUIT = command({
   name: 'quit',
+  actsLive: false,
   edits: () => false,
   aliases: ['bye', 'exit'],
   summary: 'Exit the shell',
@@ -103,6 +107,7 @@ export const COMMON: readonly Command[] = [HELP, CD, LS, QUIT];
 /** Available at every level but the top one. */
 export const UP: Command = command({
   name: 'up',
+  actsLive: false,
   edits: () => false,
   aliases: ['end', 'back'],
   summary: 'Go to the parent level',

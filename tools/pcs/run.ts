@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { liveNotice } from '../../lib/command/live-notice.js';
 import type { MakeContext, Streams } from '../../lib/command/run.js';
 import { reportSuccess } from '../../lib/command/success.js';
 import { versionText } from '../../lib/pcsd/version.js';
@@ -13,7 +14,6 @@ import {
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
-import { announceLiveCommand } from './cli/live-commands.js';
 import { withActualIds } from './cli/older-ids.js';
 import { translateLegacyLine } from './cli/older-lines.js';
 import { type OptionName, withDashes } from './cli/options.js';
@@ -28,6 +28,7 @@ interface Route {
   readonly path: readonly string[];
   readonly command: PcsCommand | undefined;
   readonly words: readonly string[];
+  readonly actsLive?: boolean;
 }
 
 /** Run a pcs command line. @returns the exit status */
@@ -66,7 +67,9 @@ export async function runLine(
     checkOptions(route.command, line.given);
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), emit);
     await noteEditAttempt(route, context);
-    await announceLiveCommand(route.path, context);
+    // `-f` needs no warning, because the command then fails or skips its live steps.
+    const notice = route.actsLive && context.isLive ? await liveNotice(context.env, 'pcs') : undefined;
+    if (notice !== undefined) context.reports.warning(notice);
     const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
     const status = answer ? print(answer, formatOf(line.given), streams) : 0;
     if (status === 0) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);
@@ -132,6 +135,7 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
   const path = [first];
   const placeholderValues: string[] = [];
   let entry: Noun | PcsCommand = (await nouns[first]?.load()) as Noun;
+  let actsLive = entry.actsLive ?? nouns[first]?.actsLive === true;
   let rest: readonly string[] = others;
   while (isNoun(entry)) {
     const { commands, otherwise }: Noun = entry;
@@ -144,9 +148,10 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
     if (name !== word) placeholderValues.push(word);
     path.push(word);
     entry = commands[name] as Noun | PcsCommand;
+    actsLive = entry.actsLive ?? actsLive;
     rest = rest.slice(1);
   }
-  return { path, command: entry, words: [...placeholderValues, ...rest] };
+  return { path, command: entry, words: [...placeholderValues, ...rest], actsLive };
 }
 
 export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: GivenOptions): void {

@@ -265,6 +265,7 @@ const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: stri
 
 export const CIBSTATUS = level({
   name: 'cibstatus',
+  actsLive: false,
   summary: 'Edit a copy of the status section and simulate the result',
   help: 'Works on a copy of the status section. Change the state of nodes, tickets, quorum and operations, then run the scheduler on it; the cluster is not changed.',
   entries: [

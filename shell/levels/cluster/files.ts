@@ -112,6 +112,7 @@ export const COMPARISON_RENDERER = { text: ({ text }: Comparison): string => tex
 
 export const DIFF = command({
   name: 'diff',
+  actsLive: false,
   summary: 'Compare a file between nodes',
   help:
     'Compares the local file with its copy on each other node. If only other nodes are specified, compares the ' +

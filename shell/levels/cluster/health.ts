@@ -20,6 +20,7 @@ const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 
 export const HEALTH = command({
   name: 'health',
+  actsLive: false,
   summary: 'Check that the cluster is ready to fail over',
   help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],

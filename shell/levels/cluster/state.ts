@@ -24,6 +24,7 @@ function clusterName({ env }: Session): string | undefined {
 
 export const STATUS: Command = command({
   name: 'status',
+  actsLive: false,
   summary: 'Show the status of the cluster services and membership',
   grammar: nothing,
   async run(_, session) {
@@ -77,6 +78,7 @@ async function isUp(session: Session): Promise<boolean> {
 
 export const WAIT_FOR_STARTUP = command({
   name: 'wait_for_startup',
+  actsLive: false,
   summary: 'Wait until the cluster has started',
   help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_TIMEOUT_SECONDS} seconds).`,
   examples: ['wait_for_startup', 'wait_for_startup 60'],

@@ -15,6 +15,7 @@ import type { Session } from '../../session.js';
 
 export const RSCTEST = command({
   name: 'rsctest',
+  actsLive: true,
   edits: () => false,
   summary: 'Test resources before the cluster manages them',
   help: 'Checks that the resources are stopped everywhere, then starts them in order and stops them again, one node at a time. Defaults to all nodes. Other nodes are reached by ssh.',

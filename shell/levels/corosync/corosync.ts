@@ -44,6 +44,7 @@ const pushReminder = ({ env }: Session): CommandResult<never> =>
 
 const GET = command({
   name: 'get',
+  actsLive: false,
   summary: 'Show a value of the configuration',
   help: 'The path consists of sections and a key, as in totem.transport. All matching values are shown.',
   examples: ['get totem.cluster_name', 'get nodelist.node.ring0_addr'],
@@ -80,6 +81,7 @@ function sectionElement({ name, entries }: Section): Element {
 
 const SHOW = command({
   name: 'show',
+  actsLive: false,
   summary: 'Show the configuration',
   grammar: nothing,
   run(_, session): CommandResult<string | Elements> {
@@ -110,6 +112,7 @@ const EDIT = command({
 
 const LOG = command({
   name: 'log',
+  actsLive: false,
   summary: 'Show the log file of Corosync',
   grammar: nothing,
   async run(_, session) {
@@ -158,6 +161,7 @@ const DEL_NODE = command({
 
 export const COROSYNC = level({
   name: 'corosync',
+  actsLive: true,
   summary: 'Corosync configuration',
   help: 'Shows and edits the local corosync.conf, preserving comments and the order of entries.',
   entries: [

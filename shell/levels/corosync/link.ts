@@ -67,6 +67,7 @@ function parsePair(text: string, what: string, allowsEmpty: boolean): [string, s
 
 const SHOW = command({
   name: 'show',
+  actsLive: false,
   summary: 'Show the links',
   grammar: nothing,
   run: (_, session) => ({ value: linksOf(readConfiguration(session.env)) }),
@@ -147,6 +148,7 @@ const REMOVE = command({
 
 export const LINK = level({
   name: 'link',
+  actsLive: true,
   summary: 'Links between the nodes',
   help: 'With the knet transport, Corosync can use several networks at once. Each is a link: an address for every node, and options. A change goes to all nodes, and Corosync reloads it. If a node is unreachable, only the local file changes.',
   entries: [SHOW, ADD, UPDATE, REMOVE],

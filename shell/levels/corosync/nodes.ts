@@ -81,6 +81,7 @@ export const PULL = command({
 
 export const DIFF = command({
   name: 'diff',
+  actsLive: false,
   summary: 'Compare the configuration between nodes',
   help: 'Compares the local corosync.conf with that of each other node. `--checksum` shows only checksums.',
   examples: ['diff', 'diff --checksum', 'diff beta gamma'],

@@ -65,6 +65,7 @@ async function nodeLines(session: Session): Promise<string> {
 
 export const STATUS = command({
   name: 'status',
+  actsLive: false,
   summary: 'Show the state of Corosync',
   help: 'Shows the status of the links (`ring`), quorum, the quorum device (qdevice), its server (qnetd) or the CPG groups.',
   examples: ['status', 'status quorum'],

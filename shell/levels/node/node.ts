@@ -7,6 +7,7 @@ import { ONLINE, STANDBY } from './standby.js';
 
 export const NODE = level({
   name: 'node',
+  actsLive: false,
   edits: true,
   summary: 'Node management: standby, maintenance, fencing, attributes',
   help: 'Shows and changes the state and attributes of nodes. Each change is committed at once.',

@@ -125,6 +125,7 @@ const COLORSCHEME = command({
 
 export const OPTIONS = level({
   name: 'options',
+  actsLive: false,
   summary: 'User preferences',
   help:
     'Shell options such as the editor, pager, output style and checks. They are stored in ~/.config/crm/crm.conf, ' +

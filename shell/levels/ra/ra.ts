@@ -163,6 +163,7 @@ const VALIDATE = command({
 
 export const RA = level({
   name: 'ra',
+  actsLive: false,
   summary: 'Resource agents and their metadata',
   help: 'Lists and describes the installed agents. Their metadata is cached until the agent changes.',
   entries: [CLASSES, LIST, PROVIDERS, INFO, VALIDATE],

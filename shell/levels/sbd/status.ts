@@ -40,6 +40,7 @@ async function nodeStatus(state: SbdState, node: string): Promise<NodeSbd> {
 
 export const STATUS = command({
   name: 'status',
+  actsLive: false,
   summary: 'Show the state of SBD on the nodes',
   grammar: nothing,
   output: object({

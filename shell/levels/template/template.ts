@@ -211,6 +211,7 @@ const APPLY = command({
 
 export const TEMPLATE_LEVEL = level({
   name: 'template',
+  actsLive: false,
   summary: 'Configuration templates',
   help:
     'A template is a configuration fragment with parameters. Create a configuration from templates, fill in the ' +

@@ -21,6 +21,7 @@ const serviceCommand = (verb: 'start' | 'stop' | 'enable' | 'disable', help: str
 });
 
 const removeBooth: PcsCommand = {
+  actsLive: false,
   help: 'Remove the booth resource and its IP address resource.',
   options: ['f', 'force', 'future', 'name', 'no-stop'],
   run: removeResource,
@@ -35,6 +36,7 @@ export const BOOTH: Noun = {
       run: setup,
     },
     create: {
+      actsLive: false,
       syntax: 'ip <address>',
       help: 'Create the resources that run this booth site on the given IP address.',
       options: ['f', 'force', 'name'],
@@ -48,6 +50,7 @@ export const BOOTH: Noun = {
       run: destroy,
     },
     config: {
+      actsLive: false,
       syntax: '[<node>]',
       help: 'Show the configuration of this host, or of another.',
       options: ['name', 'request-timeout'],
@@ -93,7 +96,12 @@ export const BOOTH: Noun = {
     stop: serviceCommand('stop', 'Stop booth on this host.'),
     enable: serviceCommand('enable', 'Enable booth at boot.'),
     disable: serviceCommand('disable', 'Disable booth at boot.'),
-    restart: { help: 'Restart the resource that runs booth.', options: ['force', 'name'], run: restart },
+    restart: {
+      actsLive: false,
+      help: 'Restart the resource that runs booth.',
+      options: ['force', 'name'],
+      run: restart,
+    },
     sync: {
       help: 'Copy the local booth configuration and key to all nodes.',
       options: ['skip-offline', 'request-timeout', ...FILE_OPTIONS],
@@ -105,7 +113,12 @@ export const BOOTH: Noun = {
       options: ['name', 'request-timeout'],
       run: pull,
     },
-    status: { help: 'Show the status of booth, its peers and tickets.', options: ['name'], run: status },
+    status: {
+      actsLive: false,
+      help: 'Show the status of booth, its peers and tickets.',
+      options: ['name'],
+      run: status,
+    },
     'enable-authfile': {
       help: 'Enable authentication with the booth key.',
       options: FILE_OPTIONS,

@@ -28,6 +28,8 @@ export interface PcsCommand {
   readonly formats?: readonly OutputFormat[];
   /** The pcs version that changed this command's options. The error for an unsupported option mentions it. */
   readonly changed?: string;
+  /** Overrides the `actsLive` of its group. */
+  readonly actsLive?: boolean;
   /** Omitted from the help. */
   readonly hidden?: boolean;
   /** @returns the output, unless there is none or the command has printed it */
@@ -43,6 +45,8 @@ export interface Noun {
   readonly commands: Readonly<Record<string, PcsCommand | Noun>>;
   /** The default subcommand. */
   readonly otherwise?: string;
+  /** Overrides the `actsLive` of the enclosing group. */
+  readonly actsLive?: boolean;
   readonly hidden?: boolean;
 }
 
@@ -57,6 +61,8 @@ export type NounIndex = Readonly<Record<string, NounEntry>>;
 
 export interface NounEntry {
   readonly summary: string;
+  /** Its commands change hosts, run agents or use the fencer, whichever CIB the environment names, and warn of it. */
+  readonly actsLive: boolean;
   /** The subcommand placeholder in the usage line. Default: `[commands]...`. */
   readonly placeholder?: string;
   load(): Promise<Noun>;

@@ -71,6 +71,7 @@ export const CLUSTER: Noun = {
       otherwise: 'show',
       commands: {
         show: {
+          actsLive: false,
           syntax: '[--output-format text|cmd|json]',
           help: 'Show the Corosync configuration, or the command that recreates the cluster.',
           options: ['corosync_conf'],
@@ -95,33 +96,43 @@ export const CLUSTER: Noun = {
         },
       },
     },
-    status: { help: 'Show the summary of the cluster.', options: ['f', 'request-timeout'], run: summary },
+    status: {
+      actsLive: false,
+      help: 'Show the summary of the cluster.',
+      options: ['f', 'request-timeout'],
+      run: summary,
+    },
     cib: {
+      actsLive: false,
       syntax: '[<file>] [scope=<scope> | --config]',
       help: 'Print the CIB or one section as XML, or save it to a file.',
       options: ['config', 'f'],
       run: showCib,
     },
     'cib-push': {
+      actsLive: false,
       syntax: '<file> [--wait[=<n>]] [diff-against=<file> | scope=<scope> | --config]',
       help: 'Push a CIB file to the cluster: all of it, one section, or its differences from another file.',
       options: ['wait', 'config', 'f'],
       run: pushCib,
     },
     edit: {
+      actsLive: false,
       syntax: '[scope=<scope> | --config] [--wait[=<n>]]',
       help: 'Edit the CIB or one section in $EDITOR, and push the changes.',
       options: ['config', 'wait', 'f'],
       run: editCib,
     },
-    'cib-upgrade': { help: 'Upgrade the CIB to the latest schema.', options: ['f'], run: upgradeCib },
+    'cib-upgrade': { actsLive: false, help: 'Upgrade the CIB to the latest schema.', options: ['f'], run: upgradeCib },
     verify: {
+      actsLive: false,
       syntax: '[--full]',
       help: 'Check the configuration, as crm_verify does.',
       options: ['f', 'full'],
       run: verify,
     },
     uidgid: {
+      actsLive: false,
       syntax: '[add | delete | remove [uid=<uid>] [gid=<gid>]]',
       help: 'List, add or remove the non-root users and groups that may connect to Corosync.',
       run: uidgid,
@@ -138,6 +149,7 @@ export const CLUSTER: Noun = {
       },
     },
     auth: {
+      actsLive: false,
       syntax: '[<host name> [addr=<address>[:<port>]]]... [-u <username>] [-p <password>]',
       help: 'Authenticate to pcsd on hosts (default: the nodes of this cluster). See also "pcs host auth".',
       options: ['u', 'p', 'request-timeout', 'corosync_conf'],
@@ -154,6 +166,7 @@ export const CLUSTER: Noun = {
       },
     },
     remove_nodes_from_cib: {
+      actsLive: false,
       syntax: '<node>...',
       help: 'Purge removed nodes from the cluster.',
       hidden: true,
@@ -165,6 +178,7 @@ export const CLUSTER: Noun = {
       },
     },
     report: {
+      actsLive: false,
       syntax: '[--from "<time>" [--to "<time>"]] <destination>',
       help: 'Collect logs and state of all nodes into an archive (default: the last day). Other nodes are reached by ssh.',
       options: ['force', 'from', 'overwrite', 'to'],
@@ -216,18 +230,21 @@ export const CLUSTER: Noun = {
       run: killCluster,
     },
     certkey: {
+      actsLive: false,
       syntax: '<certificate file> <key file> [--force]',
       help: 'Set the pcsd certificate; same as "pcs pcsd certkey".',
       options: ['force'],
       run: useCertificate,
     },
     'pcsd-status': {
+      actsLive: false,
       syntax: '[<node>]...',
       help: 'Show the pcsd status of hosts; same as "pcs pcsd status".',
       options: ['request-timeout'],
       run: reachability,
     },
     corosync: {
+      actsLive: false,
       syntax: '[<node>]',
       help: 'Show corosync.conf of this host, or of another.',
       options: ['request-timeout'],

@@ -57,6 +57,7 @@ export const NODE: Noun = {
     delete: remove,
     remove,
     'rename-cib': {
+      actsLive: false,
       syntax: '<old name> <new name>',
       help: 'Update the node name in constraints, rules and fencing after a rename in Corosync.',
       options: ['f', 'force'],

@@ -19,6 +19,7 @@ export const CONFIG: Noun = {
       run: backup,
     },
     restore: {
+      actsLive: true,
       syntax: '[--local] [<file>]',
       help:
         'Restore an archive from "pcs config backup" on all its nodes, or only on this one. The cluster must be ' +

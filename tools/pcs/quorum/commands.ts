@@ -24,8 +24,13 @@ const removeHeuristics: PcsCommand = {
 export const QUORUM: Noun = {
   otherwise: 'config',
   commands: {
-    config: { help: 'Show the quorum configuration.', options: ['corosync_conf'], run: showConfiguration },
-    status: { help: 'Show the quorum status, votes and members.', run: status },
+    config: {
+      actsLive: false,
+      help: 'Show the quorum configuration.',
+      options: ['corosync_conf'],
+      run: showConfiguration,
+    },
+    status: { actsLive: false, help: 'Show the quorum status, votes and members.', run: status },
     device: {
       commands: {
         check_local_qnetd_certs: checkLocalCertificates,
@@ -45,6 +50,7 @@ export const QUORUM: Noun = {
         delete: remove,
         remove,
         status: {
+          actsLive: false,
           help: 'Show the quorum device status; --full adds details.',
           options: ['full'],
           run: deviceStatus,

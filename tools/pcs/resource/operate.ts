@@ -129,6 +129,7 @@ const debugCommand = (action: string, operation: string): PcsCommand => ({
     `Run the ${operation} action of a resource on this node, bypassing the cluster, and show the output. --full ` +
     'adds a trace.',
   options: ['force', 'full'],
+  actsLive: operation !== 'check',
   async run([id, ...more], context) {
     if (id === undefined) throw new Refused(`You must specify a resource to ${action}`);
     if (more.length > 0) throw new CommandLineError();

@@ -184,6 +184,7 @@ export const STONITH: Noun = {
     history: HISTORY,
     get_fence_agent_info: agentAsJson,
     'update-scsi-devices': {
+      actsLive: true,
       syntax: '<stonith id> (set <device-path>...) | (add <device-path>...) (delete|remove <device-path>...)',
       help: 'Change the disks of a fence_scsi or fence_mpath device without restarting it or dependent resources.',
       options: ['request-timeout', 'skip-offline'],

@@ -55,6 +55,7 @@ async function stonithAdmin(context: PcsContext, args: readonly string[], proble
 }
 
 export const fence: PcsCommand = {
+  actsLive: true,
   syntax: '<node> [--off]',
   help: 'Fence a node: reboot it, or power it off with --off.',
   options: ['off'],
@@ -66,6 +67,7 @@ export const fence: PcsCommand = {
 };
 
 export const confirm: PcsCommand = {
+  actsLive: true,
   syntax: '<node> --yes',
   help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost.',
   options: ['yes', 'force'],
@@ -85,6 +87,7 @@ export const confirm: PcsCommand = {
 const historyCommand = (verb: string, option: string, help: string, printsToStdout: boolean): PcsCommand => ({
   ...(verb === 'update' ? {} : { syntax: '[<node>]' }),
   help,
+  actsLive: verb === 'cleanup',
   async run([node, ...more], context): Promise<Answer | undefined> {
     if (more.length > 0 || (verb === 'update' && node !== undefined)) throw new CommandLineError();
     const text = await stonithAdmin(context, ['--history', node ?? '*', option], `Unable to ${verb} fence history: `);

@@ -271,6 +271,7 @@ async function config(words: readonly string[], context: PcsContext): Promise<An
 
 export const SBD_CLUSTER: Noun['commands'] = {
   enable: {
+    actsLive: true,
     syntax:
       '[watchdog=<path>[@<node>]]... [device=<path>[@<node>]]... [<SBD option>=<value>]... [--no-watchdog-validation]',
     help:
@@ -280,6 +281,7 @@ export const SBD_CLUSTER: Noun['commands'] = {
     run: enable,
   },
   disable: {
+    actsLive: true,
     help: 'Disable SBD. Requires a cluster restart.',
     options: ['force', 'request-timeout', 'skip-offline', 'dry-run'],
     run: disable,

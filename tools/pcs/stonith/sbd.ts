@@ -138,6 +138,7 @@ const watchdogsAsJson: PcsCommand = {
 };
 
 const testWatchdog: PcsCommand = {
+  actsLive: true,
   syntax: '[<watchdog-path>] --yes',
   help: 'Test a watchdog. This resets the host immediately.',
   options: ['yes', 'force'],
@@ -176,7 +177,7 @@ const localConfig: PcsCommand = {
 
 export const SBD: Noun = {
   commands: {
-    device: { commands: { setup, message } },
+    device: { actsLive: true, commands: { setup, message } },
     watchdog: { commands: { list: watchdogs, list_json: watchdogsAsJson, test: testWatchdog } },
     ...SBD_CLUSTER,
     local_config_in_json: localConfig,
