@@ -54,7 +54,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
       const problem = hasTwoValues ? `Too many arguments to ${action}` : usageProblem(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
-      if (MASK.test(value ?? '')) {
+      if (value !== undefined && MASK.test(value) && (await isMask(session, id, name, value))) {
         throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
       }
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
@@ -120,4 +120,10 @@ export function badUsage(
 ): CommandResult {
   const words = [id, action, attribute, ...(value === undefined ? [] : [value])].join(' ');
   return { messages: [{ level: 'error', text: `Bad usage: ${problem}, command: '${name} ${words}'` }], failed: true };
+}
+
+async function isMask(session: Session, id: string, name: string, value: string): Promise<boolean> {
+  const { mayBeMask } = await import('../../lib/editing/workspace/hidden.js');
+  const workspace = await session.workspace();
+  return mayBeMask(workspace, { name, value, attribute: 'value' }, workspace.find(id)?.element);
 }

@@ -5,7 +5,6 @@ import {
   HIDDEN,
   hasMaskedPart,
   MASK,
-  maskedValue,
   replaceSecretParts,
   SECRET_NAMES,
   secretFields,
@@ -18,12 +17,12 @@ import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { kindOf, type ObjectKind } from '../kinds.js';
 import { addTo } from '../lists.js';
-import { defaultAttributesOf } from '../objects.js';
+import { normalized } from '../objects.js';
 import type { Configuration } from './configuration.js';
 
 /**
  * Replace the masks in a text by the stored secrets. Where an object has different values under one name, a mask is
- * restored only by an explicit ID, or if its set, operation or alert recipient is unedited.
+ * restored only by an explicit ID, or if all sets, operations or alert recipients with that name are unedited.
  * @param draft the object as parsed from the text
  * @throws CibError `EINVAL`, naming the attribute, unless a mask stands for exactly one stored value
  */
@@ -33,29 +32,39 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
     const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? ''];
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
-    const drafted = fieldsByKey(owner);
-    const contexts = contextsFor(owner);
-    for (const [key, fields] of drafted) {
+    for (const [key, fields] of fieldsByKey(owner)) {
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
       // A snapshot stores masks, so there is nothing to restore.
       if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
-      if (candidates.length === 0 && !fields.some((field) => mayBeMask(field, stored?.element, configuration)))
-        continue;
-      const matches = originalsOf(fields, candidates, contexts);
-      for (const [at, field] of fields.entries())
-        if (MASK.test(field.value)) changes.push([field, restoreValue(field, matches[at], id || pathOf(owner))]);
+      const matches = originalsOf(fields, candidates);
+      for (const [at, field] of fields.entries()) {
+        const isInSecret = field.name === '' && candidates.length > 0;
+        if (MASK.test(field.value) && (isInSecret || mayBeMask(configuration, field, stored?.element)))
+          changes.push([field, restoreValue(field, matches[at], id || pathOf(owner))]);
+      }
     }
   }
-  // Restore last, because contexts are compared in their masked form.
+  // Restore last, because edits are detected in the masked text.
   for (const [field, value] of changes) field.set(value);
 }
 
-/** Whether the asterisks in a value with no stored counterpart could stand for a secret. Otherwise they are text. */
-function mayBeMask({ name, value, attribute }: Field, stored: Element | undefined, { cib }: Configuration): boolean {
-  if (value.trim() === HIDDEN || SECRET_NAMES.test(name) || hasMaskedPart(name, value)) return true;
-  if (name === '') return attribute !== 'description';
+/**
+ * Whether six asterisks in a value could stand for a secret. Otherwise they are text.
+ * @param stored the object that gets the value, if it exists
+ */
+export function mayBeMask(
+  { cib }: Configuration,
+  { name, value, attribute }: Pick<Field, 'name' | 'value' | 'attribute'>,
+  stored: Element | undefined,
+): boolean {
+  const text = value.trim();
+  if (text === HIDDEN || hasMaskedPart(name, value)) return true;
+  if (attribute === 'description') return false;
+  // Text may have been added to a masked value, and the user's options can mask any name.
+  const isAtEdge = text.startsWith(HIDDEN) || text.endsWith(HIDDEN);
+  if (isAtEdge && (SECRET_NAMES.test(name) || stored?.some((pair) => pair.get('name') === name))) return true;
   // The pair may have been renamed.
   if (stored) return secretFields(stored, SECRET_NAMES).length > 0;
   // A new object may be an edited copy of any other.
@@ -103,31 +112,15 @@ function keyOf({ element, attribute, name }: Field): string {
 }
 
 /** The stored field that each drafted field of one key stands for, if that is certain. */
-function originalsOf(drafted: readonly Field[], stored: readonly Field[], contexts: Contexts): (Field | undefined)[] {
+function originalsOf(drafted: readonly Field[], stored: readonly Field[]): (Field | undefined)[] {
   if (stored.every(({ value }) => value === stored[0]?.value)) return drafted.map(() => stored[0]);
-  const [before, after] = [stored.map(contexts.stored), drafted.map(contexts.drafted)];
-  const isUnedited = before.length === after.length && before.every((context, at) => context === after[at]);
-  const byId = indexByTrait(stored, ({ element }) => element.id);
-  const bySet = indexByTrait(stored, ({ element }) => element.parent?.id);
-  const byContext = indexByTrait(stored, (_, at) => before[at]);
+  const [before, after] = [outlineOf(stored), outlineOf(drafted)];
+  const isUnedited = before.length === after.length && before.every((item, at) => readsAs(after[at] as Item, item));
+  const byId = new Map(stored.map((field) => [field.element.id, field]));
   return drafted.map(({ element, attribute }, at) => {
-    const hasOwnId = attribute !== 'comment' && !hasPositionalId(element);
-    const named = hasOwnId ? (byId.get(element.id) ?? bySet.get(element.parent?.id)) : undefined;
-    return named ?? (isUnedited ? stored[at] : byContext.get(after[at]));
+    const hasOwnId = element.id && attribute !== 'comment' && !hasPositionalId(element);
+    return (hasOwnId && byId.get(element.id)) || (isUnedited ? stored[at] : undefined);
   });
-}
-
-/** Fields by a trait. A trait that different values share maps to undefined. */
-function indexByTrait(
-  fields: readonly Field[],
-  traitOf: (field: Field, at: number) => string | undefined,
-): ReadonlyMap<string | undefined, Field | undefined> {
-  const index = new Map<string | undefined, Field | undefined>([[undefined, undefined]]);
-  for (const [at, field] of fields.entries()) {
-    const trait = traitOf(field, at);
-    index.set(trait, !index.has(trait) || index.get(trait)?.value === field.value ? field : undefined);
-  }
-  return index;
 }
 
 /** The parser numbers an alert's recipients, so their IDs shift when one is added, moved or deleted. */
@@ -135,43 +128,27 @@ const hasPositionalId = ({ name, parent }: Element): boolean =>
   name === 'recipient' &&
   parent?.elements(name).every(({ id }, at) => id === `${parent.id}-recipient-${at + 1}`) === true;
 
-/** A fingerprint of the unmasked content of a field and its enclosing set, operation or alert recipient. */
-type Contexts = Readonly<Record<'stored' | 'drafted', (field: Field) => string>>;
+/** An element, attribute or comment, without its place in the tree. */
+type Item = Pick<Field, 'attribute' | 'name' | 'value'>;
 
-function contextsFor(draft: Element): Contexts {
-  // The user's options can mask more names, so treat a name as secret if the draft never shows its value.
-  const unmaskedNames = new Set(fieldsOf(draft, (_, value) => value !== HIDDEN).map(({ name }) => name));
-  const masked = (name: string, value: string): string =>
-    name === '' || unmaskedNames.has(name) ? maskedValue(name, value, SECRET_NAMES) : HIDDEN;
-  // Intern the texts, which can be long.
-  const numbers = new Map<string, number>();
-  const known = new Map<Element, number | undefined>();
-  const numberOf = (element: Element, show: typeof masked): number | undefined => {
-    if (known.has(element)) return known.get(element);
-    const defaults = new Map(defaultAttributesOf(element));
-    const attributes = fieldsOf(element.cloneShallow(), () => true)
-      .filter(({ attribute, value }) => defaults.get(attribute) !== value)
-      .filter(({ attribute }) => element.name !== 'rule' || attribute !== 'score')
-      .map(({ attribute, name, value }) => `${attribute}=${show(name, value)}`);
-    const children = element.elements().map((child) => numberOf(child, show));
-    const text = JSON.stringify([element.name, attributes.sort(), children.sort()]);
-    if (!numbers.has(text)) numbers.set(text, numbers.size);
-    known.set(element, numbers.get(text));
-    return known.get(element);
-  };
-  const contextOf = ({ element, attribute, name, value }: Field, show: typeof masked): string => {
-    const holders: Element[] = [];
-    // The crm syntax moves comments in front of their object.
-    const end = attribute === 'comment' ? element : ownerOf(element);
-    for (let holder = element; holder !== end && holder.name !== 'operations'; holder = holder.parent ?? end)
-      holders.push(holder);
-    return `${holders.map((holder) => numberOf(holder, show))} ${show(name, value).trim()}`;
-  };
-  return {
-    stored: (field) => contextOf(field, masked),
-    drafted: (field) => contextOf(field, (name, value) => (MASK.test(value) ? value : masked(name, value))),
-  };
+/** The content of the children of an object that contain these fields, in an order that printing does not change. */
+function outlineOf(fields: readonly Field[]): Item[] {
+  if (fields[0]?.attribute === 'comment') return fields.map((field) => ({ ...field, value: field.value.trim() }));
+  const itemsOf = (element: Element): Item[] => [
+    { attribute: '', name: '', value: element.name },
+    ...fieldsOf(element.cloneShallow(), () => true).sort((a, b) => a.attribute.localeCompare(b.attribute)),
+    ...element
+      .elements()
+      .sort((a, b) => a.name.localeCompare(b.name))
+      .flatMap(itemsOf),
+  ];
+  const topPart = (part: Element): Element =>
+    !part.parent || part.parent === ownerOf(part) ? part : topPart(part.parent);
+  return [...new Set(fields.map(({ element }) => topPart(element)))].map(normalized).flatMap(itemsOf);
 }
+
+const readsAs = (drafted: Item, { attribute, name, value }: Item): boolean =>
+  drafted.attribute === attribute && [value, HIDDEN, withMaskedParts(name, value)].includes(drafted.value);
 
 /** The object that contains an element. */
 export function ownerOf(pair: Element): Element {

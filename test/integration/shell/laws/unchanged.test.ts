@@ -75,3 +75,12 @@ law('diff shows every change of meaning', 20, async ({ cib, random }) => {
   }
   return true;
 });
+
+law('masked text, loaded unchanged, keeps every secret', 30, async ({ cib, open, random }) => {
+  const editor = await open(cib);
+  const form = random.pick(['', '', '', 'xml']);
+  const text = await editor.run(`show ${form} obscure:x obscure:y obscure:role obscure:rack obscure:note`);
+  await editor.run(`load ${form} update ${editor.write(text)}`);
+  assert.deepEqual(meaningOf(await editor.cib()), meaningOf(cib));
+  return text.includes('******');
+});

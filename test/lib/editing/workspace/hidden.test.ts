@@ -18,26 +18,13 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
   ],
   'a group and its member': ['primitive d Dummy params token=S1\ngroup dg d params token=S2'],
   'two recipients': ['alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }'],
-  'a deleted recipient': ['alert al /bin/true to db://u:S1@a to db://u:S2@b', 'alert al /bin/true to db://u:S2@b'],
-  'reordered recipients': [
-    'alert al /bin/true to db://u:S1@a to db://u:S2@b',
-    'alert al /bin/true to db://u:S2@b to db://u:S1@a',
-  ],
   'reordered recipients with their own ids': [alertXml(1, 2), alertXml(2, 1)],
-  'a deleted recipient with attributes': [
-    'alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }',
-    'alert al /bin/true to { b attributes token=S2 }',
-  ],
   'asterisks that are no mask': [
     `# token=S1\n${primitive('params token=S2')}`,
     `# ****** web\n# token=S1\n${primitive('params token=S2 banner="***** x"')}`,
   ],
   'a secret for each node': [primitive(on('a', 'token=S1'), on('b', 'token=S2'))],
   'sets that look the same': [primitive('params o="pass=S1"', 'params o="pass=S2"')],
-  'reordered sets': [
-    primitive(on('a', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
-    primitive(on('b', 'o="pass=S2"'), on('a', 'o="pass=S1"')),
-  ],
   'text added right after a mask': [
     primitive('params a="-o password=S1" b="Pwd=S2"'),
     primitive('params a="-o password=S1,ro" b="Pwd=S2;"'),
@@ -45,24 +32,15 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
   'two URLs with the same user': [primitive('params urls="db://u:S1@a db://u:S2@b"')],
   'a comment with a mask': [primitive('params token=S2'), `# was token=******\n${primitive('params token=S2')}`],
   'an edit beside a lone secret': [primitive('params user=a passwd=S2'), primitive('params 1: user=b passwd=S2')],
-  'edited sets with explicit ids': [
-    primitive('params $id=x user=a passwd=S1', 'params $id=y user=b passwd=S2'),
-    primitive('params $id=y user=c passwd=S2', 'params $id=x user=d passwd=S1'),
+  'an edit outside the sets with that name': [
+    primitive(on('a', 'token=S1'), on('b', 'token=S2')),
+    primitive(on('a', 'token=S1'), on('b', 'token=S2'), 'params port=1 meta priority=1 op monitor interval=9s'),
+  ],
+  'edited sets whose pairs have explicit ids': [
+    primitive('params user=a $x:passwd=S1', 'params user=b $y:passwd=S2'),
+    primitive('params user=c $y:passwd=S2', 'params user=d $x:passwd=S1'),
   ],
   'further masked names': [primitive(on('a', 'user=S3 passwd=S1'), on('b', 'user=S4 passwd=S2'))],
-  'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
-  'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
-  'swapped recipients with attributes': swapped(
-    'alert al /bin/true',
-    'to { x://u:S1@h attributes room=a }',
-    'to { x://u:S2@h attributes room=b }',
-  ),
-  'swapped recipients with secret attributes': swapped(
-    'alert al /bin/true',
-    'to { h description=a attributes token=S1 }',
-    'to { h description=b attributes token=S2 }',
-  ),
-  'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
 };
 
 for (const [title, [stored, edited = stored]] of Object.entries(CASES)) {
@@ -111,6 +89,36 @@ for (const [stored, edited] of [
 }
 
 const AMBIGUOUS: Record<string, [stored: string, edited: string]> = {
+  'a deleted recipient': ['alert al /bin/true to db://u:S1@a to db://u:S2@b', 'alert al /bin/true to db://u:S2@b'],
+  'reordered recipients': [
+    'alert al /bin/true to db://u:S1@a to db://u:S2@b',
+    'alert al /bin/true to db://u:S2@b to db://u:S1@a',
+  ],
+  'a deleted recipient with attributes': [
+    'alert al /bin/true to { a attributes token=S1 } to { b attributes token=S2 }',
+    'alert al /bin/true to { b attributes token=S2 }',
+  ],
+  'reordered sets': [
+    primitive(on('a', 'o="pass=S1"'), on('b', 'o="pass=S2"')),
+    primitive(on('b', 'o="pass=S2"'), on('a', 'o="pass=S1"')),
+  ],
+  'edited sets with explicit ids': [
+    primitive('params $id=x user=a passwd=S1', 'params $id=y user=b passwd=S2'),
+    primitive('params $id=y user=c passwd=S2', 'params $id=x user=d passwd=S1'),
+  ],
+  'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
+  'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
+  'swapped recipients with attributes': swapped(
+    'alert al /bin/true',
+    'to { x://u:S1@h attributes room=a }',
+    'to { x://u:S2@h attributes room=b }',
+  ),
+  'swapped recipients with secret attributes': swapped(
+    'alert al /bin/true',
+    'to { h description=a attributes token=S1 }',
+    'to { h description=b attributes token=S2 }',
+  ),
+  'a deleted set': [primitive(on('a', 'token=S1'), on('b', 'token=S2')), primitive(on('b', 'token=S2'))],
   'swapped scores': [
     primitive('params 2: user=a passwd=S1', 'params 1: user=b passwd=S2'),
     primitive('params 1: user=a passwd=S1 port=1', 'params 2: user=b passwd=S2 port=1'),
@@ -170,4 +178,15 @@ t.test('a mask without its label is refused in a copy and in an alert recipient'
     await run(line);
     t.match(output(), 'is hidden', line);
   }
+});
+
+t.test('six asterisks inside a value are text in an object without secrets', async (t) => {
+  const file = join(t.testdir({ 'text.crm': primitive('params banner="a ****** b"') }), 'text.crm');
+  const { run, output, saved } = bench(t.testdirName);
+  const statements = ['primitive e Dummy params passwd=a******1', 'alert al /bin/true to https://host/******'];
+  t.ok(await run('configure', primitive('params banner=a'), ...statements, `load update ${file}`, 'commit'), output());
+  t.ok(await run('cd', 'resource meta vip set note a******2'), output());
+  for (const text of ['a******1', 'host/******', 'a ****** b', 'a******2']) t.ok(saved().includes(text), text);
+  for (const line of ['resource param d set banner ******x', 'resource param e set args a******3'])
+    t.notOk(await run(line), line);
 });

@@ -54,7 +54,8 @@ t.test('edited masked text is refused, or each secret stays in its context', asy
     const check = async (parts: readonly string[], fill: (part: string) => string): Promise<void> => {
       writeFileSync(file, [head, ...parts.map((part) => part.replaceAll('?', fill(part)))].join(' '));
       if (!(await run(`load update ${file}`, `save xml ${file}.xml`))) {
-        if (parts.every((part) => contexts.has(part))) faults.push(`SEED=${seed} refused: ${output()}`);
+        const isCertain = stored.length === 1 ? parts.every((part) => contexts.has(part)) : `${parts}` === `${stored}`;
+        if (isCertain) faults.push(`SEED=${seed} refused: ${output()}`);
         return;
       }
       const found = readFileSync(`${file}.xml`, 'utf8').match(/SECRET\d|\*+/g) ?? [];
