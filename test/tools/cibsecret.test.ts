@@ -51,7 +51,7 @@ t.test('a secret is set, found damaged, and deleted', async (t) => {
   t.match(await run('get bare key'), { code: 104, stdout: '' });
   t.same(await run('delete bare key'), done);
   t.notMatch(cib.text, 'bare-instance_attributes-key');
-  t.match(await run('set fence passwd else'), { code: 78, stderr: /^CIB value <open sesame> different/ });
+  t.match(await run('set fence passwd else'), { code: 78, stderr: /^CIB value <\*{6}> different/ });
   t.match(await run('set nothing key s3'), { code: 105, stderr: "Resource 'nothing' not found\n" });
 });
 
@@ -94,6 +94,7 @@ t.test('other nodes get a copy', async (t) => {
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
   t.match(readFileSync(log, 'utf8'), `unpack ${secrets}'`);
+  t.match(await run('--no-cib sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
 
   const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
   writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');

@@ -60,7 +60,7 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   const secret = value ?? (await job.context.stdin()).replace(/\r?\n$/, '');
   const current = client && (await getParameter(client, resource, parameter));
   if (current !== undefined && current !== SECRET && current !== secret) {
-    const where = `CIB value <${current}> different for ${resource} rsc parameter ${parameter}`;
+    const where = `CIB value <******> different for ${resource} rsc parameter ${parameter}`;
     throw new CibError('unpack_error', `${where}; please delete it first`);
   }
   if (current !== SECRET) await checkSharing(job, resource, parameter);

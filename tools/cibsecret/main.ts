@@ -44,7 +44,11 @@ Sub-commands:
   unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,
   formats: ['text', 'xml', 'json', 'none'],
   positional: { title: 'subcommand', many: true },
-  options: { 'no-cib': flag("Don't read or write the CIB", { short: 'C' }) },
+  options: {
+    'no-cib': flag("Don't read or write the CIB, and change only this node; sync still reads the list of nodes", {
+      short: 'C',
+    }),
+  },
   examples: [{ text: 'Move the password of a fence device out of the CIB', command: 'cibsecret stash fence_a passwd' }],
   async run(args, context): Promise<CommandResult<Value>> {
     const [name, ...words] = args.positional;
@@ -62,7 +66,8 @@ Sub-commands:
     }
     const notes: string[] = [];
     try {
-      const job = await prepare(args.has('no-cib'), context, (line) => notes.push(line));
+      // Only the CIB lists the nodes to copy to.
+      const job = await prepare(args.has('no-cib') && name !== 'sync', context, (line) => notes.push(line));
       const secret = await subcommand.run(job, ...(words as [string, string, string?]));
       return { value: { ...(secret === undefined ? {} : { secret }), notes } };
     } catch (error) {

@@ -19,7 +19,8 @@ const CHANGES = {
 } as const;
 
 async function queryTicket(session: Session, ticket: string, attribute: string): Promise<string> {
-  const { output } = await runTool(session, 'crm_ticket', ['-t', ticket, '-G', attribute]);
+  const { status, output, errorOutput } = await runTool(session, 'crm_ticket', ['-t', ticket, '-G', attribute]);
+  if (status !== 0 && errorOutput !== '') throw new CibError('EIO', errorOutput.trim());
   const [value = ''] = output.split('\n');
   if (value === '') throw new CibError('ENXIO', `apparently nothing to show for ticket ${ticket}`);
   return value;

@@ -134,6 +134,12 @@ t.test('tickets', async (t) => {
   t.match(output(), 'nothing to show for ticket nope');
 });
 
+t.test('a ticket of an unreadable CIB is not reported as missing', async (t) => {
+  const { run, output } = clusterBench(t.testdir(), { env: { CIB_file: '/nonexistent/cib.xml' } });
+  t.notOk(await run('site ticket show T'));
+  t.match(output(), 'Could not connect to the CIB');
+});
+
 t.test('maintenance: of the cluster, of a resource, and by hand', async (t) => {
   const directory = t.testdir();
   installAgent(directory);
