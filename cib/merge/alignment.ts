@@ -1,4 +1,6 @@
-import { ownId, targetsOf } from '../references/targets.js';
+import { ownId, type Renamer, targetsOf } from '../references/names.js';
+import { kindsOf, type Renaming, renamerOf } from '../references/rename.js';
+import { plainTree, type Tree } from '../references/tree.js';
 import { type Element, equal, type Node } from '../xml/element.js';
 import type { Side, Versions } from './conflict.js';
 import { matchEntries } from './entries.js';
@@ -29,11 +31,13 @@ export class Alignment {
   readonly readers: Versions<Reader>;
   /** Like `readers`, but they normalize equivalent spellings of a value. */
   readonly canonicalReaders: Versions<Reader>;
+  readonly trees: Versions<Tree>;
   /** Whether any object has different ids, or any id names different objects, across the versions. */
   hasRenames = false;
   private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
   private objects: readonly Unit[] = [];
   private readonly objectIndexes: Partial<Record<Version, Map<string, Unit>>> = {};
+  private readonly baseRenamers: Partial<Record<Version, Renamer>> = {};
   private readonly owners: Partial<Record<Version, Map<string, Unit>>> = {};
   private readonly referrers: Partial<Record<Version, Map<Unit, Set<Unit>>>> = {};
 
@@ -43,7 +47,13 @@ export class Alignment {
     private readonly recorded: Recorded = {},
     private readonly guesses = false,
   ) {
-    const keysIn = (version: Version) => (id: string) => this.objectsById(version).get(id)?.key;
+    const keysIn =
+      (version: Version): Renamer =>
+      (name, kind) => {
+        if (kind === 'reference') return this.objectsById(version).get(name)?.key ?? name;
+        return this.hasRenames ? this.baseNames(version)(name, kind) : name;
+      };
+    this.trees = eachVersion((version) => plainTree(roots[version]));
     this.readers = eachVersion((version) => readerOf(keysIn(version)));
     this.canonicalReaders = eachVersion((version) => readerOf(keysIn(version), true));
     const base = objectsIn(roots.base);
@@ -82,6 +92,19 @@ export class Alignment {
     return ownElements(unit, version)
       .flatMap(targetsOf)
       .flatMap((id) => this.ownerOf(version, id) ?? []);
+  }
+
+  /** @param idOf the id that an object is to have instead of the one in `version` */
+  renamings(version: Version, idOf: (object: Unit) => string | undefined): Renaming[] {
+    return [...this.objectsById(version)].flatMap(([from, unit]) => {
+      const to = idOf(unit) ?? from;
+      return to === from ? [] : [{ from, to, kinds: kindsOf(unit.element(version) as Element) }];
+    });
+  }
+
+  private baseNames(version: Version): Renamer {
+    this.baseRenamers[version] ??= renamerOf(this.renamings(version, (unit) => unit.element('base')?.id));
+    return this.baseRenamers[version];
   }
 
   private objectsById(version: Version): Map<string, Unit> {

@@ -1,6 +1,6 @@
 /** An aspect is a part of a unit that can change independently: its name, parent, an attribute or attribute group. */
 import { BOOKKEEPING } from '../patch/rebase.js';
-import { ownId } from '../references/targets.js';
+import { ownId } from '../references/names.js';
 import type { Alignment } from './alignment.js';
 import { isContainer } from './objects.js';
 import { NVSETS, nameOf, type Reader } from './table.js';

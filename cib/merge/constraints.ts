@@ -3,6 +3,10 @@
  * intended. This module handles two exceptions: one side's edit only results from deleting or moving a resource, or
  * both sides only add or remove set members.
  */
+
+import { dropReference, hasNoEffect, referencesOf, removeFrom, simplify } from '../references/constraints.js';
+import { targetsOf } from '../references/names.js';
+import type { Tree } from '../references/tree.js';
 import type { Element } from '../xml/element.js';
 import { type Alignment, eachVersion } from './alignment.js';
 import { VALUE } from './aspects.js';
@@ -14,18 +18,15 @@ import { otherSide, SIDES, type Unit, VERSIONS, type Version } from './unit.js';
 
 const isConstraint = (unit: Unit): boolean => unit.element('base')?.parent?.name === 'constraints';
 
-const membersIn = (constraint: Element): Element[] =>
-  constraint.elements('resource_set').flatMap((set) => set.elements('resource_ref'));
+const membersIn = (constraint: Element): Element[] => [...referencesOf(constraint)];
 
-/** How many different resources a constraint must name. */
-export const minResourceCount = ({ name }: Element): number =>
-  name === 'rsc_order' || name === 'rsc_colocation' ? 2 : 1;
-
-/** Remove a member from its set, and the set too if that leaves it empty. */
-export function removeMember(member: Element): void {
-  const set = member.parent as Element;
-  member.remove();
-  if (!set.child('resource_ref')) set.remove();
+/** A copy of a constraint, after the editor's deletion of some resources. pcs would not simplify it. */
+function afterDeletion(tree: Tree, constraint: Element, isGone: (id: string) => boolean, simplifies = true): Element {
+  const element = constraint.clone();
+  for (const member of membersIn(element)) if (isGone(member.id ?? '')) dropReference(tree, member);
+  for (const resource of targetsOf(element).filter(isGone)) removeFrom(tree, { element, resource, references: [] });
+  if (simplifies) simplify(tree, element);
+  return element;
 }
 
 /** Merge a constraint that both sides changed. @returns false if the changes conflict */
@@ -43,43 +44,26 @@ export function mergeConstraint(decisions: Decisions, unit: Unit): boolean {
 export function onlyLostMembers(alignment: Alignment, unit: Unit, side: Side): boolean {
   const [base, edited] = [unit.element('base'), unit.element(side)];
   if (!base || !edited || !isConstraint(unit) || edited.id !== base.id) return false;
-  const expected = base.clone();
-  const lost = membersIn(expected).filter(({ id = '' }) => !alignment.ownerOf('base', id)?.[side]);
-  if (lost.length === 0) return false;
-  for (const member of lost) removeMember(member);
-  const written = edited.child('resource_set') ? expected : withoutSets(expected);
-  return written !== undefined && alignment.readers.base.meaning(written) === alignment.readers[side].meaning(edited);
+  const isGone = (id: string): boolean => !alignment.ownerOf('base', id)?.[side];
+  if (!membersIn(base).some(({ id = '' }) => isGone(id))) return false;
+  const expected = afterDeletion(alignment.trees.base, base, isGone, !edited.child('resource_set'));
+  return alignment.readers.base.meaning(expected) === alignment.readers[side].meaning(edited);
 }
 
-/** The form that `delete` gives an order or a colocation with two resources left in its sets. */
-function withoutSets(constraint: Element): Element | undefined {
-  const [members, sets] = [membersIn(constraint), constraint.elements('resource_set')];
-  if (members.length !== 2 || minResourceCount(constraint) !== 2) return undefined;
-  const isOrder = constraint.name === 'rsc_order';
-  // In a colocation's set, the later resource follows the earlier one.
-  if (!isOrder && sets.length === 1) members.reverse();
-  for (const [at, name] of (isOrder ? ['first', 'then'] : ['rsc', 'with-rsc']).entries()) {
-    const { id = '', parent } = members[at] as Element;
-    const detail = isOrder ? 'action' : 'role';
-    const value = parent?.get(detail);
-    constraint.set(name, id);
-    if (value !== undefined) constraint.set(`${name}-${detail}`, value);
-  }
-  for (const set of sets) set.remove();
-  return constraint;
-}
+export const survivesDeletion = (tree: Tree, constraint: Element, isGone: (id: string) => boolean): boolean =>
+  !hasNoEffect(tree, afterDeletion(tree, constraint, isGone));
 
 /** Uses the other side's version of the constraint, without the resources that `deleter` deleted. */
 function mergeResourceDeletion(decisions: Decisions, unit: Unit, deleter: Side): boolean {
   const { alignment } = decisions;
   if (!onlyLostMembers(alignment, unit, deleter)) return false;
   const writer = otherSide(deleter);
-  const constraint = unit.element(writer) as Element;
   const targets = alignment.targetsOf(writer, unit);
   const isKept = (target: Unit): boolean => decisions.isWanted(target);
   const known = alignment.targetsOf('base', unit);
   if (targets.some((target) => !isKept(target) && !known.includes(target))) return false;
-  if (new Set(targets.filter(isKept)).size < minResourceCount(constraint)) {
+  const gone = new Set(targets.filter((target) => !isKept(target)).map((target) => target.element(writer)?.id));
+  if (!survivesDeletion(alignment.trees[writer], unit.element(writer) as Element, (id) => gone.has(id))) {
     if (!onlyLostMembers(alignment, unit, writer)) return false;
     decisions.drop(unit);
     return true;
@@ -106,9 +90,9 @@ function mergeMoveIntoContainer(decisions: Decisions, unit: Unit, mover: Side): 
     if (!container) return false;
     containers.set(resource, container);
   }
-  const redirected = readerOf((id) => {
-    const target = alignment.ownerOf('base', id);
-    return target?.isObject ? (containers.get(target) ?? target).key : undefined;
+  const redirected = readerOf((id, kind) => {
+    const target = kind === 'reference' ? alignment.ownerOf('base', id) : undefined;
+    return target?.isObject ? (containers.get(target) ?? target).key : id;
   });
   const [before, after] = [unit.element('base') as Element, unit.element(mover) as Element];
   if (redirected.meaning(before) !== alignment.readers[mover].meaning(after)) return false;
@@ -122,7 +106,8 @@ function mergeMoveIntoContainer(decisions: Decisions, unit: Unit, mover: Side): 
  * conflicts.
  */
 function mergeMembers(decisions: Decisions, unit: Unit): boolean {
-  const { readers } = decisions.alignment;
+  const { alignment } = decisions;
+  const { readers } = alignment;
   const keyWithoutMembers = (version: Version): string => {
     const copy = (unit.element(version) as Element).clone();
     for (const member of membersIn(copy)) member.remove();
@@ -159,7 +144,10 @@ function mergeMembers(decisions: Decisions, unit: Unit): boolean {
       }),
     );
   }
-  if (new Set(named).size < Math.max(named.length, minResourceCount(unit.element('base') as Element))) return false;
+  if (new Set(named).size < named.length) return false;
+  const isGone = (id: string): boolean => !named.includes(readers.base.target(id));
+  if (named.length < 2 && !survivesDeletion(alignment.trees.base, unit.element('base') as Element, isGone))
+    return false;
   decisions.choose(unit, VALUE, 'theirs');
   decisions.setMembers.set(unit, merged);
   return true;

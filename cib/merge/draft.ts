@@ -1,9 +1,10 @@
-import { ownId, referenceAttributes } from '../references/targets.js';
+import { removeFrom } from '../references/constraints.js';
+import { ownId, referenceAttributes, rewritten } from '../references/names.js';
+import { plainTree, type Tree } from '../references/tree.js';
 import { Element, type Node } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
-import { removeMember } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isObject } from './objects.js';
 import { mergeOrder } from './order.js';
@@ -27,10 +28,13 @@ export interface BrokenReference extends Reference {
 /** The tree that the decisions so far yield. It may still be inconsistent. */
 export class Draft {
   readonly root: Element;
+  readonly tree: Tree;
   /** The merged node of each unit in the tree. */
   readonly nodes = new Map<Unit, Node>();
   readonly broken: BrokenReference[] = [];
   private readonly references: Reference[] = [];
+  /** The members of pruned constraints whose resources are gone. */
+  private readonly lostMembers: Element[] = [];
   private readonly contents: Map<Unit, Unit[]>;
 
   constructor(private readonly decisions: Decisions) {
@@ -39,6 +43,10 @@ export class Draft {
     this.root = this.build(root) as Element;
     this.deduplicateIds();
     for (const reference of this.references) this.retarget(reference);
+    this.tree = plainTree(this.root);
+    for (const [element, references] of groupBy(this.lostMembers, ({ parent }) => parent?.parent as Element)) {
+      removeFrom(this.tree, { element, resource: '', references });
+    }
   }
 
   element(unit: Unit): Element | undefined {
@@ -157,20 +165,20 @@ export class Draft {
   /** Update a reference to its targets' merged ids. A reference that was already dangling is unchanged. */
   private retarget(reference: Reference): void {
     const { unit, side, element, attribute } = reference;
-    const ids = (element.get(attribute) as string).split(',').map((id) => {
+    const mergedId = (id: string): string => {
       const target = this.decisions.alignment.ownerOf(side, id);
       if (!target) return id;
       const merged = this.element(target);
       const container = this.decisions.redirected.get(unit)?.get(target);
       const mergedContainer = container && this.element(container);
-      if (mergedContainer?.some((part) => part === merged)) return mergedContainer.id;
+      if (mergedContainer?.some((part) => part === merged)) return mergedContainer.id as string;
       const found = target.element(side)?.id === id ? merged?.id : merged?.some((part) => part.id === id) && id;
       if (found) return found;
-      if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) removeMember(element);
+      if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) this.lostMembers.push(element);
       else this.broken.push({ ...reference, target });
       return id;
-    });
-    element.set(attribute, ids.join(','));
+    };
+    element.set(attribute, rewritten(element, attribute, element.get(attribute) as string, mergedId));
   }
 }
 

@@ -2,6 +2,7 @@
  * A hold is the temporary stop of a resource during a restart or removal. It is stored in the resource's own
  * `target-role` nvpair, so that every tool can start the resource again. See docs/design/holds.md.
  */
+import { isBan } from '../references/relocation.js';
 import type { Element } from '../xml/element.js';
 
 export const TARGET_ROLE = 'target-role';
@@ -19,7 +20,7 @@ const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:
 export const HELD_SCORE = '-1000000';
 
 export const isHoldingBan = (constraint: Element | undefined): boolean =>
-  constraint?.id?.startsWith('cli-ban-') === true && constraint.some((part) => part.get('score') === HELD_SCORE);
+  constraint !== undefined && isBan(constraint) && constraint.some((part) => part.get('score') === HELD_SCORE);
 
 /** Whether XML text may contain a hold. */
 export const mentionsHold = (text: string): boolean => /\.held-for-|-stop-before-removal/.test(text);

@@ -3,7 +3,7 @@ import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { PLACE, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
-import { minResourceCount } from './constraints.js';
+import { survivesDeletion } from './constraints.js';
 import type { Decisions } from './decisions.js';
 import type { BrokenReference, Draft } from './draft.js';
 import { namesOf } from './overlaps.js';
@@ -75,18 +75,12 @@ function removeBrokenReference(
   const own = new Set(decisions.alignment.targetsOf(side, unit));
   const losesMore = hasUsableVersion && targets.some((each) => !own.has(each));
   const isDeletedMember = element.name === 'resource_ref' && target.base !== undefined;
-  if (isDeletedMember && !losesMore && survivesPruning(draft, unit)) decisions.prune(unit);
+  const isGone = (id: string): boolean => draft.broken.some((each) => each.unit === unit && each.element.id === id);
+  const survives = (): boolean => survivesDeletion(draft.tree, draft.element(unit) as Element, isGone);
+  if (isDeletedMember && !losesMore && survives()) decisions.prune(unit);
   else if (!hasUsableVersion) decisions.drop(unit);
   else {
     decisions.contest(unit);
     decisions.choose(unit, aspect, other);
   }
-}
-
-/** Whether a constraint still has enough resources without its deleted set members. `delete` uses the same rule. */
-function survivesPruning(draft: Draft, constraint: Unit): boolean {
-  const element = draft.element(constraint) as Element;
-  const gone = new Set(draft.broken.map((reference) => reference.element));
-  const remaining = [...element.walk()].filter((part) => part.name === 'resource_ref' && !gone.has(part));
-  return new Set(remaining.map(({ id }) => id)).size >= minResourceCount(element);
 }

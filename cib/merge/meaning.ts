@@ -1,20 +1,19 @@
-import { ownId, referenceAttributes } from '../references/targets.js';
+import { ownId, type Renamer, rewritten } from '../references/names.js';
 import type { Node } from '../xml/element.js';
 import { canonicalValue } from './equivalence.js';
 import type { Reader } from './table.js';
 
 /**
- * @param keyOf maps an id in this version to its object's key; undefined if no object has the id
+ * @param keyOf maps a name in this version to a key that is the same in all versions
  * @param ignoresSpelling read `on` as `true`, and so on
  */
-export function readerOf(keyOf: (id: string) => string | undefined, ignoresSpelling = false): Reader {
+export function readerOf(keyOf: Renamer, ignoresSpelling = false): Reader {
   const reader: Reader = {
-    target: (id) => keyOf(id) ?? id,
+    target: (id) => keyOf(id, 'reference'),
     meaning: (node) => meaningOf(node, reader),
     value(element, attribute) {
       const value = ignoresSpelling ? canonicalValue(element, attribute) : element.get(attribute);
-      if (value === undefined || !referenceAttributes(element).includes(attribute)) return value;
-      return value.split(',').map(reader.target).join(',');
+      return value && rewritten(element, attribute, value, keyOf);
     },
   };
   return reader;

@@ -1,89 +1,82 @@
-/** Applies one side's renames to the names that the other side wrote in free text: ACL XPaths and remote node names. */
-import { hasRemoteAgent, nodeAttributeOf } from '../references/mentions.js';
+/** Applies one side's renames to the names that the other side wrote in free text. `Draft` updates the references. */
+import { breaksPattern, mentionsOf, type Renamer, rewrite, rewritesOf } from '../references/names.js';
+import { kindsOf, renameRelocation, renamerOf } from '../references/rename.js';
+import { PATTERNS } from '../references/table.js';
+import { plainTree } from '../references/tree.js';
 import type { Element } from '../xml/element.js';
-import { type Alignment, ownElements } from './alignment.js';
+import { type Alignment, eachVersion, isRenamed, ownElements } from './alignment.js';
 import { NAME, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
-import { otherSide, type Unit, type Version } from './unit.js';
+import { otherSide, SIDES, type Unit, type Version } from './unit.js';
 
-/** @param isNode the name is that of a node, not the id of an object */
-type Replace = (name: string, isNode: boolean) => string;
+const inFreeText =
+  (rename: Renamer): Renamer =>
+  (name, kind) =>
+    kind === 'reference' ? name : rename(name, kind);
 
-/** Skips ACL users, whose ids are a separate namespace. A `cli-prefer-` constraint's id contains its resource's id. */
-const XPATH_NAME = /(?<!acl_target\[)(@(id|rsc|uname)\s*=\s*(['"])(?:cli-prefer-)?)(.*?)(?=\3)/g;
-
-/** The attributes in which an element names objects or nodes, with each name replaced. */
-function replaceNames(element: Element, replace: Replace): [attribute: string, value: string][] {
-  const xpath = element.get('xpath');
-  if (xpath !== undefined) {
-    return [
-      ['xpath', xpath.replace(XPATH_NAME, (_, head, key, _quote, name) => head + replace(name, key === 'uname'))],
-    ];
-  }
-  const isRemoteNode = element.name === 'node' && element.get('type') === 'remote';
-  return (isRemoteNode ? ['id', 'uname'] : [nodeAttributeOf(element) ?? []].flat()).flatMap((attribute) => {
-    const name = element.get(attribute);
-    return name === undefined ? [] : [[attribute, replace(name, true)]];
-  });
+function renamerFor(object: Unit, version: Version, to: string): Renamer {
+  const element = object.element(version) as Element;
+  return inFreeText(renamerOf([{ from: element.id ?? '', to, kinds: kindsOf(element) }]));
 }
 
-function namesIn(elements: Iterable<Element>): { name: string; isNode: boolean }[] {
-  const names: { name: string; isNode: boolean }[] = [];
-  for (const element of elements) {
-    replaceNames(element, (name, isNode) => {
-      names.push({ name, isNode });
-      return name;
-    });
-  }
-  return names;
-}
-
-/** The object that a name refers to. A node name can refer only to a remote connection resource. */
-function objectNamed(alignment: Alignment, version: Version, name: string, isNode: boolean): Unit | undefined {
-  const unit = alignment.ownerOf(version, name);
-  const element = unit?.element(version);
-  if (!unit?.isObject || element?.id !== name) return undefined;
-  const template = alignment.ownerOf(version, element.get('template') ?? '')?.element(version);
-  return !isNode || hasRemoteAgent(template ?? element) ? unit : undefined;
-}
-
-/** The units to which a side added a mention of the object. */
+/** The units to which a side added a mention of an object of the base. */
 export function newMentions(alignment: Alignment, object: Unit, side: Side): Unit[] {
-  const mentions = (unit: Unit, version: Version): boolean =>
-    namesIn(ownElements(unit, version)).some(
-      ({ name, isNode }) => objectNamed(alignment, version, name, isNode) === object,
-    );
-  return alignment.units.filter((unit) => mentions(unit, side) && !mentions(unit, 'base'));
+  const mentioning = (version: Version): Unit[] => {
+    const rename = renamerFor(object, version, '');
+    const mentions = (element: Element): boolean => rewritesOf(element, rename).length > 0;
+    return alignment.units.filter((unit) => ownElements(unit, version).some(mentions));
+  };
+  const known = new Set(mentioning('base'));
+  return mentioning(side).filter((unit) => !known.has(unit));
+}
+
+/** A rename conflicts with a new pattern of the other side that matches only one of the two names. */
+export function decidePatterns(decisions: Decisions): void {
+  const { alignment } = decisions;
+  for (const writer of alignment.hasRenames ? SIDES : []) {
+    const renamer = otherSide(writer);
+    const isNew = (unit: Unit, attribute: string): boolean => {
+      const pattern = eachVersion((version) => unit.element(version)?.get(attribute));
+      return pattern[writer] !== undefined && pattern[writer] !== pattern.base && pattern[writer] !== pattern[renamer];
+    };
+    const patterns = alignment.units
+      .filter((unit) => PATTERNS.some(({ attribute }) => isNew(unit, attribute)) && decisions.isWanted(unit))
+      .map((unit) => unit.element(writer) as Element);
+    for (const object of patterns.length > 0 ? alignment.units : []) {
+      const [from, to] = [object.element(writer), object.element(renamer)];
+      if (!from?.id || !to?.id || from.parent?.name !== 'resources' || from.name === 'template') continue;
+      if (!isRenamed(object, renamer) || isRenamed(object, writer) || decisions.chosenSide(object, NAME)) continue;
+      const rename = renamerFor(object, writer, to.id);
+      const referrer = patterns.find((element) => breaksPattern(element, from.id as string, rename));
+      if (!referrer) continue;
+      const sides = eachVersion((version) => object.element(version)?.id);
+      decisions.choose(object, NAME, decisions.conflict('pattern', object, { attribute: 'name', sides, referrer }));
+    }
+  }
 }
 
 export function propagateRenames(decisions: Decisions, draft: Draft): void {
   const { alignment } = decisions;
-  for (const unit of alignment.hasRenames ? draft.nodes.keys() : []) {
+  if (!alignment.hasRenames) return;
+  const renamers = eachVersion((version) => renamerOf(alignment.renamings(version, (unit) => draft.element(unit)?.id)));
+  const relocations: [merged: Element, written: Element, Renamer][] = [];
+  for (const unit of draft.nodes.keys()) {
     const merged = draft.element(unit);
     if (!merged || (!unit.isWhole && merged.name !== 'node')) continue;
     const side = decisions.sideOf(unit, unit.isWhole ? VALUE : NAME);
-    const newName: Replace = (name, isNode) => {
-      const object = objectNamed(alignment, side, name, isNode);
-      const id = (object && draft.element(object)?.id) ?? name;
+    const other = otherSide(side);
+    const rename = inFreeText((name, kind) => {
+      const id = renamers[side](name, kind);
       if (id === name || (merged.name === 'node' && merged.parent?.child('node', id))) return name;
       // If the side that renamed the object also has the old name here, it kept that name deliberately.
-      return namesIn(ownElements(unit, otherSide(side))).some((each) => each.name === name) ? name : id;
-    };
-    const [node] = namesIn(merged.walk());
-    for (const element of unit.isWhole ? merged.walk() : [merged]) {
-      for (const [attribute, value] of replaceNames(element, newName)) element.set(attribute, value);
-    }
-    if (node?.isNode && alignment.referrersOf(side, unit).size === 0) {
-      renameBan(draft.root, merged, node.name, newName(node.name, true));
-    }
+      return ownElements(unit, other).flatMap(mentionsOf).includes(name) ? name : id;
+    });
+    for (const element of unit.isWhole ? merged.walk() : [merged]) rewrite(element, rename);
+    const written = unit.element(side);
+    if (written && unit.element(other)?.id !== written.id) relocations.push([merged, written, renamers[side]]);
   }
-}
-
-/** `clear` finds a ban by the node in its id. */
-function renameBan(cib: Element, constraint: Element, from: string, to: string): void {
-  const prefix = `cli-ban-${constraint.get('rsc')}-on-`;
-  if (from === to || constraint.id !== prefix + from) return;
-  if (!cib.some(({ id }) => id === prefix + to)) constraint.set('id', prefix + to);
+  const tree = plainTree(draft.root);
+  for (const relocation of relocations) renameRelocation(tree, ...relocation);
 }

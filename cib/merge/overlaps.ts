@@ -8,7 +8,7 @@ import type { ConflictValue, Side, Versions } from './conflict.js';
 import { mergeConstraint, onlyLostMembers } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isMisspelt } from './equivalence.js';
-import { newMentions } from './mentions.js';
+import { decidePatterns, newMentions } from './mentions.js';
 import { contradicts, insertAtOnePlace, insertsAmongMoved, mergeOrder } from './order.js';
 import { hasDerivedId, labelOf, nameOf } from './table.js';
 import { otherSide, SIDES, type Unit } from './unit.js';
@@ -30,6 +30,7 @@ export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string
   for (const unit of units) {
     if (unit.mine && unit.theirs ? !decisions.takenFrom(unit) : unit.isWrapper) decideAspects(decisions, unit);
   }
+  decidePatterns(decisions);
   if (!decisions.isRollback) for (const unit of units) decideContainment(decisions, unit);
   for (const unit of units) decideOrder(decisions, unit);
 }

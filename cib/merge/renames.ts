@@ -1,5 +1,5 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
-import { mentionsOf } from '../references/mentions.js';
+import { mentionsOf } from '../references/names.js';
 import { type Element, equal } from '../xml/element.js';
 import {
   contentOf,
@@ -105,8 +105,8 @@ const stageOf = (object: Element): string | undefined => STAGES.find((label) => 
 class RenameInference {
   private readonly earlierNames = new Map<string, string>();
   private readonly readers = {
-    before: readerOf(() => undefined),
-    after: readerOf((id) => this.earlierNames.get(id)),
+    before: readerOf((name) => name),
+    after: readerOf((name) => this.earlierNames.get(name) ?? name),
   };
 
   constructor(

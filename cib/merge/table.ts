@@ -1,4 +1,6 @@
 /** The merge rules for each configuration element: how it is identified, and at what granularity it is merged. */
+import { nodeOfLocation } from '../references/names.js';
+import { isRelocation } from '../references/relocation.js';
 import type { Element, Node } from '../xml/element.js';
 import { canonicalValue } from './equivalence.js';
 
@@ -8,7 +10,7 @@ export interface Reader {
   target(id: string): string;
   /** A node's content, without generated ids. */
   meaning(node: Node): string;
-  /** An attribute's value, with references resolved. */
+  /** An attribute's value, with references resolved, and with the base's names for renamed objects in free text. */
   value(element: Element, attribute: string): string | undefined;
 }
 
@@ -96,12 +98,6 @@ const subject =
     return [constraint.name, ...ids.map((id) => reader.target(id as string)), ...rest].join('\0');
   };
 
-/** A move or ban with a lifetime names its node in a rule. */
-function nodeOf(location: Element): string | undefined {
-  const expressions = location.id?.startsWith('cli-') ? (location.child('rule')?.elements('expression') ?? []) : [];
-  return location.get('node') ?? expressions.find((each) => each.get('attribute') === '#uname')?.get('value');
-}
-
 const orDefault =
   (fallback: string, ...names: string[]) =>
   (constraint: Element): string[] =>
@@ -127,8 +123,9 @@ const PERMISSION: ElementRule = {
   unit: 'whole',
   label: 'permission',
   identity: (element, reader) =>
-    attributes('xpath', 'object-type', 'tag', 'attribute')(element, reader) +
-    reader.target(element.get('reference') ?? element.get('ref') ?? ''),
+    ['xpath', 'object-type', 'tag', 'attribute', 'reference', 'ref']
+      .map((name) => reader.value(element, name))
+      .join('\0'),
   family: () => 'permission',
 };
 const LEVEL_MATCH = ['target-pattern', 'target-attribute', 'target-value'];
@@ -183,7 +180,7 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   rsc_location: {
     ...CONSTRAINT,
     label: 'location',
-    claim: subject(['rsc'], (location) => [nodeOf(location)]),
+    claim: subject(['rsc'], (location) => [isRelocation(location) ? nodeOfLocation(location) : location.get('node')]),
   },
   rsc_colocation: {
     ...CONSTRAINT,

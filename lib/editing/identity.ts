@@ -1,5 +1,5 @@
 import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
-import { REFERENCE_ELEMENTS } from '../../cib/references/targets.js';
+import { REFERENCE_ELEMENTS } from '../../cib/references/table.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { addTo } from './lists.js';

@@ -1,4 +1,5 @@
 /** Predicts single failures of nodes and resources, and reports the consequences of each. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Location } from '../../cib/cluster/model/constraint.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -8,6 +9,7 @@ import { Role } from '../../cib/cluster/model/role.js';
 import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
 import { existingOutages, governorsOf, outagesIn } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import { constraintOf } from '../scheduler/explain/edit.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
@@ -170,7 +172,7 @@ function isPinned(primitive: Primitive): boolean {
 /** False for the constraints of `move`, `ban` and DRBD, and for rules on the time or on attributes, which change. */
 function isDeliberate(cib: Element, { id }: Location): boolean {
   const constraint = constraintOf(cib, id);
-  if (!constraint || /^(?:cli-|drbd-fence-)/.test(constraint.id ?? '')) return false;
+  if (!constraint || isRelocation(constraint) || constraint.id?.startsWith('drbd-fence-')) return false;
   return !constraint.some((each) => each.name.endsWith('expression') && each.get('attribute') !== '#uname');
 }
 

@@ -1,4 +1,5 @@
 /** Applies an operator's command to a copy of the configuration, with the code of the real command. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { within } from '../../cib/cluster/model/relations.js';
@@ -6,6 +7,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Cib } from '../../cib/document/cib.js';
 import { RESOURCES } from '../../cib/document/elements.js';
 import { performNow } from '../../cib/operations/perform.js';
+import { moveIds } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
 import { assign, holderOf } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
@@ -84,7 +86,11 @@ function relocate(
     // XPath requests are asynchronous, so they are skipped below. They only delete a move constraint that has a
     // lifetime, so delete that constraint here.
     if (kind !== 'ban')
-      cib.child('configuration')?.child('constraints')?.child('rsc_location', `cli-prefer-${resource.id}`)?.remove();
+      cib
+        .child('configuration')
+        ?.child('constraints')
+        ?.child('rsc_location', moveIds(resource.id).constraint)
+        ?.remove();
     const document = new Cib(cib);
     for (const request of requests.filter(({ xpath }) => xpath === undefined))
       void performNow(document, request, { now });

@@ -1,3 +1,4 @@
+import { movedResource } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../lib/editing/workspace/configuration.js';
 import { dropEmptySets, ownPairs, removePairs } from '../../lib/editing/workspace/meta.js';
@@ -5,7 +6,6 @@ import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
 const RESOURCES = new Set(['primitive', 'group', 'clone']);
-const MOVE_CONSTRAINT_PREFIX = 'cli-prefer-';
 
 /** An attribute of a resource or node that a wider maintenance setting supersedes. */
 export interface RedundantSetting {
@@ -31,7 +31,7 @@ export async function redundantMaintenance(
   const elsewhere = new Set(
     locations
       .filter(({ element }) => !nodes.includes(element.get('node') ?? ''))
-      .map(({ id }) => id.replace(MOVE_CONSTRAINT_PREFIX, '')),
+      .map((location) => movedResource(location) ?? location.id),
   );
   const found: RedundantSetting[] = [];
   for (const { element, id } of workspace.objects) {

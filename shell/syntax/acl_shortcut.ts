@@ -1,3 +1,5 @@
+import { moveIds } from '../../cib/references/relocation.js';
+
 const withPair = (set: string, at: number): string[] => [set, `${set}/nvpair[@name='%${at}']`];
 
 /** Short names for common XPaths in ACL roles. Each has one XPath for each number of values (`%0`, `%1`). */
@@ -5,7 +7,7 @@ const SHORTCUTS: Readonly<Record<string, readonly string[]>> = {
   meta: withPair("//primitive[@id='%0']/meta_attributes", 1),
   params: withPair("//primitive[@id='%0']/instance_attributes", 1),
   utilization: ["//primitive[@id='%0']/utilization"],
-  location: ["//rsc_location[@id='cli-prefer-%0' and @rsc='%0']"],
+  location: [`//rsc_location[@id='${moveIds('%0').constraint}' and @rsc='%0']`],
   property: withPair('//crm_config/cluster_property_set', 0),
   nodeattr: withPair('//nodes/node/instance_attributes', 0),
   nodeutil: ['//nodes/node/utilization', "//nodes/node[@uname='%0']/utilization"],

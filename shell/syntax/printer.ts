@@ -1,7 +1,6 @@
 import { MEMBERS } from '../../cib/document/elements.js';
 import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
-import { idsInXpath } from '../../cib/references/mentions.js';
-import { ownId } from '../../cib/references/targets.js';
+import { namesOf, ownId } from '../../cib/references/names.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { areCompeting, OPTION_KINDS } from '../../lib/editing/competing-sets.js';
@@ -193,7 +192,7 @@ function collectReferences(element: Element, found: Set<string>): void {
   const { name } = element;
   const reference = element.get(name === 'acl_permission' ? 'reference' : name === 'obj_ref' ? 'id' : 'id-ref');
   if (reference) found.add(reference);
-  if (name === 'acl_permission') for (const id of idsInXpath(element.get('xpath') ?? '')) found.add(id);
+  if (name === 'acl_permission') for (const id of namesOf(element, 'id')) found.add(id);
   for (const child of element.children) if (child.kind === 'element') collectReferences(child, found);
 }
 

@@ -1,3 +1,4 @@
+import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import {
   type Constraints,
@@ -33,7 +34,7 @@ const view = (
   kind,
   text,
   resources: resources.filter((each) => each !== null),
-  temporary: /^cli-(?:prefer|ban)-/.test(id),
+  temporary: isRelocation({ id }),
 });
 
 /** Constraints as sentences. */

@@ -1,9 +1,9 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
-import { nodeAttributeOf } from '../../../cib/references/mentions.js';
+import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
+import { namesOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
-import { isConstraint, resourcesOf } from '../workspace/constraints.js';
 import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
@@ -47,7 +47,7 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {
-      if (nodeAttributeOf(expression)) checkNode(expression.get('value'));
+      for (const node of namesOf(expression, 'node')) checkNode(node);
     }
   }
   return findings;

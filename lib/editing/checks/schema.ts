@@ -1,11 +1,12 @@
 /** Schema validation, in messages that name the object at fault. */
-import { ownId } from '../../../cib/references/targets.js';
+
+import { ownId } from '../../../cib/references/names.js';
+import { referrersIn } from '../../../cib/references/tree.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { enclosingObject, objectName } from '../objects.js';
-import { referrersIn } from '../workspace/dependants.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { invalidEnumValues } from './values.js';
 

@@ -1,33 +1,10 @@
 import type { Request } from '../../../cib/operations/request.js';
+import { banIds, moveIds, type RelocationIds } from '../../../cib/references/relocation.js';
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 
-/** The `cli-prefer` and `cli-ban` location constraints of moves and bans. */
-
-interface Ids {
-  readonly constraint: string;
-  readonly rule: string;
-  readonly expression: string;
-  readonly lifetime: string;
-}
-
-export const banIds = (resource: string, node: string): Ids => {
-  const constraint = `cli-ban-${resource}-on-${node}`;
-  return {
-    constraint,
-    rule: `${constraint}-rule`,
-    expression: `${constraint}-expr`,
-    lifetime: `${constraint}-lifetime`,
-  };
-};
-
-export const preferIds = (resource: string): Ids => ({
-  constraint: `cli-prefer-${resource}`,
-  rule: `cli-prefer-rule-${resource}`,
-  expression: `cli-prefer-expr-${resource}`,
-  lifetime: `cli-prefer-lifetime-end-${resource}`,
-});
+/** The location constraints of moves and bans. */
 
 export interface Preference {
   readonly resource: string;
@@ -39,7 +16,7 @@ export interface Preference {
 }
 
 export const preferRequests = (cib: Element, preference: Preference): Request[] => [
-  change('modify', constraintFor(cib, preference, preferIds(preference.resource), 'INFINITY')),
+  change('modify', constraintFor(cib, preference, moveIds(preference.resource), 'INFINITY')),
 ];
 
 export function banRequests(cib: Element, ban: Preference): Request[] {
@@ -58,7 +35,7 @@ export function clearRequests(
   nodes: readonly string[],
   { force = false, keepBans = false } = {},
 ): Request[] {
-  const { constraint, rule } = preferIds(resource);
+  const { constraint, rule } = moveIds(resource);
   return nodes.flatMap((node): Request[] => {
     const expression = `expression[@attribute='#uname' and @value=${xpathLiteral(node)}]`;
     const xpath = `/cib/configuration/constraints/rsc_location[@id=${xpathLiteral(constraint)}][rule[@id=${xpathLiteral(rule)}]/${expression}]`;
@@ -87,7 +64,7 @@ export function removedConstraints(before: Element, after: Element): string[] {
 export function constraintFor(
   cib: Element,
   { resource, node, until, promoted }: Preference,
-  ids: Ids,
+  ids: RelocationIds,
   score: string,
 ): Element {
   const schema = cib.get('validate-with');
@@ -102,7 +79,7 @@ export function constraintFor(
   return constraint;
 }
 
-function rule(ids: Ids, node: string, until: string, score: string): Element {
+function rule(ids: RelocationIds, node: string, until: string, score: string): Element {
   return new Element('rule', { id: ids.rule, score, 'boolean-op': 'and' }, [
     new Element('expression', {
       id: ids.expression,

@@ -1,4 +1,6 @@
 import type { Request } from '../../../cib/operations/request.js';
+import { namesOf } from '../../../cib/references/names.js';
+import { isLifetime, isRelocation } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { compare } from '../../../cib/time/arithmetic.js';
 import { localTime } from '../../../cib/time/local.js';
@@ -35,18 +37,9 @@ export function expiryRequests(cib: Element, filter: Filter, date: Date): Reques
 function matchesFilter(constraint: Element, { resource, node, promoted }: Filter): boolean {
   if (resource !== undefined && constraint.get('rsc') !== resource) return false;
   if (promoted && !/^(?:Promoted|Master)$/.test(constraint.get('role') ?? '')) return false;
-  return node === undefined || constraint.get('node') === node || namesNode(constraint, node);
+  return node === undefined || constraint.some((part) => namesOf(part, 'node').includes(node));
 }
-
-const namesNode = (constraint: Element, node: string): boolean =>
-  [...constraint.walk()].some(
-    (part) => part.name === 'expression' && part.get('attribute') === '#uname' && part.get('value') === node,
-  );
 
 /** The expiry date of a move or ban. Its id may still contain an earlier name of the resource or node. */
-function expiryDateOf(constraint: Element): string | undefined {
-  if (!/^cli-(?:ban|prefer)-/.test(constraint.id ?? '')) return undefined;
-  const isLifetime = ({ name, id = '' }: Element): boolean =>
-    name === 'date_expression' && /^cli-(?:ban-.*-lifetime$|prefer-lifetime-end-)/.test(id);
-  return [...constraint.walk()].find(isLifetime)?.get('end');
-}
+const expiryDateOf = (constraint: Element): string | undefined =>
+  isRelocation(constraint) ? [...constraint.walk()].find(isLifetime)?.get('end') : undefined;

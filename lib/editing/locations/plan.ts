@@ -5,18 +5,12 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Request } from '../../../cib/operations/request.js';
+import { nodeOfLocation } from '../../../cib/references/names.js';
+import { banIds, isBanOnNode, isRelocation, movedResource } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { activityOf, promotedOf } from './active.js';
-import {
-  banIds,
-  banRequests,
-  change,
-  clearRequests,
-  locationsIn,
-  type Preference,
-  preferRequests,
-} from './constrain.js';
+import { banRequests, change, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
 
@@ -105,27 +99,25 @@ export function planClear(
   return { requests: clearOwn(state, id, nodes, { force }) };
 }
 
-const ownLocationIds = ({ cib }: State, id: string): string[] =>
-  locationsIn(cib).flatMap((location) => (location.get('rsc') === id && location.id) || []);
+const relocationsOf = ({ cib }: State, id: string): Element[] =>
+  locationsIn(cib).filter((location) => location.get('rsc') === id && isRelocation(location));
 
-/** Like `clearRequests`, but also clears a group's moves and bans that came from a member and still bear its name. */
+/** Like `clearRequests`, but also clears moves and bans whose ids have the name of a member, or of a renamed node. */
 function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {
-  const inherited = ownLocationIds(state, id).flatMap((own) => {
-    const moved = /^cli-prefer-(.+)/.exec(own)?.[1];
+  const others = relocationsOf(state, id).flatMap((own) => {
+    const moved = movedResource(own);
     if (moved !== undefined) return moved === id ? [] : clearRequests(moved, nodes, { force, keepBans: true });
-    const node = own.startsWith('cli-ban-') && nodes.find((each) => own.endsWith(`-on-${each}`));
-    if (keepBans || !node || own === banIds(id, node).constraint) return [];
-    return change('delete', new Element('rsc_location', { id: own }));
+    const node = nodeOfLocation(own) ?? '';
+    if (keepBans || !nodes.includes(node) || own.id === banIds(id, node).constraint || !isBanOnNode(own)) return [];
+    return change('delete', new Element('rsc_location', { id: own.id as string }));
   });
-  return [...clearRequests(id, nodes, { force, keepBans }), ...inherited];
+  return [...clearRequests(id, nodes, { force, keepBans }), ...others];
 }
 
 /** The cluster's nodes, and any deleted ones that a move or ban of the resource still names. */
-function nodeNames({ cluster, cib }: State, id: string): string[] {
-  const named = locationsIn(cib)
-    .filter((location) => location.get('rsc') === id && location.id?.startsWith('cli-'))
-    .flatMap((location) => location.get('node') ?? location.child('rule')?.child('expression')?.get('value') ?? []);
-  return [...new Set([...cluster.nodes.map(({ name }) => name), ...named])];
+function nodeNames(state: State, id: string): string[] {
+  const named = relocationsOf(state, id).flatMap((location) => nodeOfLocation(location) ?? []);
+  return [...new Set([...state.cluster.nodes.map(({ name }) => name), ...named])];
 }
 
 /** The one node where a resource is active, or promoted. */

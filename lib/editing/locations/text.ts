@@ -1,4 +1,5 @@
-import { banIds, type Preference } from './constrain.js';
+import { banIds } from '../../../cib/references/relocation.js';
+import type { Preference } from './constrain.js';
 
 export const lifetimeLines = (constraint: Preference | undefined): string[] =>
   constraint?.until === undefined ? [] : [`Migration will take effect until: ${constraint.until}`];

@@ -1,15 +1,17 @@
 /** Whether a change overlaps a pending `commit confirm`, and what the rollback would do to it. */
 
 import { deadlineText, type Trial } from '../../../cib/document/trial.js';
-import type { RecordedAround } from '../../../cib/merge/recorded.js';
+import { Alignment } from '../../../cib/merge/alignment.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import type { RecordedAround, Renames } from '../../../cib/merge/recorded.js';
 import { revertChange } from '../../../cib/merge/revert.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
-import { ownId, targetsOf } from '../../../cib/references/targets.js';
+import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
 import { changedObjects } from '../changes.js';
-import { type ConfiguredObject, enclosingObject, objectKey, objectName, objectsOf } from '../objects.js';
+import { type ConfiguredObject, enclosingObject, objectAt, objectKey, objectName, objectsOf } from '../objects.js';
 
 /** Two versions of a CIB. */
 export interface Change {
@@ -27,9 +29,10 @@ const MAX_NAMES = 10;
 /** @returns undefined if the change neither touches nor refers to an object that the trial touched */
 export function overlapWarning(trial: Trial & TrialContent, change: LaterChange, now: number): string | undefined {
   const trialChange = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
+  const renames = change.recorded?.before?.later ?? [];
   const trialObjects = trialChange
-    ? touchedBy(trialChange)
-    : ownersOf(change.before, new Set('changedIds' in trial ? trial.changedIds : []));
+    ? withCurrentIds(touchedBy(trialChange), { before: trialChange.after, after: change.before }, renames)
+    : ownersOf(change.before, new Set(currentIds('changedIds' in trial ? trial.changedIds : [], renames)));
   const touched = touchedBy(change);
   const involved = new Set([...touched, ...referredTo(touched, change.after)].map(objectKey));
   const shared = trialObjects.filter((object) => involved.has(objectKey(object)));
@@ -41,6 +44,23 @@ export function overlapWarning(trial: Trial & TrialContent, change: LaterChange,
     `this change overlaps the unconfirmed commit ${trial.revision} by ${trial.user} in ${namesOf(shared)}; ` +
     `its rollback at ${deadlineText(trial, now)} ${outcome}`
   );
+}
+
+const currentIds = (ids: readonly string[], renames: Renames): string[] =>
+  ids.map((id) => renames.find(([from]) => from === id)?.[1] ?? id);
+
+/** The objects of a trial under the ids that later changes gave them, as its rollback will match them. */
+function withCurrentIds(objects: readonly ConfiguredObject[], since: Change, renames: Renames): ConfiguredObject[] {
+  const base = configurationOf(since.before);
+  const alignment = new Alignment(
+    { base, mine: base, theirs: configurationOf(since.after) },
+    { theirs: renames },
+    true,
+  );
+  return objects.map((object) => {
+    const current = alignment.unitOf('base', object.element)?.element('theirs');
+    return (current && objectAt(current)) ?? object;
+  });
 }
 
 function versionsOf(after: Element, inverse: Element): Change {

@@ -1,10 +1,10 @@
 /** From schema 4.0 a location has one rule, so a statement `l` with several is stored as `l-1`, `l-2` and so on. */
+import { resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { LOCATION } from '../kinds.js';
 import type { ConfiguredObject, DraftObject } from '../objects.js';
 import type { Configuration } from './configuration.js';
-import { resourcesOf } from './constraints.js';
 
 const subjectOf = (location: Element): string => location.get('rsc-pattern') ?? resourcesOf(location).join(' ');
 

@@ -1,5 +1,4 @@
-import { mentionsOf } from '../../../cib/references/mentions.js';
-import { targetsOf } from '../../../cib/references/targets.js';
+import { mentionsOf, targetsOf } from '../../../cib/references/names.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import type { TakenIds } from '../identity.js';
 import { NODE } from '../kinds.js';

@@ -2,7 +2,7 @@ import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import type { Conflict, ConflictKind, ConflictValue } from '../../../cib/merge/conflict.js';
 import { isWrapper } from '../../../cib/merge/table.js';
 import { maskedAttribute, maskedValue } from '../../../cib/options/secrets.js';
-import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
+import { REFERENCE_ELEMENTS } from '../../../cib/references/table.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
@@ -127,6 +127,7 @@ export function valueText(conflict: Conflict, side: ConflictValue, secret?: RegE
 
 function reasonOf({ kind, referrer }: Conflict): string {
   const user = referrer && enclosingObject(referrer);
+  if (user && kind === 'pattern') return `; a new pattern in ${objectName(user)} matches only one of these names`;
   return `${user ? `; ${objectName(user)} now refers to it` : ''}${REASONS[kind] ?? ''}`;
 }
 

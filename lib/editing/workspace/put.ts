@@ -1,4 +1,5 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
+import { hasNoEffect, isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions } from '../competing-sets.js';
@@ -7,7 +8,7 @@ import { ACL_TARGET, NODE, type ObjectKind } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../objects.js';
 import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, hasNoEffect, isConstraint, renameIn, resourcesOf } from './constraints.js';
+import { constraintsOn, renameIn } from './constraints.js';
 import { remarkOnPatterns } from './patterns.js';
 import { hanging, type Remark, removeObjects } from './remove.js';
 

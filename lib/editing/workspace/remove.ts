@@ -1,10 +1,15 @@
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { hasNoEffect, isConstraint, removeFrom } from '../../../cib/references/constraints.js';
+import { deleteWithDependants } from '../../../cib/references/dependants.js';
+import { referableIds } from '../../../cib/references/tree.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt, topmost } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, hasNoEffect, isConstraint, removeFrom, renameIn, replaceByMembers } from './constraints.js';
-import { deleteThrough, referableIds } from './dependants.js';
+import { constraintsOn, renameIn, replaceByMembers } from './constraints.js';
 import { inheritedSettings } from './inherited.js';
 import { remarkOnPatterns } from './patterns.js';
 
@@ -103,7 +108,9 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
   // As in crmsh, constraints pass to the members of a container, and are deleted only if nothing useful remains.
   for (const constraint of related) {
     if (!constraint.element.parent) continue;
-    const successors = idsOf(isPreference(constraint.element) ? members.slice(0, 1) : members);
+    const successors = idsOf(
+      members.length > 1 && isOnlyPreference(constraint.element) ? members.slice(0, 1) : members,
+    );
     if (successors.length > 1) replaceByMembers(editor, constraint, successors);
     else if (successors[0] !== undefined) renameIn(editor, constraint, successors[0]);
     else removeFrom(editor, constraint);
@@ -117,13 +124,19 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
   dropReferences(editor, goneIds, remark);
 }
 
-/** A group's positive location passes only to its first member, as in crmsh. A ban passes to all members. */
-const isPreference = (constraint: Element): boolean =>
-  constraint.name === 'rsc_location' && constraint.has('rsc') && /^\+?[\di]/i.test(constraint.get('score') ?? '');
+/**
+ * A group's positive location passes only to its first member, as in crmsh. In an opt-in cluster it also permits the
+ * node, so it passes to all members, as a ban does.
+ */
+const isOnlyPreference = (constraint: Element): boolean =>
+  constraint.name === 'rsc_location' &&
+  constraint.has('rsc') &&
+  /^\+?[\di]/i.test(constraint.get('score') ?? '') &&
+  !mayBe(clusterOptions(constraint).get('symmetric-cluster'), (value) => booleanValue(value) === false);
 
 /** Take deleted ids out of tags, ACLs and fencing levels. */
 function dropReferences(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
-  const { removed, holders } = deleteThrough(editor, [], ids);
+  const { removed, holders } = deleteWithDependants(editor, [], ids);
   for (const [id, element] of removed) {
     editor.markRemoved(id);
     remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`, objectAt(element));

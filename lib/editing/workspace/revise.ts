@@ -1,12 +1,12 @@
 /** Applies configuration text that the user has edited. */
 
-import { retarget } from '../../../cib/references/targets.js';
+import { type Renamer, rewrite } from '../../../cib/references/names.js';
+import { kindsOf, renamerOf } from '../../../cib/references/rename.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import { isValidId, withoutIds } from '../identity.js';
 import { NODE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, objectKey, type PlacedDraft, REFERENCE } from '../objects.js';
 import type { Configuration } from './configuration.js';
-import { referableIds } from './dependants.js';
 import { existingOf } from './drafts.js';
 import { describe } from './remove.js';
 import { rename } from './rename.js';
@@ -33,8 +33,9 @@ export async function revise(
       const { from, to } = renaming;
       remarks.push(`renamed ${describe(from)} to ${to}`);
       renamed = rename(editor, from.id, to, (text) => remarks.push(text), from.kind);
-      if (referableIds(from.element).includes(from.id))
-        for (const { element } of edited) retargetReferences(element, from.id, to);
+      const kinds = kindsOf(editor.findAs(from.kind, to)?.element ?? from.element);
+      const renamer = renamerOf([{ from: from.id, to, kinds }]);
+      for (const { element } of edited) rewriteDraft(element, renamer);
       // Bans and a remote node may have been renamed with it, and their old statements must not bring them back.
       drafts = edited.filter((draft) => !draft.isUnchanged || existingOf(editor, draft));
     }
@@ -66,10 +67,9 @@ async function detectRename(
   return successor && otherCandidates.length === 0 && isValidId(successor.id) ? { from, to: successor.id } : undefined;
 }
 
-/** Point the references of a draft at the new id. */
-function retargetReferences(draft: Element, from: string, to: string): void {
+function rewriteDraft(draft: Element, renamer: Renamer): void {
   for (const element of draft.walk()) {
-    if (element.name === REFERENCE && element.id === from) element.set('id', to);
-    else retarget(element, from, to);
+    if (element.name === REFERENCE) element.set('id', renamer(element.id ?? '', 'reference'));
+    else rewrite(element, renamer);
   }
 }

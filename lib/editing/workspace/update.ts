@@ -1,4 +1,5 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
+import { isConstraint, removeFrom } from '../../../cib/references/constraints.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
 import { settingsOf } from '../../../cib/view/cluster.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
@@ -8,7 +9,7 @@ import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDr
 import { keepNodeState } from './add.js';
 import { admit, withLineNumber } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { constraintsOn, isConstraint, needsCopies, removeFrom } from './constraints.js';
+import { constraintsOn, needsCopies } from './constraints.js';
 import { existingOf, keyOf } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
 import { describe, hanging, type Remark, removeObjects } from './remove.js';

@@ -1,11 +1,13 @@
 /** Edits of a workspace by XPath. The XPath engine must be loaded. */
+
+import { deleteWithDependants } from '../../../cib/references/dependants.js';
+import { plainTree } from '../../../cib/references/tree.js';
 import { CibError } from '../../../cib/result/error.js';
 import { detach, type Element, type Node, positionOf } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { type Diagnosis, firstMismatch, syntaxFault } from '../../../cib/xpath/diagnose.js';
 import { type AttributeMatch, select, selectElements } from '../../../cib/xpath/select.js';
 import { changedObjects } from '../changes.js';
-import { deleteWithDependants } from './dependants.js';
 import type { Workspace } from './workspace.js';
 
 export type XpathMatch = Node | AttributeMatch;
@@ -61,7 +63,7 @@ export function deleteByXpath(workspace: Workspace, expression: string): Element
       else if (match.kind === 'attribute') match.element.unset(match.name);
       else detach(match);
     }
-    const { removed } = deleteWithDependants(cib, [...elements]);
+    const { removed } = deleteWithDependants(plainTree(cib), [...elements]);
     dependants = [...removed.values()].filter((element) => !elements.has(element));
   });
   return dependants;

@@ -1,10 +1,12 @@
 /** Temporary settings that are easily forgotten, and can block a recovery. */
+
 import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluster/model/relations.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
+import { isRelocation } from '../../../cib/references/relocation.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -31,8 +33,8 @@ const isOfNode = (element: Element | undefined, node: Node): boolean =>
 function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
   for (const xml of cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? []) {
     const id = xml.id ?? '';
-    if (!/^(cli-ban|cli-prefer|cluster-patch-ban)-/.test(id)) continue;
-    const origin = id.startsWith('cli-') ? 'a move or ban' : 'a patch run';
+    if (!isRelocation(xml) && !id.startsWith('cluster-patch-ban-')) continue;
+    const origin = isRelocation(xml) ? 'a move or ban' : 'a patch run';
     const ids = [...xml.walk()].map((each) => each.id);
     // An expired constraint applies to no node.
     if (!locations.some((each) => ids.includes(each.id) && each.nodes.length > 0)) continue;

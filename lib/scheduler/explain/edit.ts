@@ -2,6 +2,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { moveIds } from '../../../cib/references/relocation.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import type { Correction } from './correction.js';
@@ -197,7 +198,7 @@ export const moveTo = (resource: string, node: string, isPromoted = false): Edit
   apply(cib) {
     const whole = configuration(cib);
     const constraints = whole?.child('constraints') ?? whole?.append(new Element('constraints'));
-    const id = `cli-prefer-${resource}`;
+    const id = moveIds(resource).constraint;
     constraintOf(cib, id)?.remove();
     constraints?.append(
       new Element('rsc_location', {

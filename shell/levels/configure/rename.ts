@@ -16,10 +16,12 @@ export const RENAME = command({
     const { rename } = await import('../../../lib/editing/workspace/rename.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
     const { SECRET } = await import('../../../lib/agents/secrets.js');
-    const parameters = workspace.findResource(to)?.element.elements('instance_attributes') ?? [];
-    for (const pair of parameters.flatMap((set) => set.elements('nvpair'))) {
-      if (pair.get('value') !== SECRET) continue;
-      const command = `crm resource secret ${to} set ${pair.get('name')} VALUE`;
+    const { resourceView } = await import('../../../cib/view/resource.js');
+    const element = workspace.findResource(to)?.element;
+    const parameters = element?.name === 'primitive' ? resourceView(element).parameters : undefined;
+    for (const name of parameters?.names() ?? []) {
+      if (!parameters?.get(name).definitions.some(({ value }) => value === SECRET)) continue;
+      const command = `crm resource secret ${to} set ${name} VALUE`;
       session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start until you run \`${command}\``);
     }
     return undefined;

@@ -26,7 +26,7 @@ const CASES: readonly (readonly [
     'clone k: meta attribute target-role (created)',
   ],
   ['', `${NEW}; location l a -inf: n1`, 'location later new 1: n1', '', 'location later (created)'],
-  ['', NEW, 'order o a new b', 'order o _rsc_set_ a b', 'order o (changed)'],
+  ['', NEW, 'order o a new b', 'order o a b', 'order o (changed)'],
   ['', NEW, 'tag t new a', 'tag t a', 'tag t: member new (created)'],
   [
     '',

@@ -1,8 +1,10 @@
 /** Stops the instances of a clone or bundle on one node, by a ban that `crm resource clear` also removes. */
+
 import { HELD_SCORE, isHoldingBan } from '../../../cib/merge/holds.js';
+import { banIds } from '../../../cib/references/relocation.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import type { HoldMethod } from '../../../lib/editing/live/hold.js';
-import { banIds, constraintFor, locationsIn, type Preference } from '../../../lib/editing/locations/constrain.js';
+import { constraintFor, locationsIn, type Preference } from '../../../lib/editing/locations/constrain.js';
 
 export function byBan(ban: Preference): HoldMethod {
   const ids = banIds(ban.resource, ban.node);

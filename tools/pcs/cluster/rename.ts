@@ -1,6 +1,9 @@
-import type { Element } from '../../../cib/xml/element.js';
+import type { Rewrite } from '../../../cib/references/names.js';
+import { type Renaming, rewritesFor } from '../../../cib/references/rename.js';
+import { PLACES } from '../../../cib/references/table.js';
 import { settingOf, withSettings } from '../../../lib/clients/sbd/sysconfig.js';
 import { type Section, setValue, valueIn } from '../../../lib/corosync/document.js';
+import { rewriteNames } from '../../../lib/editing/workspace/rename.js';
 import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { Step } from '../../../lib/hosts/driver.js';
@@ -12,7 +15,6 @@ import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { type ChangeRequirements, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
-import { isFenceDevice } from '../stonith/find.js';
 import { checkClusterName, checkNodeName } from './check.js';
 
 /** `pcs cluster rename` */
@@ -93,16 +95,6 @@ const addressesNamed = (root: Section, name: string): string[] =>
     })
     .sort();
 
-/** An XML attribute that names a node. */
-interface NodeReference {
-  readonly element: Element;
-  readonly attribute: string;
-  /** `Fencing level 'fl-1': target` */
-  readonly label: string;
-  /** The value with the node's new name. */
-  readonly value: string;
-}
-
 /** `pcs cluster node rename-cib` */
 export async function renameInCib(words: readonly string[], context: PcsContext): Promise<void> {
   const [before, after] = parseNames(words, context);
@@ -120,13 +112,15 @@ export async function renameInCib(words: readonly string[], context: PcsContext)
     reports.check();
   }
   const workspace = await context.workspace();
-  let found: readonly NodeReference[] = [];
-  workspace.edit(({ cib }) => {
-    found = nodeReferences(cib, before, after);
-    for (const { element, attribute, label, value } of found) {
-      reports.info(`${label} updated from '${element.get(attribute)}' to '${value}'`);
-      element.set(attribute, value);
+  const renaming: Renaming = { from: before, to: after, kinds: ['node'] };
+  let found: Rewrite[] = [];
+  workspace.edit((editor) => {
+    // The cluster updates the node's own entry.
+    found = rewritesFor(editor, [renaming]).filter(({ place }) => !place.defines);
+    for (const rewrite of found.sort((a, b) => rankOf(a) - rankOf(b))) {
+      reports.info(`${labelOf(rewrite)} updated from '${rewrite.before}' to '${rewrite.after}'`);
     }
+    rewriteNames(editor, renaming, found);
     return [];
   });
   const configuration = workspace.cib.child('configuration');
@@ -146,55 +140,17 @@ export async function renameInCib(words: readonly string[], context: PcsContext)
   else reports.info('No CIB configuration changes needed for node rename');
 }
 
-function nodeReferences(cib: Element, before: string, after: string): NodeReference[] {
-  const configuration = cib.child('configuration');
-  const all = [...(configuration?.walk() ?? [])];
-  const named = (name: string, attribute: string): Element[] =>
-    all.filter((element) => element.name === name && element.get(attribute) === before);
-  const levels = all.filter(({ name }) => name === 'fencing-level');
-  return [
-    ...named('rsc_location', 'node').map((element) => ({
-      ...{ element, attribute: 'node', value: after },
-      label: `Location constraint '${element.id}': node`,
-    })),
-    ...named('expression', 'value')
-      .filter((element) => element.get('attribute') === '#uname' && element.parent?.name === 'rule')
-      .map((element) => ({
-        ...{ element, attribute: 'value', value: after },
-        label: `Rule '${element.parent?.id}': #uname expression`,
-      })),
-    ...levels.flatMap((element) => {
-      const label = `Fencing level '${element.id}': target`;
-      if (element.get('target') === before) return [{ element, attribute: 'target', value: after, label }];
-      if (element.get('target-attribute') !== '#uname' || element.get('target-value') !== before) return [];
-      return [
-        { element, attribute: 'target-value', value: after, label: `${label}-value for target-attribute=#uname` },
-      ];
-    }),
-    ...hostOptions(all, before, after),
-  ];
-}
-
-/** Fence devices list nodes (`n1,n2`), or map them to ports or delays (`n1:3,4;n2:5`). Spaces also separate entries. */
-function hostOptions(all: readonly Element[], before: string, after: string): NodeReference[] {
-  const renamed = (name: string): string => (name === before ? after : name);
-  const inMap = (value: string): string => value.replace(/(?<=^|[;\s])[^;\s:=]+(?=[:=])/g, renamed);
-  const renamers: Readonly<Record<string, (value: string) => string>> = {
-    pcmk_host_list: (value) => value.replace(/[^\s,;]+/g, renamed),
-    pcmk_host_map: inMap,
-    pcmk_delay_base: inMap,
-  };
-  const devices = all.filter(isFenceDevice);
-  return Object.entries(renamers).flatMap(([name, renameIn]) =>
-    devices.flatMap((device) =>
-      device
-        .elements('instance_attributes')
-        .flatMap((set) => set.elements('nvpair'))
-        .filter((pair) => pair.get('name') === name && renameIn(pair.get('value') ?? '') !== pair.get('value'))
-        .map((element) => ({
-          ...{ element, attribute: 'value', value: renameIn(element.get('value') ?? '') },
-          label: `Resource '${device.id}': ${name}`,
-        })),
-    ),
+/** pcs reports in the order of the table, but all fencing levels together. */
+const rankOf = ({ place }: Rewrite): number =>
+  PLACES.findIndex((each) =>
+    place.element === 'nvpair' ? each === place : each.element === place.element && each.kind === 'node',
   );
+
+function labelOf({ element, place: { attribute } }: Rewrite): string {
+  const { name, id, parent } = element;
+  if (name === 'rsc_location') return `Location constraint '${id}': node`;
+  if (name === 'expression') return `Rule '${parent?.id}': #uname expression`;
+  if (name === 'nvpair') return `Resource '${parent?.parent?.id}': ${element.get('name')}`;
+  if (name !== 'fencing-level') return `ACL permission '${id}': ${attribute}`;
+  return `Fencing level '${id}': ${attribute}${attribute === 'target-value' ? ' for target-attribute=#uname' : ''}`;
 }

@@ -1,4 +1,4 @@
-import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constraints.js';
+import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

@@ -1,8 +1,9 @@
+import { isConstraint } from '../../../cib/references/constraints.js';
+import { type Deletion, deleteWithDependants } from '../../../cib/references/dependants.js';
+import { plainTree, referrersIn } from '../../../cib/references/tree.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { isConstraint } from '../../../lib/editing/workspace/constraints.js';
-import { type Deletion, deleteWithDependants, referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
 import { finderIn, notFound, notOfType, RESOURCES, typeName } from './elements.js';
@@ -28,7 +29,7 @@ export function removeElements(editor: ConfigurationEditor, ids: readonly string
     }
   }
   const start = found.flatMap(({ element }) => (element && isRemovable(element) ? [element] : []));
-  const deletion = deleteWithDependants(editor.cib, start);
+  const deletion = deleteWithDependants(plainTree(editor.cib), start);
   editor.reindex();
   return { ...deletion, requested: ids };
 }
@@ -56,7 +57,7 @@ export function removeReferences(
     report(`Removing set ${set.id}`);
     if (set.parent?.elements('resource_set').length === 1) report(`Removing constraint ${set.parent.id}`);
   }
-  deleteWithDependants(editor.cib, [], [id]);
+  deleteWithDependants(plainTree(editor.cib), [], [id]);
   editor.reindex();
 }
 

@@ -1,7 +1,7 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
+import { referrersIn } from '../../../cib/references/tree.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import { checkMemberChange } from '../editing/containers.js';
 import { findElement, notFound, notOfType, typeName, typeWithArticle } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';

@@ -2,6 +2,7 @@ import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/docu
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
+import { isRelocation } from '../../../cib/references/relocation.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { rankedSets } from '../../../cib/view/precedence.js';
@@ -61,7 +62,7 @@ function movedWarnings(cib: Element, now: Date): string[] {
   const moved = constraints.filter((constraint) => {
     const rules = constraint.elements('rule');
     const isOver = rules.length > 0 && rules.every((rule) => isExpired(rule, now));
-    return constraint.has('rsc') && constraint.id?.startsWith('cli-') && !isOver;
+    return constraint.has('rsc') && isRelocation(constraint) && !isOver;
   });
   if (moved.length === 0) return [];
   return [

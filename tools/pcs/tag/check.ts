@@ -1,6 +1,6 @@
+import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { repeated } from '../../../lib/editing/lists.js';
-import { isConstraint, resourcesOf } from '../../../lib/editing/workspace/constraints.js';
 import { findElement, finderIn, notFound, notOfType, RESOURCES } from '../editing/elements.js';
 import { alreadyExists, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';

@@ -1,7 +1,7 @@
-import { ownId } from '../../../cib/references/targets.js';
+import { ownId } from '../../../cib/references/names.js';
+import { referableIds, referrersIn } from '../../../cib/references/tree.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { validate } from '../../../lib/editing/checks/schema.js';
-import { referableIds, referrersIn } from '../../../lib/editing/workspace/dependants.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { typeName } from '../editing/elements.js';
 

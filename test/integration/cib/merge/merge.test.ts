@@ -59,7 +59,7 @@ const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, res
   // Constraints
   [`${FIVE}; order o ( a b c d ) e`, 'delete a', 'delete b', `no a; no b; ${FIVE}; order o ( c d ) e`],
   ['order o a b c', 'delete a', 'delete b', 'no a; no b'],
-  ['order o Mandatory: a b c', 'delete a', 'order o Optional: a b c', 'no a; order o Optional: _rsc_set_ b c'],
+  ['order o Mandatory: a b c', 'delete a', 'order o Optional: a b c', 'no a; order o Optional: b c'],
   [`${FIVE}; order o ( a b ) c`, 'order o ( a b d ) c', 'order o ( a b e ) c', `${FIVE}; order o ( a b e d ) c`],
   ['location l a 1: n1', 'group g a', 'location l a 2: n1', 'group g a; location l g 2: n1'],
   ['location l a 1: n1', 'rename l m', 'location l a 2: n1', 'location m a 2: n1', 'l>m|'],

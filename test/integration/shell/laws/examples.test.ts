@@ -165,7 +165,12 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     has: /node="r2"/,
     lacks: /r1/,
   },
-  'an ACL keeps the old id': { given: ['role r deny meta:a'], run: ['rename a z'], says: /role:r still names a/ },
+  'an ACL follows a rename': { given: ['role r deny meta:a'], run: ['rename a z'], has: /@id=.{1,6}z/, says: /role:r/ },
+  'a changed statement follows a rename in the same text': {
+    given: ['primitive p lsb:x meta container=a'],
+    run: ["filter 'sed -e s/^primitive.a/primitive\\ z/ -e s/lsb:x/lsb:y/'"],
+    has: /type="y".*"container" value="z"/,
+  },
   'untrace returns to the template': {
     given: ['rsc_template t lsb:x op start timeout=600', 'primitive p @t'],
     run: ['commit', 'up', 'resource trace p', 'resource untrace p'],

@@ -1,10 +1,10 @@
-/** Deletion with dependants, for crm, pcs and merges. */
-
-import { RESOURCES } from '../../../cib/document/elements.js';
-import { ownId, REFERENCE_ELEMENTS, targetsOf } from '../../../cib/references/targets.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { addTo } from '../lists.js';
+/** Deletion with dependants, for crm and pcs. */
+import { RESOURCES } from '../document/elements.js';
+import type { Element } from '../xml/element.js';
 import { isConstraint } from './constraints.js';
+import { targetsOf } from './names.js';
+import { REFERENCE_ELEMENTS } from './table.js';
+import { referableIds, type Tree } from './tree.js';
 
 export interface Deletion {
   /** The requested elements and those that cannot exist without them, by id. */
@@ -13,51 +13,27 @@ export interface Deletion {
   readonly holders: ReadonlyMap<string, readonly Element[]>;
 }
 
-/** The elements that refer to each id, in document order. */
-export function referrersIn(cib: Element): Map<string, Element[]> {
-  const referrers = new Map<string, Element[]>();
-  for (const element of cib.child('configuration')?.walk() ?? []) {
-    for (const id of new Set(targetsOf(element))) addTo(referrers, id, element);
-  }
-  return referrers;
-}
-
-/** How a deletion reads and changes a configuration. */
-interface Access {
-  referrersOf(id: string): readonly Element[];
-  detach(element: Element): void;
-  set(element: Element, name: string, value: string): void;
-}
-
 /**
  * Delete elements with their members, the references to them, and the containers and constraints left empty.
  * @param goneIds ids of elements that are already gone, whose references are deleted in the same way
  */
 export function deleteWithDependants(
-  cib: Element,
+  tree: Tree,
   elements: readonly Element[],
   goneIds: readonly string[] = [],
 ): Deletion {
-  const referrers = referrersIn(cib);
-  const direct: Access = {
-    referrersOf: (id) => referrers.get(id) ?? [],
-    detach: (element) => element.remove(),
-    set: (element, name, value) => element.set(name, value),
-  };
-  return deleteThrough(direct, elements, goneIds);
-}
-
-/** As `deleteWithDependants`, through an editor. */
-export function deleteThrough(access: Access, elements: readonly Element[], goneIds: readonly string[]): Deletion {
   const removed = new Map<string, Element>();
   const holders = new Map<string, Element[]>();
   const toRemove = new Set(elements);
+  const addHolder = (id: string, holder: Element): void => {
+    if (!holders.get(id)?.push(holder)) holders.set(id, [holder]);
+  };
   const dropReferences = (id: string): void => {
-    for (const referrer of access.referrersOf(id)) {
+    for (const referrer of tree.referrersOf(id)) {
       if (referrer.name === 'fencing-level') {
-        addTo(holders, id, referrer);
+        addHolder(id, referrer);
         const devices = targetsOf(referrer).filter((device) => device !== id);
-        access.set(referrer, 'devices', devices.join(','));
+        tree.set(referrer, 'devices', devices.join(','));
         if (devices.length === 0) toRemove.add(referrer);
       } else if (!inheritsFromTarget(referrer)) toRemove.add(referrer);
     }
@@ -69,9 +45,9 @@ export function deleteThrough(access: Access, elements: readonly Element[], gone
     referableIds(element).forEach(dropReferences);
     for (const member of element.elements()) if (RESOURCES.has(member.name)) toRemove.add(member);
     if (!parent) continue;
-    access.detach(element);
+    tree.detach(element);
     if (isEmptied(parent, element.name)) toRemove.add(parent);
-    addTo(holders, id, parent);
+    addHolder(id, parent);
   }
   for (const [id, all] of holders) {
     const surviving = all.filter((holder) => holder.id !== undefined && !toRemove.has(holder));
@@ -86,13 +62,6 @@ export function deleteThrough(access: Access, elements: readonly Element[], gone
  * validation rejects the dangling reference.
  */
 const inheritsFromTarget = (referrer: Element): boolean => referrer.has('id-ref') || referrer.has('template');
-
-/** Nodes and ACL users have ids of another namespace: a resource or a role may share them. */
-const FOREIGN_IDS = new Set(['node', 'acl_target', 'acl_group']);
-
-/** The ids in a subtree that references can point to. */
-export const referableIds = (root: Element): string[] =>
-  [...root.walk()].flatMap((element) => (FOREIGN_IDS.has(element.name) ? [] : (ownId(element) ?? [])));
 
 /** Has an element lost the last child of a kind that it needs? */
 function isEmptied(element: Element, lost: string): boolean {
