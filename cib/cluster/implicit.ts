@@ -1,3 +1,4 @@
+import { guestSettings } from '../view/resource.js';
 import { Element } from '../xml/element.js';
 import type { Cluster } from './model/cluster.js';
 import { createNode, findNode } from './nodes.js';
@@ -92,15 +93,9 @@ export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined
   return connections;
 }
 
-/** The connection for a primitive that has remote-node. Rules, references and defaults are not evaluated. */
+/** The connection for a primitive that has remote-node. */
 function guestConnection(primitive: Element): Element | undefined {
-  const meta = new Map<string, string | undefined>();
-  for (const block of primitive.elements('meta_attributes')) {
-    for (const pair of block.elements()) {
-      const name = pair.get('name');
-      if (name !== undefined) meta.set(name, pair.get('value'));
-    }
-  }
+  const meta = guestSettings(primitive);
   const name = meta.get('remote-node');
   if (name === undefined) return undefined;
   return connectionResource({

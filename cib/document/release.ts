@@ -1,10 +1,10 @@
 /** Identifies the Pacemaker release that wrote a CIB. */
+import { clusterOptions } from '../view/cluster.js';
 import type { Element } from '../xml/element.js';
 
 /** The version of the Pacemaker on the DC, such as `2.1.5`. The node with the oldest feature set is elected DC. */
 export function dcVersionOf(cib: Element): string | undefined {
-  const pairs = [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])];
-  return /^\d+(?:\.\d+)+/.exec(pairs.find((pair) => pair.get('name') === 'dc-version')?.get('value') ?? '')?.[0];
+  return /^\d+(?:\.\d+)+/.exec(clusterOptions(cib).usual('dc-version') ?? '')?.[0];
 }
 
 /** Compares releases or feature sets. */

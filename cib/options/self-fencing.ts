@@ -1,6 +1,6 @@
 /** Which cluster nodes are configured to self-fence, and which of them report that sbd would not reset them. */
+import { clusterOptions } from '../view/cluster.js';
 import type { Element } from '../xml/element.js';
-import { configuredOptions } from './read.js';
 import { fencingWatchdogSeconds, selfFences, watchdogNodes } from './watchdog.js';
 
 /** A permanent node attribute, which a node's launcher sets while sbd has no working Pacemaker watcher there. */
@@ -22,8 +22,7 @@ export const unwatchedNodes = (cib: Element): string[] =>
 
 /** The value of `fencing-watchdog-timeout`, under either name. @param now milliseconds since 1970 */
 export function watchdogOption(cib: Element, now: number): string {
-  const options = configuredOptions(cib, now);
-  return options.get('fencing-watchdog-timeout') ?? options.get('stonith-watchdog-timeout') ?? '0';
+  return clusterOptions(cib).at('fencing-watchdog-timeout', { now }) ?? '0';
 }
 
 /** The cluster nodes to which `fencing-watchdog-timeout` applies; none if it is not set. */

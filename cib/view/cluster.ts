@@ -2,24 +2,12 @@
 import { CLUSTER_OPTIONS } from '../options/cluster.js';
 import { liveFinder } from '../references/finder.js';
 import { type Element, rootOf } from '../xml/element.js';
-import { definitionsIn, Settings } from './settings.js';
-
-/** The current names of the cluster options, by former name. */
-export const CURRENT_OPTION_NAMES: ReadonlyMap<string, string> = new Map(
-  CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => (alias === undefined ? [] : [[alias, name]])),
-);
+import { definitionsIn, Settings, settingsOf } from './settings.js';
 
 /** A section of the configuration. The tree may be a whole CIB, its configuration, or that section alone. */
 export function sectionOf(member: Element, name: string): Element | undefined {
   const root = rootOf(member);
   return root.name === name ? root : (root.child('configuration') ?? root).child(name);
-}
-
-/** The settings in the sets of one element that inherits nothing, such as a node, an alert or `rsc_defaults`. */
-export function settingsOf(owner: Element, kind: string): Settings {
-  const subject = { element: owner, resolve: liveFinder(owner) };
-  const currentNames = kind === 'cluster_property_set' ? CURRENT_OPTION_NAMES : undefined;
-  return new Settings(subject, definitionsIn(subject, [owner], kind), currentNames);
 }
 
 /** The configured cluster options, without their defaults. */
@@ -36,5 +24,15 @@ export function nodeAttributes(node: Element): Settings {
   return new Settings(
     subject,
     owners.flatMap((owner) => definitionsIn(subject, [owner], 'instance_attributes')),
+    'instance_attributes',
   );
 }
+
+/** A cluster option's value at a given time, or its default. @param now milliseconds since 1970-01-01 UTC */
+export const optionValue = (member: Element, name: string, now: number): string | undefined =>
+  clusterOptions(member).at(name, { now }) ??
+  CLUSTER_OPTIONS.options.find((option) => option.name === name || option.alias === name)?.default;
+
+/** The attributes in a `node_state` element. */
+export const transientAttributes = (state: Element): Settings =>
+  settingsOf(state.child('transient_attributes') ?? state, 'instance_attributes');

@@ -63,5 +63,5 @@ export function operationMeta(subject: Subject, op: Element | undefined, default
     op && name !== 'id' ? [{ name, value, pair: op, entry: op, set: op, rule: undefined, isOwn: true }] : [],
   );
   const sets = [op, defaults].flatMap((owner) => definitionsIn(subject, [owner], 'meta_attributes'));
-  return new Settings(subject, [...attributes, ...sets]);
+  return new Settings(subject, [...attributes, ...sets], 'meta_attributes');
 }

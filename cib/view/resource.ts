@@ -1,4 +1,5 @@
 /** A configured resource as the cluster reads it: with its template, references, containers and defaults. */
+
 import { CONTAINERS, RESOURCES } from '../document/elements.js';
 import { isTrue } from '../options/boolean.js';
 import { liveFinder } from '../references/finder.js';
@@ -7,15 +8,9 @@ import type { AgentName } from './agent.js';
 import { sectionOf } from './cluster.js';
 import { type OperationView, operationMeta, operationsOf } from './operation.js';
 import { mayBe } from './setting.js';
-import { definitionsIn, type SetKind, Settings, type Subject } from './settings.js';
+import { definitionsIn, type SetKind, Settings, type Subject, settingsOf, templateOf } from './settings.js';
 
 export type ResourceKind = 'primitive' | 'group' | 'clone' | 'bundle' | 'template';
-
-/** The current names of a clone's meta attributes, by former name. */
-export const CURRENT_META_NAMES: ReadonlyMap<string, string> = new Map([
-  ['master-max', 'promoted-max'],
-  ['master-node-max', 'promoted-node-max'],
-]);
 
 /**
  * The view of a resource or template. Its members read the tree each time, so they follow edits.
@@ -28,6 +23,15 @@ export function resourcesIn(member: Element): ResourceView[] {
   const top = sectionOf(member, 'resources')?.elements() ?? [];
   return top.filter(({ name }) => RESOURCES.has(name)).flatMap((element) => resourceView(element).within());
 }
+
+/** The meta attributes that define a guest node. The cluster ignores rules, references and templates for these. */
+export function guestSettings(primitive: Element): Map<string, string | undefined> {
+  const pairs = primitive.elements('meta_attributes').flatMap((set) => set.elements());
+  return new Map(pairs.map((pair) => [pair.get('name') ?? '', pair.get('value')]));
+}
+
+export const configuredPrimitives = (member: Element): ResourceView[] =>
+  resourcesIn(member).filter(({ kind }) => kind === 'primitive');
 
 export class ResourceView {
   constructor(
@@ -49,6 +53,11 @@ export class ResourceView {
     return parent && CONTAINERS.has(parent.name) ? resourceView(parent, this.scope) : undefined;
   }
 
+  /** The outermost container, or the resource itself. */
+  get top(): ResourceView {
+    return this.parent?.top ?? this;
+  }
+
   get members(): ResourceView[] {
     const members = this.element.elements().filter(({ name }) => RESOURCES.has(name));
     return members.map((member) => resourceView(member, this.scope));
@@ -61,8 +70,7 @@ export class ResourceView {
 
   /** Undefined if it has no template, or names one that does not exist. */
   get template(): Element | undefined {
-    const id = this.element.get('template');
-    return id === undefined ? undefined : liveFinder(this.scope)('template', id);
+    return templateOf({ element: this.element, resolve: liveFinder(this.scope) });
   }
 
   /** Undefined for a container, and if the template is missing. */
@@ -80,6 +88,16 @@ export class ResourceView {
   get isRemoteConnection(): boolean {
     const { standard, provider, type } = this.agent ?? {};
     return `${standard}:${provider}:${type}`.toLowerCase() === 'ocf:pacemaker:remote';
+  }
+
+  /** The name of the guest node that it hosts. */
+  get guestNode(): string | undefined {
+    return (this.kind === 'primitive' && guestSettings(this.element).get('remote-node')) || undefined;
+  }
+
+  /** The name of the remote or guest node that it defines. */
+  get nodeName(): string | undefined {
+    return this.isRemoteConnection ? this.id : this.guestNode;
   }
 
   /** Whether it is a promotable clone, at least while a rule applies. */
@@ -109,7 +127,7 @@ export class ResourceView {
 
   /** What the resource defines itself, through its template or by reference; not what it inherits from outside. */
   local(kind: SetKind): Settings {
-    return this.read(kind, [[this.template, this.element]]);
+    return settingsOf(this.element, kind, this.scope);
   }
 
   get operations(): OperationView[] {
@@ -129,11 +147,9 @@ export class ResourceView {
   }
 
   private read(kind: SetKind, layers: readonly (Element | undefined)[][]): Settings {
-    const isMeta = kind === 'meta_attributes';
-    // Only the rules of meta attributes can test the agent.
-    const subject = isMeta ? this.subject() : { ...this.subject(), agent: undefined };
+    const subject = this.subject();
     const all = layers.flatMap((owners) => definitionsIn(subject, owners, kind));
-    return new Settings(subject, all, isMeta ? CURRENT_META_NAMES : undefined);
+    return new Settings(subject, all, kind);
   }
 
   private subject(): Subject {

@@ -1,6 +1,7 @@
 /** Collects the definitions of an object's settings with the scheduler's resolvers (`cib/rules/nvpairs.ts`). */
+import { CLUSTER_OPTIONS } from '../options/cluster.js';
 import { BOOTSTRAP_SET_ID } from '../options/read.js';
-import type { Finder } from '../references/finder.js';
+import { type Finder, liveFinder } from '../references/finder.js';
 import type { RuleContext } from '../rules/context.js';
 import { forEachPair, isExplicitDefault, sortedBlocks } from '../rules/nvpairs.js';
 import { evaluateRule } from '../rules/rule.js';
@@ -11,6 +12,15 @@ import type { Element } from '../xml/element.js';
 import { type Definition, type Setting, settingOf, usualValue } from './setting.js';
 
 export type SetKind = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'cluster_property_set';
+
+/** The current names of the settings that have two, by kind of set and former name. */
+const CURRENT_NAMES: Readonly<Record<string, ReadonlyMap<string, string>>> = {
+  cluster_property_set: new Map(CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => (alias ? [[alias, name]] : []))),
+  meta_attributes: new Map([
+    ['master-max', 'promoted-max'],
+    ['master-node-max', 'promoted-node-max'],
+  ]),
+};
 
 /** The object whose settings are read, and the inputs of rules that the configuration itself decides. */
 export interface Subject extends Pick<RuleContext, 'agent' | 'operation'> {
@@ -23,6 +33,21 @@ export interface Moment {
   /** Milliseconds since 1970-01-01 UTC. */
   readonly now: number;
   readonly nodeAttributes?: ReadonlyMap<string, string> | undefined;
+}
+
+/**
+ * What an element defines itself, through its template or by reference, without what it inherits from outside. The
+ * owner is a resource, a node, an alert, an operation or a section such as `rsc_defaults`.
+ * @param scope any element of the configuration, if the owner is a draft that is not part of it
+ */
+export function settingsOf(owner: Element, kind: string, scope = owner): Settings {
+  const subject = { element: owner, resolve: liveFinder(scope) };
+  return new Settings(subject, definitionsIn(subject, [templateOf(subject), owner], kind), kind);
+}
+
+export function templateOf({ element, resolve }: Subject): Element | undefined {
+  const id = element.get('template');
+  return id === undefined ? undefined : resolve('template', id);
 }
 
 /** The sets of several owners that compete by score, such as a template and its primitive, strongest first. */
@@ -51,13 +76,19 @@ export function definitionsIn(subject: Subject, owners: readonly (Element | unde
   return found;
 }
 
-/** The result of a rule that reads neither the time nor a node's attributes, such as one on the agent's type. */
+/** The result of a rule whose inputs the subject has, such as a rule on the agent's type. */
 function constantVerdict(rule: Element, { agent, operation, resolve }: Subject): boolean | undefined {
   let varies = false;
   const { verdict } = evaluateRule(rule, {
-    agent,
-    operation,
     resolve,
+    get agent() {
+      varies ||= !agent;
+      return agent;
+    },
+    get operation() {
+      varies ||= !operation;
+      return operation;
+    },
     get now() {
       varies = true;
       return fromEpoch(0, 0);
@@ -73,19 +104,18 @@ function constantVerdict(rule: Element, { agent, operation, resolve }: Subject):
 /** The settings of one kind, such as a resource's parameters. Changes to the tree after its creation are not seen. */
 export class Settings {
   private readonly byName = new Map<string, Definition[]>();
+  private readonly currentNames: ReadonlyMap<string, string> | undefined;
 
-  /**
-   * @param all in order of precedence
-   * @param currentNames by former name. A former name counts only if the current one is not set.
-   */
+  /** @param all in order of precedence, except that a former name counts only if the current one is not set */
   constructor(
     private readonly subject: Subject,
     readonly all: readonly Definition[],
-    private readonly currentNames?: ReadonlyMap<string, string>,
+    kind: string,
   ) {
-    const isFormer = ({ name }: Definition): boolean => currentNames?.has(name) === true;
-    for (const definition of currentNames ? [...all.filter((each) => !isFormer(each)), ...all.filter(isFormer)] : all) {
-      const name = currentNames?.get(definition.name) ?? definition.name;
+    this.currentNames = CURRENT_NAMES[kind];
+    const isFormer = ({ name }: Definition): boolean => this.currentNames?.has(name) === true;
+    for (const definition of [...all.filter((each) => !isFormer(each)), ...all.filter(isFormer)]) {
+      const name = this.currentName(definition.name);
       if (this.byName.get(name)?.push(definition) === undefined) this.byName.set(name, [definition]);
     }
   }
@@ -95,6 +125,16 @@ export class Settings {
     return [...this.byName.keys()];
   }
 
+  /** The definitions that can take effect. */
+  get reachable(): Definition[] {
+    const reachable = new Set(this.names().flatMap((name) => this.get(name).definitions));
+    return this.all.filter((each) => reachable.has(each));
+  }
+
+  currentName(name: string): string {
+    return this.currentNames?.get(name) ?? name;
+  }
+
   /** Accepts either name of an option that has two. */
   get(name: string): Setting {
     return settingOf(this.definitions(name));
@@ -102,7 +142,7 @@ export class Settings {
 
   /** All definitions of a name, including those that never take effect. */
   definitions(name: string): readonly Definition[] {
-    return this.byName.get(this.currentNames?.get(name) ?? name) ?? [];
+    return this.byName.get(this.currentName(name)) ?? [];
   }
 
   /** The value while no rule applies. */
@@ -111,12 +151,16 @@ export class Settings {
   }
 
   /** The value at a given time, and on a given node. */
-  at(name: string, { now, nodeAttributes }: Moment): string | undefined {
+  at(name: string, moment: Moment): string | undefined {
+    return this.definitionAt(name, moment)?.value;
+  }
+
+  definitionAt(name: string, { now, nodeAttributes }: Moment): Definition | undefined {
     const applies = (rule: Element): boolean =>
       passes(
         evaluateRule(rule, { ...this.subject, now: localFromEpoch(Math.floor(now / 1000)), nodeAttributes }).verdict,
       );
-    return this.definitions(name).find(({ rule }) => !rule || applies(rule))?.value;
+    return this.definitions(name).find(({ rule }) => !rule || applies(rule));
   }
 
   /** All values at a moment; without one, those that hold while no rule applies. */

@@ -1,12 +1,35 @@
-/** Where a setter writes a value: never into a set with a rule, unless the user names that set. */
+/** Writes a setting so that it takes effect. Sets with a rule are left alone; `overrides.ts` reports those. */
 
 import { RESOURCES } from '../document/elements.js';
 import { holdsIn, releaseHolds, TARGET_ROLE } from '../merge/holds.js';
+import { liveFinder } from '../references/finder.js';
+import { scoreOf } from '../rules/nvpairs.js';
 import { resolveReference } from '../rules/reference.js';
-import { type Element, positionOf } from '../xml/element.js';
-import { definitionsOf, hasRule, isPlainSet, nameOfPair, rankOf } from './precedence.js';
+import { type Element, positionOf, rootOf } from '../xml/element.js';
+import type { Definition } from './setting.js';
+import { settingsOf } from './settings.js';
 
-/** The owner's pairs of a name that apply at all times and on all nodes. */
+/** The defaults of the settings that pcs switches off by removing them. */
+export const SWITCH_DEFAULTS: ReadonlyMap<string, string> = new Map([
+  [TARGET_ROLE, 'Started'],
+  ['is-managed', 'true'],
+  ['maintenance', 'false'],
+  ['standby', 'off'],
+]);
+
+const hasRule = (set: Element): boolean => set.child('rule') !== undefined;
+
+/** A set that always applies, and can take a pair. */
+export const isPlainSet = (set: Element): boolean => !hasRule(set) && !set.has('id-ref');
+
+/** The target of an element's id-ref, or else the element. */
+export const resolved = (element: Element): Element =>
+  resolveReference(element, { resolve: liveFinder(element) }) ?? element;
+
+/** Before schema 4.0, a reference to a pair can give it another name. */
+export const nameOfPair = (entry: Element): string | undefined => entry.get('name') ?? resolved(entry).get('name');
+
+/** The entries of a name that a write changes: those in the owner's own sets without a rule. */
 export const plainPairs = (owner: Element, kind: string, name: string): Element[] =>
   owner
     .elements(kind)
@@ -26,34 +49,67 @@ export const holdsEndedBy = (owner: Element, kind: string, name: string): Elemen
 /** A front end's conventions for new elements. */
 export interface Maker {
   set(): Element;
-  pair(set: Element): Element;
+  pair(set: Element, name: string, value: string): Element;
   /** The position of a new set, if the owner has none of its kind. */
   readonly position: number;
 }
 
-/** Set a value wherever the owner has it without a rule, or else add it. Undefined removes it from those places. */
+/**
+ * Sets a value wherever the owner has it, under either of its names. A value in a template or a shared set stays there
+ * for its other users, and is overridden. Undefined removes the owner's value.
+ */
 export function assign(owner: Element, kind: string, name: string, value: string | undefined, make: Maker): void {
   releaseHolds(holdsEndedBy(owner, kind, name), true);
-  const pairs = plainPairs(owner, kind, name);
-  for (const pair of pairs) {
+  const before = settingsOf(owner, kind);
+  const names = new Set([name, ...before.definitions(name).map((each) => each.name)]);
+  for (const pair of [...names].flatMap((each) => plainPairs(owner, kind, each))) {
     if (value === undefined || pair.has('id-ref')) pair.remove();
     else pair.set('value', value);
   }
-  if (value !== undefined && pairs.every((pair) => pair.has('id-ref'))) addPair(owner, kind, make);
+  if (value === undefined) return;
+  const winner = settingsOf(owner, kind).get(name).definitions.at(-1);
+  const add = (set: Element, spelling: string): unknown => set.append(make.pair(set, spelling, value));
+  if (winner && !winner.rule && !winner.isOwn) {
+    const spelling = winner.name === name ? name : before.currentName(name);
+    for (const pair of plainPairs(owner, kind, spelling)) pair.remove();
+    add(setAbove(owner, winner.set, make), spelling);
+  } else if (plainPairs(owner, kind, name).length === 0) add(firstPlainSet(owner, kind, make), name);
 }
 
-/** Add a pair to the first set without a rule, which is created if there is none. */
-export function addPair(owner: Element, kind: string, make: Maker): void {
-  const set =
-    owner.elements(kind).find(isPlainSet) ?? owner.insert(make.set(), positionAmong(owner, kind) ?? make.position);
-  set.append(make.pair(set));
-}
+/** The strongest of the definitions that a removal takes away. */
+export const removableDefinition = (owner: Element, kind: string, name: string): Definition | undefined =>
+  settingsOf(owner, kind)
+    .definitions(name)
+    .find(({ set, rule }) => !rule && set.parent === owner);
 
-/** A later set overrides an earlier one. The new one must override shared sets, but not sets with rules. */
-function positionAmong(owner: Element, kind: string): number | undefined {
+/** The value that turns a switch off: none, unless that would leave a template's or a shared value in effect. */
+export const offValue = (owner: Element, kind: string, name: string): string | undefined =>
+  settingsOf(owner, kind)
+    .definitions(name)
+    .some(({ rule, set, value }) => !rule && set.parent !== owner && value !== SWITCH_DEFAULTS.get(name))
+    ? SWITCH_DEFAULTS.get(name)
+    : undefined;
+
+/** The first set without a rule. A new one overrides shared sets, but not sets with rules. */
+export function firstPlainSet(owner: Element, kind: string, make: Maker): Element {
   const sets = owner.elements(kind);
-  const shared = sets.findLast((set) => !hasRule(resolveReference(set, {}) ?? set));
-  return shared ? positionOf(shared) + 1 : sets[0] && positionOf(sets[0]);
+  const plain = sets.find(isPlainSet);
+  if (plain) return plain;
+  const shared = sets.findLast((set) => !hasRule(resolved(set)));
+  return owner.insert(make.set(), shared ? positionOf(shared) + 1 : sets[0] ? positionOf(sets[0]) : make.position);
+}
+
+/** A set without a rule that overrides a template's or a shared set. Of two with equal scores, the later one wins. */
+function setAbove(owner: Element, weaker: Element, make: Maker): Element {
+  const sets = owner.elements(weaker.name);
+  const at = sets.findLastIndex((set) => resolved(set) === weaker);
+  const score = scoreOf(weaker);
+  const existing = sets.find((set, index) => isPlainSet(set) && scoreOf(set) >= (index > at ? score : score + 1));
+  if (existing) return existing;
+  const set = make.set();
+  if (score > 0) set.set('score', weaker.get('score') as string);
+  const [reference, first] = [sets[at], sets[0]];
+  return owner.insert(set, reference ? positionOf(reference) + 1 : first ? positionOf(first) : make.position);
 }
 
 /**
@@ -67,13 +123,22 @@ export function setForModify(
   usualId: string,
 ): { id: string; score?: string } {
   const usual = owner.child(kind, usualId);
-  const ruleBased = definitionsOf(owner, kind, name).filter(({ set }) => hasRule(set));
-  if (usual ? !hasRule(usual) : ruleBased.length === 0) return { id: usualId };
+  const ruleBased = settingsOf(owner, kind)
+    .definitions(name)
+    .filter(({ rule }) => rule);
+  const id = unusedId([rootOf(owner)], usualId);
+  if (usual ? !hasRule(usual) : ruleBased.length === 0) return { id: usual ? usualId : id };
   const plain = owner.elements(kind).find(isPlainSet)?.id;
   if (plain !== undefined) return { id: plain };
-  const id = unusedId([owner], usualId);
-  return ruleBased.some(({ set }) => rankOf(set) === 0) ? { id, score: '-1' } : { id };
+  return ruleBased.some(({ set }) => scoreOf(set) === 0) ? { id, score: '-1' } : { id };
 }
+
+/** Whether a name is defined in a way that a request for one nvpair would miss: twice, elsewhere, or by another name. */
+export const needsAssign = (owner: Element, kind: string, name: string): boolean =>
+  settingsOf(owner, kind)
+    .definitions(name)
+    .filter(({ rule }) => !rule)
+    .some((each, at) => at > 0 || !each.isOwn || each.name !== name);
 
 /**
  * Filters out matches in sets with rules. If there are several and all have rules, returns all for the user to choose.
@@ -86,7 +151,7 @@ export function withoutRuleBased(owner: Element | undefined, matches: readonly E
 
 /** An id for a new element of a `modify` request, which would overwrite an element that already has it. */
 export function unusedId(trees: readonly Element[], usualId: string): string {
-  const isTaken = (id: string): boolean => trees.some((tree) => tree.id === id || tree.some((each) => each.id === id));
+  const isTaken = (id: string): boolean => trees.some((tree) => tree.some((each) => each.id === id));
   let id = usualId;
   for (let count = 0; isTaken(id); count++) id = `${usualId}-${count}`;
   return id;

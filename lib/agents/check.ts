@@ -1,6 +1,7 @@
 import type { OptionList } from '../../cib/options/option.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
+import type { ResourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
 
@@ -25,20 +26,17 @@ const SUPPLIED_BY_FENCER = ['action', 'port'];
  * @param common parameters that all agents of the class accept
  */
 export function checkParameters(
-  resource: Element,
+  resource: ResourceView,
   metadata: AgentMetadata,
   common: OptionList['options'] = [],
 ): AgentFinding[] {
-  const id = resource.id ?? '';
-  const sets = [...resource.elements('instance_attributes')];
-  const pairs = sets.flatMap((set) => [...set.elements('nvpair')]);
-  const names = new Set(pairs.flatMap((pair) => pair.get('name') ?? []));
+  const { id, element, template, isFenceDevice: fencing } = resource;
+  // A name without a value may be a mistyped keyword. A shared set may serve other agents too, so it is not checked.
+  const sets = [element, template].flatMap((owner) => owner?.elements('instance_attributes') ?? []);
+  const names = new Set(sets.flatMap((set) => set.elements('nvpair')).flatMap((pair) => pair.get('name') ?? []));
   const known = new Set([...metadata.parameters, ...common].map(({ name }) => name));
-  // A referenced set or pair may supply a required parameter.
-  const complete = ![...sets, ...pairs].some((element) => element.has('id-ref'));
-  const fencing = resource.get('class') === 'stonith';
   // Fence agents name a parameter's predecessor, OCF agents its successors. Iteration includes the added names.
-  const given = new Set(names);
+  const given = new Set([...names, ...resource.parameters.names()]);
   for (const old of given) {
     for (const { name, obsoletes, replacedWith } of metadata.parameters) {
       if (obsoletes === old) given.add(name);
@@ -49,7 +47,7 @@ export function checkParameters(
     ({ name, required }) => required && !given.has(name) && !(fencing && SUPPLIED_BY_FENCER.includes(name)),
   );
   return [
-    ...(complete ? needed : []).map(({ name }) => ({
+    ...needed.map(({ name }) => ({
       ...finding('error', `${id}: required parameter "${name}" not defined`),
       isIncomplete: true,
     })),
@@ -64,24 +62,26 @@ const MANDATORY_ACTIONS = ['start', 'stop'];
 
 /**
  * Reports unsupported operations, invalid intervals, and timeouts below the advised ones.
- * @param timeout the configured default timeout, if any
+ * @param withDefaults also check the timeouts from op_defaults
  */
-export function checkOperations(resource: Element, metadata: AgentMetadata, timeout?: string): AgentFinding[] {
-  const operations = [...(resource.child('operations')?.elements('op') ?? [])];
-  const fencing = resource.get('class') === 'stonith';
-  const names = new Set(operations.map((op) => op.get('name') ?? ''));
+export function checkOperations(
+  resource: ResourceView,
+  metadata: AgentMetadata,
+  withDefaults: boolean,
+): AgentFinding[] {
+  const { id, operations, isFenceDevice: fencing } = resource;
+  const names = new Set(operations.map(({ name }) => name));
   const missing = MANDATORY_ACTIONS.filter((name) => !names.has(name) && !fencing);
   const known = new Set(metadata.actions.map(({ name }) => name)).add('monitor');
-  const context: Context = { id: resource.id ?? '', metadata, timeout, intervals: new Set() };
+  const context: Context = { id, metadata, resource: withDefaults ? resource : undefined, intervals: new Set() };
   return [
-    ...operations.flatMap((op) => {
-      const name = op.get('name') ?? '';
+    ...operations.flatMap(({ name, element: op, intervalMs }) => {
       if (fencing && MANDATORY_ACTIONS.includes(name)) return [];
       if (!known.has(name)) {
         const text = `${context.id}: Action '${name}' not found in Resource Agent meta-data`;
         return [{ ...finding('error', text), unknown: { name, known } }];
       }
-      return [...checkInterval(context, name, op), ...checkTimeout(context, name, op)];
+      return [...checkInterval(context, name, op), ...checkTimeout(context, name, op, intervalMs)];
     }),
     ...missing.flatMap((name) => (known.has(name) ? checkTimeout(context, name, undefined) : [])),
   ];
@@ -90,16 +90,22 @@ export function checkOperations(resource: Element, metadata: AgentMetadata, time
 interface Context {
   readonly id: string;
   readonly metadata: AgentMetadata;
-  readonly timeout: string | undefined;
+  /** Undefined if inherited timeouts are not checked. */
+  readonly resource: ResourceView | undefined;
   /** The monitor intervals seen so far, in milliseconds. */
   readonly intervals: Set<number>;
 }
 
 const selectorOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
 
-function checkTimeout({ id, metadata, timeout }: Context, name: string, op: Element | undefined): AgentFinding[] {
+function checkTimeout(
+  { id, metadata, resource }: Context,
+  name: string,
+  op: Element | undefined,
+  intervalMs = 0,
+): AgentFinding[] {
   const own = op?.get('timeout');
-  const given = own ?? timeout;
+  const given = own ?? resource?.operationMeta(name, intervalMs).usual('timeout');
   const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
   const [givenMs, advisedMs] = [milliseconds(given), milliseconds(advice)];

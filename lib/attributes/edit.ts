@@ -1,11 +1,14 @@
 import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
-import { definitionsOf } from '../../cib/view/precedence.js';
-import { setForModify, withoutRuleBased } from '../../cib/view/write.js';
+import { sectionOf as sectionIn } from '../../cib/view/cluster.js';
+import { overridesOf } from '../../cib/view/overrides.js';
+import { usualValue } from '../../cib/view/setting.js';
+import { settingsOf } from '../../cib/view/settings.js';
+import { needsAssign, removableDefinition, setForModify, withoutRuleBased } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
-import { overridesIn, overridesOf } from '../editing/settings/overrides.js';
+import { overridesIn } from './overrides.js';
 import {
   type AttributeLocation,
   attributesPath,
@@ -16,6 +19,7 @@ import {
   sectionOf,
   setElement,
 } from './place.js';
+import { writeSetting } from './write.js';
 
 /** Receives the messages of an attribute change. */
 export interface Log {
@@ -48,8 +52,11 @@ export async function updateAttribute(
   const { name = '', value } = pair;
   const kind = setElement(place);
   const matches = await findElements(client, attributesPath(place, pair));
-  const owner = pair.id === undefined && place.setId === undefined ? await readOwner(client, place) : undefined;
+  const owner = await ownerFor(client, place, pair);
   const found = withoutRuleBased(owner, matches);
+  const isIncrement = value.startsWith(`${name}+`) || value.startsWith('value+');
+  if (owner && !isIncrement && isAssigned(owner, place, name, found))
+    return void (await assignAttribute(client, place, name, value, log));
   if (found.length > 1) {
     reportMatches(found, pair, log);
     throw new CibError('ENOTUNIQ');
@@ -70,28 +77,67 @@ export async function updateAttribute(
     }
     throw error;
   }
-  if (!owner || value.startsWith(`${name}+`) || value.startsWith('value+')) return;
+  if (!owner || isIncrement) return;
   // The change adds no override, so most commands need no further query.
-  const hasOtherDefinitions = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
+  const hasOtherDefinitions = settingsOf(owner, kind)
+    .definitions(name)
+    .some((each) => each.pair.id !== found[0]?.id);
   const changed = (hasOtherDefinitions && (await readOwner(client, place))) || owner.cloneShallow();
   for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
 }
 
-/**
- * Narrows several matches to the nvpair that an update would write, if that is unique. Warns of rules that override it.
- */
-export async function preferUnconditional(
+/** As in Pacemaker, the user has to choose among several pairs of a cluster option. */
+const isAssigned = (owner: Element, place: AttributeLocation, name: string, found: readonly Element[]): boolean =>
+  needsAssign(owner, setElement(place), name) && (found.length < 2 || place.section !== 'crm_config');
+
+async function assignAttribute(
   client: CibClient,
   place: AttributeLocation,
-  matches: Element[],
+  name: string,
+  value: string | undefined,
   log: Log,
-): Promise<Element[]> {
-  const owner = matches.length > 1 ? await readOwner(client, place) : undefined;
-  const [pair, ...others] = withoutRuleBased(owner, matches);
-  if (!owner || !pair || others.length > 0) return matches;
-  const setting = { owner, kind: setElement(place), name: pair.get('name') ?? '', value: pair.get('value') };
-  for (const text of overridesOf(setting)) log.error(`warning: ${text}`);
-  return [pair];
+): Promise<void> {
+  const kind = setElement(place);
+  const find = (cib: Element): Element | undefined => ownerIn(cib, place);
+  const { owner } = await writeSetting(client, { owner: find, kind, name, value, setId: defaultSetId(place) });
+  for (const text of await overridesIn(client, { owner, kind, name, value })) log.error(`warning: ${text}`);
+}
+
+/**
+ * The name's value in the configuration, if its matches do not show it: there are none, or several without a rule.
+ * @param isQuiet the output must be one value, so prefer the one without a rule, and warn of those that override it
+ */
+export async function effectiveAttribute(
+  client: CibClient,
+  place: AttributeLocation,
+  selection: Selection,
+  matches: readonly Element[],
+  isQuiet: boolean,
+  log: Log,
+): Promise<string | undefined> {
+  const { name } = selection;
+  const owner = name === undefined || matches.length === 1 ? undefined : await ownerFor(client, place, selection);
+  if (!owner || name === undefined) return undefined;
+  const kind = setElement(place);
+  const setting = settingsOf(owner, kind).get(name);
+  if (setting.kind === 'conditional' && !isQuiet && matches.length > 0) return undefined;
+  const value = usualValue(setting);
+  for (const text of value === undefined ? [] : overridesOf({ owner, kind, name, value }))
+    log.error(`warning: ${text}`);
+  return value;
+}
+
+/** Undefined if the user has named the set or the pair. */
+const ownerFor = async (
+  client: CibClient,
+  place: AttributeLocation,
+  { id }: Selection,
+): Promise<Element | undefined> =>
+  id === undefined && place.setId === undefined ? readOwner(client, place) : undefined;
+
+function ownerIn(member: Element, { section, nodeId = '' }: AttributeLocation): Element | undefined {
+  const found = sectionIn(member, section);
+  return section === 'nodes' ? found?.child('node', nodeId) : found;
 }
 
 /**
@@ -103,12 +149,12 @@ async function readOwner(client: CibClient, place: AttributeLocation): Promise<E
   const [owner] = path === undefined ? [] : await findReadable(client, path);
   if (!owner?.some((each) => each.has('id-ref'))) return owner;
   const [configuration] = await findReadable(client, '/cib/configuration');
-  return (owner.name === 'node' ? configuration?.child('nodes') : configuration)?.child(owner.name, owner.id);
+  return configuration && ownerIn(configuration, place);
 }
 
 /**
- * Delete an attribute. If several nvpairs match, the rule-based ones are kept. If several matches still remain, they
- * are listed and nothing is deleted, which is not an error.
+ * Delete an attribute. If several nvpairs match, the rule-based ones are kept. Several pairs of a cluster option are
+ * listed and not deleted, which is not an error.
  * @throws CibError `ENXIO` if none matches, or if the request fails
  */
 export async function deleteAttribute(
@@ -119,8 +165,16 @@ export async function deleteAttribute(
 ): Promise<void> {
   let { id } = selection;
   if (id === undefined) {
-    const matches = await findAttributes(client, place, selection);
-    const found = matches.length > 1 ? withoutRuleBased(await readOwner(client, place), matches) : matches;
+    const matches = await findElements(client, attributesPath(place, selection));
+    const owner = await readOwner(client, place);
+    const found = matches.length > 1 ? withoutRuleBased(owner, matches) : matches;
+    const { name = '' } = selection;
+    if (owner && place.setId === undefined && isAssigned(owner, place, name, found)) {
+      const own = removableDefinition(owner, setElement(place), name);
+      await assignAttribute(client, place, name, undefined, log);
+      if (own) return reportDeleted(place, selection, own.entry.id ?? '(null)', log);
+    }
+    if (found.length === 0) throw new CibError('ENXIO');
     if (found.length > 1) return reportMatches(found, selection, log);
     id = found[0]?.id;
   }
@@ -130,6 +184,10 @@ export async function deleteAttribute(
     input: nvpair({ ...selection, id }),
     options: optionsFor(place),
   });
+  reportDeleted(place, selection, id, log);
+}
+
+function reportDeleted(place: AttributeLocation, selection: Selection, id: string | undefined, log: Log): void {
   const what = `${place.section} ${place.nodeId === undefined ? 'option' : 'attribute'}`;
   const set = place.setId === undefined ? '' : ` set=${place.setId}`;
   const name = selection.name === undefined ? '' : ` name=${selection.name}`;

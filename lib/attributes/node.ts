@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
+import { resourceView } from '../../cib/view/resource.js';
+import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements } from '../clients/cib/find.js';
@@ -65,33 +66,16 @@ async function search(client: CibClient, name: string): Promise<Element | undefi
 /** The first connection resource or `remote-node` meta-attribute that defines this node. */
 async function remoteNode(client: CibClient, name: string): Promise<Element | undefined> {
   for (const resource of await findElements(client, '/cib/configuration/resources/primitive')) {
-    const agent = ['class', 'provider', 'type'].map((part) => resource.get(part)).join(':');
-    if (agent === 'ocf:pacemaker:remote' && resource.id?.toLowerCase() === name) return resource;
-    for (const set of resource.elements('meta_attributes')) {
-      for (const pair of set.elements('nvpair')) {
-        if (pair.get('name') === 'remote-node' && pair.get('value')?.toLowerCase() === name) return pair;
-      }
-    }
+    const found = resourceView(resource).nodeName;
+    if (found?.toLowerCase() === name) return new Element('node', { type: 'remote', uname: found });
   }
   return undefined;
 }
 
 function identify(element: Element | undefined): NodeId | undefined {
   if (!element) return undefined;
-  const [attribute, remote] = identity(element);
-  const id = element.get(attribute);
+  const isEntry = element.name === 'node';
+  const remote = !isEntry || element.get('type')?.toLowerCase() === 'remote';
+  const id = element.get(isEntry && remote ? 'uname' : 'id');
   return id === undefined ? undefined : { id, remote };
-}
-
-function identity(element: Element): [attribute: string, remote: boolean] {
-  switch (element.name) {
-    case 'node':
-      return element.get('type')?.toLowerCase() === 'remote' ? ['uname', true] : ['id', false];
-    case 'nvpair':
-      return ['value', true];
-    case 'node_state':
-      return ['uname', true];
-    default:
-      return ['id', true];
-  }
 }

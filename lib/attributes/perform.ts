@@ -1,15 +1,16 @@
 import { posixPattern } from '../../cib/posix/pattern.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { SyncPoint } from '../clients/attributes/attributes.js';
 import type { CibClient } from '../clients/cib/client.js';
+import { findElements } from '../clients/cib/find.js';
 import type { CommandResult } from '../command/command.js';
 import type { Context } from '../command/context.js';
 import type { Attribute } from './attribute.js';
 import { connect, Failure } from './client.js';
-import { deleteAttribute, findAttributes, type Log, preferUnconditional, updateAttribute } from './edit.js';
+import { deleteAttribute, effectiveAttribute, findAttributes, type Log, updateAttribute } from './edit.js';
 import { findNode, targetNode } from './node.js';
 import type { AttributeLocation, Selection } from './place.js';
+import { attributesPath } from './place.js';
 
 /** A request of `crm_attribute`, or of a tool that wraps it. */
 export interface AttributeRequest {
@@ -154,14 +155,13 @@ function checkOptions<T extends { readonly request: AttributeRequest }>(job: T):
 
 async function find({ client, request, scope, place, selection }: Job, log: Log): Promise<Attribute[]> {
   const { pattern, id } = request;
-  let found: Element[];
-  try {
-    found = await findAttributes(client, place, pattern === undefined ? selection : {});
-  } catch (error) {
-    if (!(error instanceof CibError) || error.code !== 'ENXIO' || request.default === undefined) throw error;
-    return [{ scope, id, name: request.name ?? pattern, value: request.default }];
-  }
-  if (request.quiet && request.name !== undefined) found = await preferUnconditional(client, place, found, log);
+  const { name, quiet = false } = request;
+  const found = await findElements(client, attributesPath(place, pattern === undefined ? selection : {}));
+  const value =
+    (await effectiveAttribute(client, place, selection, found, quiet, log)) ??
+    (found.length === 0 ? request.default : undefined);
+  if (value !== undefined) return [{ scope, id, name: name ?? pattern, value }];
+  if (found.length === 0) throw new CibError('ENXIO');
   const matches = pattern === undefined ? () => true : matcher(pattern);
   const pairs = found.filter((pair) => matches(pair.get('name')));
   // As in Pacemaker, a pattern without a match fails only if there are several attributes.

@@ -11,6 +11,8 @@ import {
   WATCHDOG_ID,
   watchdogNodes,
 } from '../../cib/options/watchdog.js';
+import { mayBe } from '../../cib/view/setting.js';
+import { settingsOf } from '../../cib/view/settings.js';
 import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
@@ -123,13 +125,7 @@ function parseTarget(level: Element): LevelTarget | undefined {
 /** A separate function, so that the closure keeps only the nodes in memory, and not the unpacked cluster. */
 function attributeTest(section: Element | undefined): Configuration['hasAttribute'] {
   return (name, attribute, value) =>
-    attributesOf(section, name).some((pair) => pair.get('name') === attribute && pair.get('value') === value);
-}
-
-function attributesOf(section: Element | undefined, name: string): Element[] {
-  const nodes = section?.elements('node') ?? [];
-  const sets = nodes
-    .filter((node) => isSameName(node.get('uname') ?? '', name))
-    .flatMap((node) => [...node.elements('instance_attributes')]);
-  return sets.flatMap((set) => [...set.elements('nvpair')]);
+    (section?.elements('node') ?? [])
+      .filter((node) => isSameName(node.get('uname') ?? '', name))
+      .some((node) => mayBe(settingsOf(node, 'instance_attributes').get(attribute), (each) => each === value));
 }

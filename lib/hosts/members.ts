@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
+import { configuredPrimitives } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseLeniently, type Section, valuesAt } from '../corosync/document.js';
 import type { SetupContext } from './context.js';
@@ -45,9 +46,8 @@ async function namesInCib(context: SetupContext, includesRemote: boolean): Promi
   }
   const configuration = cib?.child('configuration');
   const connections = new Set(
-    [...(configuration?.child('resources')?.walk() ?? [])]
-      .filter(({ name }) => name === 'primitive')
-      .filter((each) => [...each.walk()].some((pair) => pair.name === 'nvpair' && pair.get('name') === 'server'))
+    (configuration ? configuredPrimitives(configuration) : [])
+      .filter(({ parameters }) => parameters.get('server').kind !== 'unset')
       .map(({ id }) => id),
   );
   return [...(configuration?.child('nodes')?.elements('node') ?? [])].flatMap((node) => {

@@ -2,6 +2,7 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
+import { resourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Runner } from '../hosts/runner.js';
 
@@ -33,10 +34,9 @@ const NO_ONLINE_MIGRATION = "needs metronome's pacemaker-remoted, and cannot be 
 export function configurationFindings(cib: Element): Finding[] {
   const unsupported = new Unsupported(cib);
   const resources = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
-  const templates = resources.filter(({ name }) => name === 'template');
   const ports = REMOTE_PORTS.filter((name) => Number(cib.get(name)) > 0);
   return [
-    ...resources.flatMap((each) => (each.name === 'primitive' ? primitiveFindings(each, templates, unsupported) : [])),
+    ...resources.flatMap((each) => (each.name === 'primitive' ? primitiveFindings(each, unsupported) : [])),
     ...resources.flatMap((each) => (each.name === 'bundle' ? bundleFindings(each, unsupported) : [])),
     ...ports.map(
       (name): Finding => ({
@@ -48,17 +48,16 @@ export function configurationFindings(cib: Element): Finding[] {
   ];
 }
 
-function primitiveFindings(primitive: Element, templates: readonly Element[], unsupported: Unsupported): Finding[] {
+function primitiveFindings(primitive: Element, unsupported: Unsupported): Finding[] {
   const { id } = primitive;
   if (unsupported.primitive(primitive)) {
     const text = `resource ${id} has the unsupported class ${unsupported.classOf(primitive)}: use an OCF agent or a systemd unit`;
     return [{ level: 'error', code: 'class', text }];
   }
-  const parts = [primitive, ...templates.filter((template) => template.id === primitive.get('template'))];
-  if (parts.some((each) => each.get('provider') === 'pacemaker' && each.get('type') === 'remote'))
+  const { isRemoteConnection, meta } = resourceView(primitive);
+  const guest = meta.usual('remote-node');
+  if (isRemoteConnection)
     return [{ level: 'error', code: 'remote-node', text: `remote node ${id} ${NO_ONLINE_MIGRATION}` }];
-  const pairs = parts.flatMap((each) => each.elements('meta_attributes')).flatMap((set) => set.elements('nvpair'));
-  const guest = pairs.find((pair) => pair.get('name') === 'remote-node')?.get('value');
   return guest
     ? [{ level: 'error', code: 'remote-node', text: `guest node ${guest} of ${id} ${NO_ONLINE_MIGRATION}` }]
     : [];

@@ -2,12 +2,14 @@
  * One node's turn, as a state machine. Each decision follows from the record and from what is observed, so a turn can
  * be resumed at any point: drain, stop, run the command, reboot, start, restore standby, wait for health.
  */
+
 import assert from 'node:assert/strict';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { settingsOf } from '../../cib/view/settings.js';
 import { isYes } from '../editing/boolean.js';
 import { isSettled } from '../editing/live/pending.js';
-import { absentMembers, attributePair, isUp, obstacle, pairIn } from './nodes.js';
+import { absentMembers, attributeOf, isUp, obstacle } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
@@ -180,7 +182,7 @@ function decide(state: TurnState, observation: Observation): Decision {
 }
 
 const standbyOf = ({ cluster, node }: View, lifetime: 'forever' | 'reboot'): string | null =>
-  attributePair(cluster.cib, node.name, 'standby', lifetime)?.get('value') ?? null;
+  attributeOf(cluster.cib, node.name, 'standby', lifetime) ?? null;
 
 function check(view: View): Decision {
   const { cluster, node, essential } = view;
@@ -195,7 +197,7 @@ function check(view: View): Decision {
   const former = {
     standby: standbyOf(view, 'forever'),
     transientStandby: isYes(transient ?? '') ? transient : null,
-    targetRole: pairIn(node.remote?.originalXml, 'meta_attributes', 'target-role')?.get('value') ?? null,
+    targetRole: (node.remote && settingsOf(node.remote.originalXml, 'meta_attributes').usual('target-role')) ?? null,
     baseline: baselineOf(servicesOf(cluster)),
   };
   return { kind: 'begin', former };

@@ -1,8 +1,10 @@
 /** Determines from the CIB which nodes can be patched, and whether one may be stopped. */
+
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { isRemoteNode } from '../../cib/cluster/model/relations.js';
+import { settingsOf } from '../../cib/view/settings.js';
 import type { Element } from '../../cib/xml/element.js';
 import { nodesOf } from '../editing/workspace/nodes.js';
 import { isDisabled } from './services.js';
@@ -48,22 +50,16 @@ export function obstacle(cluster: Cluster, node: Node, essential: readonly strin
 }
 
 /** The nvpair of a node attribute. @param lifetime as `crm_attribute` names it */
-export function attributePair(
+export function attributeOf(
   cib: Element,
   node: string,
   name: string,
   lifetime: 'forever' | 'reboot',
-): Element | undefined {
+): string | undefined {
   const isNode = (element: Element) => element.get('uname') === node;
   const owner =
     lifetime === 'forever'
       ? nodesOf(cib).find(isNode)
       : cib.child('status')?.elements('node_state').find(isNode)?.child('transient_attributes');
-  return pairIn(owner, 'instance_attributes', name);
+  return owner && settingsOf(owner, 'instance_attributes').usual(name);
 }
-
-export const pairIn = (owner: Element | undefined, sets: string, name: string): Element | undefined =>
-  owner
-    ?.elements(sets)
-    .flatMap((set) => set.elements('nvpair'))
-    .find((pair) => pair.get('name') === name);

@@ -53,7 +53,7 @@ function entryOf(cib: Element, { id, name }: Node): Element {
 function setProperty(cib: Element, name: string, value: string, used: Set<string>): void {
   assign(cib.child('configuration')?.child('crm_config') as Element, 'cluster_property_set', name, value, {
     set: () => new Element('cluster_property_set', { id: freeId('cib-bootstrap-options', used) }),
-    pair: (set) => new Element('nvpair', { id: freeId(`${set.id}-${name}`, used), name, value }),
+    pair: (set, name) => new Element('nvpair', { id: freeId(`${set.id}-${name}`, used), name, value }),
     position: 0,
   });
 }

@@ -7,8 +7,10 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { hostOf } from '../../cib/cluster/placement/instances.js';
 import { serviceOf } from '../../cib/cluster/placement/services.js';
+import { settingsOf } from '../../cib/view/settings.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { DeviceAlgorithm } from '../corosync/votes.js';
+import { setAttribute } from '../editing/workspace/meta.js';
 import { onlineNodes } from '../prediction/audit.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
 import { withQuorumDevice } from '../prediction/engine/quorum.js';
@@ -74,13 +76,12 @@ export function resolveEvent(progress: Progress, event: SideEvent): Resolved {
 function attributeEvents(progress: Progress, event: Extract<ScenarioEvent, { kind: 'attribute' }>): ClusterEvent[] {
   const nodes = nodesNamed(progress, event.node);
   const configuration = (progress.current.cib.child('configuration') as Element).clone();
-  const pairs = nodes
-    .flatMap(({ id }) => configuration.child('nodes')?.child('node', id)?.elements('instance_attributes') ?? [])
-    .flatMap((set) => set.elements('nvpair'))
-    .filter((pair) => pair.get('name') === event.name);
-  for (const pair of pairs) pair.set('value', event.value);
+  const defining = nodes
+    .flatMap(({ id }) => configuration.child('nodes')?.child('node', id) ?? [])
+    .filter((node) => settingsOf(node, 'instance_attributes').get(event.name).kind !== 'unset');
+  for (const node of defining) setAttribute(node, 'instance_attributes', [event.name, event.value]);
   const transient = nodes.map((node) => ({ ...event, node }));
-  return pairs.length > 0 ? [{ kind: 'configuration', configuration }, ...transient] : transient;
+  return defining.length > 0 ? [{ kind: 'configuration', configuration }, ...transient] : transient;
 }
 
 /** The instances of a group's first member, or of any other resource. Each container of a bundle has its own ID. */

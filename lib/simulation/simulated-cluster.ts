@@ -1,3 +1,5 @@
+import { transientAttributes } from '../../cib/view/cluster.js';
+import { resourceView } from '../../cib/view/resource.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { injectStatus, isAmbiguous } from './inject-status.js';
@@ -100,10 +102,7 @@ export class SimulatedCluster {
 
   /** A transient attribute of a node. */
   attribute(state: Element, name: string): string | undefined {
-    for (const block of state.child('transient_attributes')?.elements('instance_attributes') ?? []) {
-      for (const pair of block.elements('nvpair')) if (pair.get('name') === name) return pair.get('value');
-    }
-    return undefined;
+    return transientAttributes(state).usual(name);
   }
 
   setAttribute(state: Element, name: string, value: string): void {
@@ -189,13 +188,8 @@ export class SimulatedCluster {
         return node.get('type')?.toLowerCase() === 'remote' ? node.get('uname') : node.id;
     }
     for (const primitive of configuration?.child('resources')?.elements('primitive') ?? []) {
-      const agent = `${primitive.get('class')}:${primitive.get('provider')}:${primitive.get('type')}`;
-      if (agent === 'ocf:pacemaker:remote' && matchesName(primitive.id)) return primitive.id;
-      for (const block of primitive.elements('meta_attributes')) {
-        for (const pair of block.elements('nvpair')) {
-          if (pair.get('name') === 'remote-node' && matchesName(pair.get('value'))) return pair.get('value');
-        }
-      }
+      const found = resourceView(primitive).nodeName;
+      if (matchesName(found)) return found;
     }
     return undefined;
   }

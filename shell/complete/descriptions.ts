@@ -1,5 +1,7 @@
 /** Default descriptions for the completion menu. */
-import { agentName, agentText } from '../../cib/view/agent.js';
+
+import { agentText } from '../../cib/view/agent.js';
+import { resourceView } from '../../cib/view/resource.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Candidate } from '../grammar/expectation.js';
 
@@ -55,7 +57,7 @@ export function described(candidate: Candidate, workspace: Workspace | undefined
     return about === undefined ? candidate : { ...candidate, about, rank: 'keyword' };
   }
   const { kind, element } = object;
-  const [standard, type, detail] = [element.get('class'), element.get('type'), element.get('description')];
-  const about = standard && type ? agentText(agentName(standard, element.get('provider'), type)) : kind.name;
+  const [{ agent }, detail] = [resourceView(element), element.get('description')];
+  const about = agent?.standard ? agentText(agent) : kind.name;
   return { ...candidate, about, ...(detail !== undefined && { detail }) };
 }

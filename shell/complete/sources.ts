@@ -3,6 +3,7 @@ import { CONTAINERS, RESOURCES } from '../../cib/document/elements.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
 import { CibError } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/resource.js';
 import type { ConfiguredObject } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { CompletionSources } from '../grammar/completion-sources.js';
@@ -33,7 +34,7 @@ export async function completionSources(session: Session, words: readonly Word[]
       idsOf(objects, ({ element }) => RESOURCES.has(element.name) && !(free && isInside(element))),
     idsWhere: (wanted) => idsOf(objects, ({ element }) => wanted(element)),
     nodes: () => workspace?.allNodes ?? [],
-    devices: () => idsOf(objects, ({ element }) => element.get('class') === 'stonith'),
+    devices: () => idsOf(objects, ({ element }) => element.name === 'primitive' && resourceView(element).isFenceDevice),
     nodeAttributes: (set) => attributeNames(workspace, ['nodes'], set),
     tickets: () => [...new Set(objects.flatMap(({ element }) => element.get('ticket') ?? []))],
     attributes: (set) => {

@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { type AgentName, agentName } from '../../cib/view/agent.js';
+import { resourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised, type Parameter } from '../../lib/agents/metadata.js';
 import { readAgent } from '../../lib/agents/read.js';
@@ -81,10 +82,8 @@ function agentOf(session: Session, workspace: Workspace | undefined, words: read
 
 function configuredAgent(workspace: Workspace | undefined, id: string): AgentName | undefined {
   const element: Element | undefined = workspace?.findResource(id)?.element;
-  if (!element || !['primitive', 'template'].includes(element.name)) return undefined;
-  const template = element.get('template');
-  if (template !== undefined) return configuredAgent(workspace, template);
-  return agentName(element.get('class') ?? '', element.get('provider'), element.get('type') ?? '');
+  const agent = element && ['primitive', 'template'].includes(element.name) ? resourceView(element).agent : undefined;
+  return agent && agentName(agent.standard, agent.provider, agent.type);
 }
 
 /** The operation named by the last `op`, unless an attribute list has started since. */

@@ -1,5 +1,5 @@
+import { resourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
-import { withTemplate } from '../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { conditionText } from '../../lib/scheduler/explain/rule.js';
 
@@ -79,8 +79,7 @@ class GraphBuilder {
   }
 
   private primitive(element: Element): string[] {
-    const resource = withTemplate(this.workspace, element);
-    const [standard = '', type = ''] = [resource?.get('class'), resource?.get('type')];
+    const { standard = '', type = '' } = resourceView(element).agent ?? {};
     const agent = standard === 'ocf' || standard === 'stonith' ? type : `${standard}:${type}`;
     const wrapperStyle = WRAPPER_STYLES[element.parent?.name ?? ''];
     const kinds = ['primitive', `class:${standard}`, ...(wrapperStyle ? [wrapperStyle] : [])];

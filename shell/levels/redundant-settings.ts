@@ -1,7 +1,8 @@
 import { movedResource } from '../../cib/references/relocation.js';
+import { plainPairs } from '../../cib/view/write.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../lib/editing/workspace/configuration.js';
-import { dropEmptySets, ownPairs, removePairs } from '../../lib/editing/workspace/meta.js';
+import { dropEmptySets, removePairs } from '../../lib/editing/workspace/meta.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import type { Session } from '../session.js';
 
@@ -51,8 +52,8 @@ export async function redundantMaintenance(
   return found;
 }
 
-const has = (element: Element, name: string, set?: RedundantSetting['set']): boolean =>
-  ownPairs(element, name, set).length > 0;
+const has = (element: Element, name: string, set: RedundantSetting['set'] = 'meta_attributes'): boolean =>
+  plainPairs(element, set, name).length > 0;
 
 /** @returns the ids of the changed objects */
 export function clearRedundant(editor: ConfigurationEditor, redundant: readonly RedundantSetting[]): string[] {

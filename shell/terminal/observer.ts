@@ -2,11 +2,12 @@
  * Keeps the prompt's cluster state current, and announces events. It has its own connections to the CIB daemon and
  * the fencer. Outside `configure`, it queries the CIB's root and cluster options instead of the whole CIB.
  */
+
 import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/trial.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { configuredOptions } from '../../cib/options/read.js';
 import { readPatchset } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
+import { optionValue } from '../../cib/view/cluster.js';
 import { Element } from '../../cib/xml/element.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
 import { openLive } from '../../lib/clients/cib/live.js';
@@ -107,7 +108,7 @@ export class Observer {
     return {
       isLost: this.client === undefined,
       lacksQuorum: quorum !== undefined && !isTrue(quorum),
-      isInMaintenance: isTrue(configuredOptions(cib, now().getTime()).get('maintenance-mode')),
+      isInMaintenance: isTrue(optionValue(cib, 'maintenance-mode', now().getTime())),
       trial,
       failedRollbacks: failed ?? [],
     };

@@ -2,45 +2,41 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { unpack } from '../../cib/cluster/unpack.js';
-import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
-import { isPlainSet } from '../../cib/view/precedence.js';
-import { unusedId } from '../../cib/view/write.js';
-import { Element } from '../../cib/xml/element.js';
+import { resourcesIn } from '../../cib/view/resource.js';
+import type { Definition } from '../../cib/view/setting.js';
+import { settingsOf } from '../../cib/view/settings.js';
+import type { Element } from '../../cib/xml/element.js';
 import { SECRET } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { findResource } from '../../lib/editing/find-resource.js';
+import { changeCib } from '../../lib/editing/workspace/change.js';
+import { setAttribute } from '../../lib/editing/workspace/meta.js';
 
 const KIND = 'instance_attributes';
 
 /** Value of a parameter of a resource. @throws CibError `ENODEV` if there is no such resource */
 export async function getParameter(client: CibClient, id: string, name: string): Promise<string | undefined> {
-  return pairsOf(await resourceOf(client, id), name)[0]?.get('value');
+  return covered(await resourceOf(client, id), name)[0]?.value;
 }
 
 /** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function setParameter(client: CibClient, id: string, name: string, value: string): Promise<void> {
-  const resource = await resourceOf(client, id);
-  const sets = pairsOf(resource, name).map(
-    ({ id = '', parent }) => new Element(KIND, { id: parent?.id ?? '' }, [new Element('nvpair', { id, name, value })]),
-  );
-  if (sets.length === 0) {
-    const setId = resource.elements(KIND).find(isPlainSet)?.id ?? unusedId([resource], `${id}-${KIND}`);
-    const pair = new Element('nvpair', { id: unusedId([resource], `${setId}-${name}`), name, value });
-    sets.push(new Element(KIND, { id: setId }, [pair]));
-  }
-  const input = new Element(resource.name, { id }, sets);
-  await client.call({ operation: 'modify', section: 'resources', input });
+  await changeCib(client, (cib) => write(resourceIn(cib, id), name, value));
 }
 
 /** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
 export async function removeParameter(client: CibClient, id: string, name: string): Promise<void> {
-  for (const pair of pairsOf(await resourceOf(client, id), name))
-    await client.call({
-      operation: 'delete',
-      section: 'resources',
-      input: new Element('nvpair', { id: pair.id ?? '', name }),
-    });
+  await changeCib(client, (cib) => {
+    const resource = resourceIn(cib, id);
+    for (const { set, entry } of covered(resource, name)) if (set.parent === resource) entry.remove();
+  });
+}
+
+/** A value that the resource takes from elsewhere stays there for its other users. */
+function write(resource: Element, name: string, value: string): void {
+  const definitions = covered(resource, name);
+  for (const { pair, isOwn } of definitions) if (isOwn) pair.set('value', value);
+  if (definitions.length === 0 || definitions.some(({ isOwn }) => !isOwn)) setAttribute(resource, KIND, [name, value]);
 }
 
 /** All primitive parameters that become secret if this parameter does: itself, and any that inherit or reference it. */
@@ -51,14 +47,11 @@ export async function affectedParameters(
   now: number,
 ): Promise<{ id: string; name: string }[]> {
   const cib = (await client.call({ operation: 'query' })).output as Element;
-  const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
-  if (!resource) return [];
   // Unlike the plain placeholder, this value cannot be confused with an existing secret.
   const value = `${SECRET}${id}`;
-  const pairs = pairsOf(resource, name);
-  for (const pair of pairs) pair.set('value', value);
-  if (pairs.length === 0)
-    resource.append(new Element(KIND, { id: value }, [new Element('nvpair', { id: `${value}-pair`, name, value })]));
+  const resource = resourcesIn(cib).find((each) => each.id === id);
+  if (!resource) return [];
+  write(resource.element, name, value);
   const cluster = unpack(cib, { now });
   return primitivesOf(cluster).flatMap((primitive) =>
     [undefined, ...cluster.nodes]
@@ -67,25 +60,24 @@ export async function affectedParameters(
   );
 }
 
-async function resourceOf(client: CibClient, id: string): Promise<Element> {
-  const resource = await findResource(client, id);
+const resourceOf = async (client: CibClient, id: string): Promise<Element> =>
+  resourceIn((await client.call({ operation: 'query', section: 'configuration' })).output as Element, id);
+
+function resourceIn(cib: Element, id: string): Element {
+  const resource = resourcesIn(cib).find((each) => each.id === id);
   if (!resource) throw new CibError('ENODEV', `Resource '${id}' not found`);
-  return resource;
+  return resource.element;
 }
 
 /** The ids of the nvpairs that hold a value of this parameter in the CIB itself. */
 export async function plainTextIds(client: CibClient, id: string, name: string): Promise<string[]> {
-  return allPairs(await resourceOf(client, id), name).flatMap((pair) =>
-    pair.get('value') === SECRET ? [] : (pair.id ?? []),
-  );
+  const definitions = settingsOf(await resourceOf(client, id), KIND).definitions(name);
+  return definitions.flatMap(({ pair, value }) => (value === SECRET ? [] : (pair.id ?? [])));
 }
 
-const allPairs = (resource: Element, name: string): Element[] =>
-  resource.elements(KIND).flatMap((set) => set.elements('nvpair').filter((pair) => pair.get('name') === name));
-
-/** The nvpairs that the parameter's single secret covers. Rules may give it other values in other nvpairs. */
-function pairsOf(resource: Element, name: string): Element[] {
-  const pairs = allPairs(resource, name);
-  const chosen = pairs.find((pair) => pair.get('value') === SECRET) ?? pairs[0];
-  return pairs.filter((pair) => pair.get('value') === chosen?.get('value'));
+/** The definitions that the parameter's single secret covers. Rules may give it other values in other sets. */
+function covered(resource: Element, name: string): Definition[] {
+  const all = settingsOf(resource, KIND).definitions(name);
+  const chosen = all.find(({ value }) => value === SECRET) ?? all.find(({ rule }) => !rule) ?? all[0];
+  return all.filter(({ value }) => value === chosen?.value);
 }

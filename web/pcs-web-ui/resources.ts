@@ -3,6 +3,7 @@ import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { int } from '../../cib/number/int.js';
+import { settingsOf } from '../../cib/view/settings.js';
 import type { Element } from '../../cib/xml/element.js';
 import { agentText } from '../../lib/status/primitive.js';
 
@@ -104,12 +105,9 @@ function operationOf(operation: Element, node: string): Record<string, unknown> 
   };
 }
 
-/** Names and values of all sets of a kind. */
-export const pairsIn = (element: Element, block: string) =>
-  element
-    .elements(block)
-    .flatMap((set) => set.elements('nvpair'))
-    .map((pair) => ({ id: pair.id ?? '', name: pair.get('name') ?? '', value: pair.get('value') ?? '' }));
+/** The definitions of one kind that can take effect. */
+export const pairsIn = (element: Element, kind: string) =>
+  settingsOf(element, kind).reachable.map(({ pair, name, value }) => ({ id: pair.id ?? '', name, value }));
 
 /** The ids of all groups, including cloned groups. */
 export const groupsIn = (resources: readonly Resource[]): string[] => [

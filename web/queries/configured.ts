@@ -1,7 +1,9 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import { agentName, agentText } from '../../cib/view/agent.js';
-import type { Element } from '../../cib/xml/element.js';
+import { agentText } from '../../cib/view/agent.js';
+import { sectionOf } from '../../cib/view/cluster.js';
+import { resourceView } from '../../cib/view/resource.js';
+import { type SetKind, settingsOf } from '../../cib/view/settings.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
 
@@ -14,28 +16,17 @@ export interface Configured {
 
 /** @throws CibError `ENXIO` if there is no such resource, or the user may not see it */
 export async function configured(client: CibClient, id: string): Promise<Configured> {
-  const { output } = await client.call({ operation: 'query', section: 'resources' });
-  const found = [...(output?.walk() ?? [])].find((element) => element.id === id);
+  const { output } = await client.call({ operation: 'query', section: 'configuration' });
+  const found = [...((output && sectionOf(output, 'resources')?.walk()) ?? [])].find((element) => element.id === id);
   if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
-  const definition = output?.child('template', found.get('template') ?? id) ?? found;
-  const standard = definition.get('class');
+  const { agent } = resourceView(found);
+  const masked = (kind: SetKind): Record<string, string> => {
+    const values = [...settingsOf(found, kind).values()];
+    return Object.fromEntries(values.map(([name, value]) => [name, maskedValue(name, value, configuredSecrets())]));
+  };
   return {
-    ...(standard !== undefined && {
-      agent: agentText(agentName(standard, definition.get('provider'), definition.get('type') ?? '')),
-    }),
-    parameters: pairsIn(found, 'instance_attributes', configuredSecrets()),
-    meta: pairsIn(found, 'meta_attributes', configuredSecrets()),
+    ...(agent && { agent: agentText(agent) }),
+    parameters: masked('instance_attributes'),
+    meta: masked('meta_attributes'),
   };
 }
-
-/** Reads only the first set, which is the one that commands change. */
-const pairsIn = (element: Element, block: string, secret: RegExp): Record<string, string> =>
-  Object.fromEntries(
-    element
-      .child(block)
-      ?.elements('nvpair')
-      .map((pair) => {
-        const name = pair.get('name') ?? '';
-        return [name, maskedValue(name, pair.get('value') ?? '', secret)];
-      }) ?? [],
-  );

@@ -6,6 +6,7 @@ import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { maskedValue } from '../../cib/options/secrets.js';
+import { clusterOptions } from '../../cib/view/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
@@ -49,8 +50,6 @@ export const viewOf = (
 const NUMERIC = { numeric: true } as const;
 
 function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster, secret: RegExp): Summary {
-  const set = cib.child('configuration')?.child('crm_config')?.walk() ?? [];
-  const pairs = [...set].filter(({ name }) => name === 'nvpair');
   return {
     id: 'cluster',
     name: options.text.get('cluster-name') ?? '',
@@ -60,7 +59,7 @@ function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster, secret: 
     stopAll: options.stopAll,
     fencing: !options.fencingEnabled ? 'disabled' : haveFencing ? 'ready' : 'no device',
     revision: `${cib.get('admin_epoch') ?? 0}.${cib.get('epoch') ?? 0}`,
-    options: pairs.map((pair) => pairOf(pair.get('name') ?? '', pair.get('value') ?? '', secret)),
+    options: clusterOptions(cib).reachable.map(({ name, value }) => pairOf(name, value, secret)),
     fencingLevels: fencingLevelsOf(cib),
   };
 }

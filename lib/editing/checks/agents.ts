@@ -3,6 +3,9 @@ import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
+import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
 import { agentFile, installedAgents } from '../../agents/list.js';
@@ -12,7 +15,6 @@ import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { Environment } from '../../os/environment.js';
 import type { ConfiguredObject } from '../objects.js';
-import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { CheckOptions } from './check.js';
 import { type CheckFinding, didYouMean, error, warning } from './finding.js';
@@ -23,20 +25,24 @@ export async function checkAgent(
   { element }: ConfiguredObject,
   { env, ignoreMissing, isLocal }: CheckOptions,
 ): Promise<CheckFinding[]> {
-  const resource = withTemplate(workspace, element);
-  if (!resource) return [missingTemplate(workspace, element.get('template') ?? '')];
-  const agent = agentOf(resource);
+  const resource = resourceView(element, workspace.cib);
+  const agent = installedName(resource);
+  if (!agent) return [missingTemplate(workspace, element.get('template') ?? '')];
   const metadata = await metadataOf(agent, env);
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
-    if (ignoreMissing || !isSymmetric(workspace)) return [];
+    if (
+      ignoreMissing ||
+      mayBe(clusterOptions(workspace.cib).get('symmetric-cluster'), (value = 'true') => !isTrue(value))
+    )
+      return [];
     if (agentFile(agent, env) !== undefined) return [error(`${agentText(agent)}: returned no valid meta-data`)];
     return [{ ...error(`${agentText(agent)}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
   }
   if (metadata.short === STAND_IN_DESCRIPTION) return [];
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
   return [
-    ...checkOperations(resource, metadata, isLocal ? undefined : defaultTimeout(workspace)).map(hinted),
+    ...checkOperations(resource, metadata, !isLocal).map(hinted),
     ...checkParameters(resource, metadata, common)
       .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
       .map(hintedParameter),
@@ -76,13 +82,14 @@ function nearestAgent(agent: AgentName, env: Environment): string | undefined {
   return nearest(agentText(agent), alike) ?? alike[0];
 }
 
-export const agentOf = (resource: Element) =>
-  agentName(resource.get('class') ?? '', resource.get('provider'), resource.get('type') ?? '');
+/** Statements may omit the class and provider. */
+export const agentOf = (resource: Element): AgentName =>
+  installedName(resourceView(resource)) ?? agentName('', undefined, '');
 
-export async function metadataOf(
-  agent: ReturnType<typeof agentOf>,
-  env: Environment,
-): Promise<AgentMetadata | undefined> {
+const installedName = ({ agent }: ResourceView): AgentName | undefined =>
+  agent && agentName(agent.standard, agent.provider, agent.type);
+
+export async function metadataOf(agent: AgentName, env: Environment): Promise<AgentMetadata | undefined> {
   try {
     return await readAgent(agent, env);
   } catch (problem) {
@@ -104,23 +111,27 @@ export async function checkUnique(
   const uniqueBy = new Map<string, ReadonlySet<string>>();
   let setsUnique = false;
   for (const { kind, element } of [...changed].flatMap((id) => workspace.named(id))) {
-    const resource = kind.name === 'primitive' ? withTemplate(workspace, element) : undefined;
-    const agent = resource && agentText(agentOf(resource));
+    const resource = resourceView(element);
+    const agent = kind.name === 'primitive' ? installedName(resource) : undefined;
     if (!agent) continue;
-    const unique = uniqueBy.get(agent) ?? (await uniqueParameterNames(resource, env));
-    uniqueBy.set(agent, unique);
-    setsUnique ||= parametersOf(resource).some((pair) => unique.has(pair.get('name') ?? ''));
+    const unique = uniqueBy.get(agentText(agent)) ?? (await uniqueParameterNames(agent, env));
+    uniqueBy.set(agentText(agent), unique);
+    setsUnique ||=
+      unique.size > 0 &&
+      resource
+        .local('instance_attributes')
+        .names()
+        .some((name) => unique.has(name));
   }
   if (!setsUnique) return [];
   for (const { id, element } of workspace.ofKind('primitive')) {
-    const resource = withTemplate(workspace, element);
-    const agent = resource && agentText(agentOf(resource));
-    const unique = agent && uniqueBy.get(agent);
+    const resource = resourceView(element);
+    const agent = installedName(resource);
+    const unique = agent && uniqueBy.get(agentText(agent));
     if (!unique || unique.size === 0) continue;
-    for (const pair of parametersOf(resource)) {
-      const [name, value] = [pair.get('name'), pair.get('value')];
-      if (name === undefined || value === undefined || !unique.has(name)) continue;
-      const key = JSON.stringify([agent, name, value]);
+    for (const { name, value } of resource.local('instance_attributes').reachable) {
+      if (!unique.has(name)) continue;
+      const key = JSON.stringify([agentText(agent), name, value]);
       const user = users.get(key) ?? { name, value, ids: [] };
       if (user.ids.at(-1) !== id) user.ids.push(id);
       users.set(key, user);
@@ -135,31 +146,7 @@ export async function checkUnique(
 }
 
 /** Names of the parameters that an agent declares unique. */
-async function uniqueParameterNames(resource: Element, env: Environment): Promise<ReadonlySet<string>> {
-  const metadata = await metadataOf(agentOf(resource), env);
+async function uniqueParameterNames(agent: AgentName, env: Environment): Promise<ReadonlySet<string>> {
+  const metadata = await metadataOf(agent, env);
   return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
 }
-
-export const parametersOf = (resource: Element): Element[] =>
-  [...resource.elements('instance_attributes')].flatMap((set) => [...set.elements('nvpair')]);
-
-function isSymmetric(workspace: Workspace): boolean {
-  const value = optionOf(workspace, 'symmetric-cluster');
-  return value === undefined || isTrue(value);
-}
-
-/** Timeout of operations that name none, if one is configured. */
-const defaultTimeout = (workspace: Workspace): string | undefined =>
-  workspace.ofKind('op_defaults').flatMap(({ element }) => valueIn(element, 'timeout') ?? [])[0];
-
-/** The value of a cluster option, in the first set that has it. */
-function optionOf(workspace: Workspace, name: string): string | undefined {
-  for (const { element } of workspace.ofKind('property')) {
-    const value = valueIn(element, name);
-    if (value !== undefined) return value;
-  }
-  return undefined;
-}
-
-const valueIn = (set: Element, name: string): string | undefined =>
-  [...set.elements('nvpair')].find((pair) => pair.get('name') === name)?.get('value');

@@ -1,10 +1,10 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf } from '../../../cib/references/names.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
-import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
 
@@ -77,7 +77,7 @@ function checkTopology(workspace: Workspace, id: string, topology: Element): Che
     ...devices.flatMap((device) => {
       const found = workspace.findResource(device)?.element;
       if (!found) return [missing(`${id}: resource ${device}`, device, idsIn(workspace))];
-      const fences = found.name === 'primitive' && withTemplate(workspace, found)?.get('class') === 'stonith';
+      const fences = found.name === 'primitive' && resourceView(found).isFenceDevice;
       return fences ? [] : [warning(`${id}: ${device} not a stonith resource`)];
     }),
   ];

@@ -1,9 +1,10 @@
 /** Settings of watchdog fencing that would shut nodes down, or leave them without fencing. */
+
 import { booleanValue } from '../../../cib/options/boolean.js';
-import { configuredOptions } from '../../../cib/options/read.js';
 import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY, watchdogOption } from '../../../cib/options/self-fencing.js';
 import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
@@ -55,7 +56,7 @@ export async function watchdogFindings(
 /** The DC writes `have-watchdog` about its own host. */
 function dcWithoutSbd(cib: Element, now: number): string | undefined {
   const id = cib.get('dc-uuid');
-  if (id === undefined || booleanValue(configuredOptions(cib, now).get('have-watchdog')) !== false) return undefined;
+  if (id === undefined || booleanValue(clusterOptions(cib).at('have-watchdog', { now })) !== false) return undefined;
   return cib.child('configuration')?.child('nodes')?.child('node', id)?.get('uname');
 }
 

@@ -2,15 +2,12 @@
 
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { canBeHeld, holdsIn, markHeld, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
-import {
-  type Definition,
-  hasRule,
-  isPlainSet,
-  rankedSets,
-  rankOf,
-  reachableDefinitions,
-} from '../../../cib/view/precedence.js';
-import { holderOf } from '../../../cib/view/write.js';
+import { liveFinder } from '../../../cib/references/finder.js';
+import { scoreOf } from '../../../cib/rules/nvpairs.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { type Definition, mayBe } from '../../../cib/view/setting.js';
+import { rankedSets, settingsOf } from '../../../cib/view/settings.js';
+import { holderOf, isPlainSet } from '../../../cib/view/write.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';
@@ -32,9 +29,9 @@ export function holdersIn(cib: Element, ids: readonly string[]): Element[] {
  */
 const unstoppedIn = (holder: Element): Element[] =>
   resourcesIn(holder).filter((part) => {
-    const definitions = reachableDefinitions(part, META, TARGET_ROLE);
-    if (definitions.some(({ pair }) => pair.get('value')?.toLowerCase() !== 'stopped')) return true;
-    return part === holder && definitions.every(({ set }) => hasRule(set));
+    const mayRun = (role: string | undefined): boolean =>
+      role === undefined ? part === holder : role.toLowerCase() !== 'stopped';
+    return mayBe(settingsOf(part, META).get(TARGET_ROLE), mayRun);
   });
 
 /** Whether the resources and all their members are disabled, by any command. Missing resources are ignored. */
@@ -55,12 +52,12 @@ export function heldCopy(cib: Element, ids: readonly string[], token = 'preview-
   const canMark = ({ isOwn, set, pair }: Definition): boolean =>
     isOwn && isPlainSet(set) && [set, pair].every(isPrivate) && !referenced.has(pair.id) && canBeHeld(pair);
   for (const resource of new Set(holders.flatMap(unstoppedIn))) {
-    const [first] = reachableDefinitions(resource, META, TARGET_ROLE);
+    const [first] = settingsOf(resource, META).definitions(TARGET_ROLE);
     if (first && canMark(first)) {
       markHeld(first.pair, token, false);
       continue;
     }
-    const ranked = rankedSets(resource, META);
+    const ranked = rankedSets(liveFinder(resource), [resourceView(resource).template, resource], META);
     const stronger = first ? ranked.slice(0, ranked.indexOf(first.set)) : ranked;
     // pcs reads only the first set.
     const existing = resource.elements(META).find((set) => stronger.includes(set) && isPlainSet(set) && isPrivate(set));
@@ -75,7 +72,7 @@ export function heldCopy(cib: Element, ids: readonly string[], token = 'preview-
 function addSet(resource: Element, overridden: Element | undefined, used: Set<string>): Element {
   const set = new Element(META, { id: freeId(`${resource.id}-${META}`, used) });
   // The last of equally scored sets wins. Set a score only if needed, because it requires more ACL permissions.
-  if (overridden && rankOf(overridden) > 0) set.set('score', 'INFINITY');
+  if (overridden && scoreOf(overridden) > 0) set.set('score', 'INFINITY');
   const last = overridden && resource.elements(META).at(-1);
   return resource.insert(set, last ? positionOf(last) + 1 : 0);
 }

@@ -3,8 +3,8 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resolveReference } from '../../../cib/rules/reference.js';
-import { settingsOf } from '../../../cib/view/cluster.js';
 import type { Settings } from '../../../cib/view/settings.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../checks/aliases.js';
 import { makeId, withIds } from '../identity.js';

@@ -1,7 +1,8 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
-import { isTrue } from '../../../cib/options/boolean.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import { assign, plainPairs } from '../../../cib/view/write.js';
-import { Element } from '../../../cib/xml/element.js';
+import { Element, rootOf } from '../../../cib/xml/element.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../identity.js';
 import { enclosingObject, topmost } from '../objects.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
@@ -18,16 +19,9 @@ export const oppositeOf = (name: string): string | undefined => OPPOSITES[name];
 export function membersWith(holder: Element, name: string): Element[] {
   const group = holder.name === 'group' ? holder : holder.child('group');
   return (group?.elements('primitive') ?? []).filter(
-    (member) => plainPairs(member, 'meta_attributes', name).length > 0,
+    (member) => settingsOf(member, 'meta_attributes').usual(name) !== undefined,
   );
 }
-
-/** Pairs of that name among the meta-attributes, or another set, of a resource or node, not of its members. */
-export const ownPairs = (owner: Element, name: string, set = 'meta_attributes'): Element[] =>
-  [...owner.elements(set)].flatMap((element) => pairsNamed(element, name));
-
-const pairsNamed = (set: Element, name: string): Element[] =>
-  [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
 
 /** The child of a clone or bundle, which inherits its meta-attributes. */
 export const clonedIn = (holder: Element): Element[] =>
@@ -65,23 +59,23 @@ export function dropEmptySets(configuration: Configuration, resource: Element): 
 }
 
 /**
- * Set an attribute, with crm's ids for new elements.
+ * Set or remove an attribute, with crm's ids for new elements.
  * @param setId id of a new set, if it is free
  * @param used ids that are taken; the new ones are added
  */
 export function setAttribute(
   owner: Element,
-  kind: 'meta_attributes' | 'instance_attributes',
-  [name, value]: readonly [string, string],
-  used: TakenIds,
+  kind: string,
+  [setting, wanted]: readonly [name: string, value: string | undefined],
+  used: TakenIds = new Set([...rootOf(owner).walk()].flatMap(({ id }) => id ?? [])),
   setId = `${owner.id}-${kind}`,
 ): void {
   // Members come last in their container.
   const firstMember = owner.children.findIndex((child) => child.kind === 'element' && MEMBERS.has(child.name));
-  assign(owner, kind, name, value, {
+  assign(owner, kind, setting, wanted, {
     position: firstMember < 0 ? owner.children.length : firstMember,
     set: () => new Element(kind, { id: freeId(setId, used) }),
-    pair(set) {
+    pair(set, name, value) {
       const pair = new Element('nvpair', { id: '', name, value });
       return pair.set('id', freeId(makeId(pair, set.id ?? '', used), used));
     },
@@ -96,12 +90,5 @@ export function freeId(wanted: string, used: TakenIds): string {
   return id;
 }
 
-/** Whether a resource is a promotable clone, by its own settings. */
-export const isPromotable = (resource: Element): boolean =>
-  resource.name === 'master' || isTrue(ownPairs(resource, 'promotable')[0]?.get('value'));
-
-/** Whether a primitive is in a promotable clone, directly or through its group. */
-export function isInPromotable({ parent }: Element): boolean {
-  const clone = parent?.name === 'group' ? parent.parent : parent;
-  return !!clone && isPromotable(clone);
-}
+export const isPromotable = (resource: Element): boolean => resourceView(resource).isPromotable;
+export const isInPromotable = (resource: Element): boolean => resourceView(resource).isInPromotable;

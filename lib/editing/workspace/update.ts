@@ -1,7 +1,7 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { isConstraint, removeFrom } from '../../../cib/references/constraints.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
-import { settingsOf } from '../../../cib/view/cluster.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { areCompeting, isOptions, OPTION_KINDS } from '../competing-sets.js';
 import { CLONE, MASTER, NODE, TEMPLATE } from '../kinds.js';

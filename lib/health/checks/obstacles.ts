@@ -7,6 +7,7 @@ import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluste
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -98,7 +99,9 @@ function* nodeModes(cluster: Cluster): Iterable<Obstacle> {
   }
 }
 
-function* unmanaged({ options, resources, resourceDefaults }: Cluster): Iterable<Obstacle> {
+const NORMAL_VALUES = { 'is-managed': 'true', maintenance: 'false' };
+
+function* unmanaged({ options, resources, cib, run }: Cluster): Iterable<Obstacle> {
   if (options.maintenanceMode) {
     yield {
       finding: finding('maintenance', 'the cluster is in maintenance mode, and recovers no resources', {
@@ -113,22 +116,23 @@ function* unmanaged({ options, resources, resourceDefaults }: Cluster): Iterable
     .flatMap((top) => [...within(top)])
     .filter((each) => !each.managed && !guestContainerOf(each));
   if (affected.length === 0) return;
-  for (const owner of new Set([resourceDefaults, ...affected.map(({ xml }) => xml)])) {
-    const pairs = [...(owner?.elements('meta_attributes') ?? [])].flatMap((set) => [...set.elements('nvpair')]);
-    for (const pair of pairs) {
-      const [name, value] = [pair.get('name') ?? '', pair.get('value')];
-      const disables =
-        name === 'maintenance'
-          ? isTrue(value)
-          : name === 'is-managed' && !isTrue(value) && !/^#?default$/i.test(value ?? '');
-      if (!disables) continue;
-      const normal = String(name === 'is-managed');
-      const resource = owner?.id;
-      const setting = `${name}=${value} of ${resource ?? 'rsc_defaults'}`;
-      const details =
-        resource === undefined
-          ? { fix: crm('configure', 'rsc_defaults', `${name}=${normal}`) }
-          : { resource, fix: crm('resource', 'meta', resource, 'set', name, normal) };
+  const seen = new Set<string>();
+  for (const { originalXml } of affected) {
+    const { meta } = resourceView(originalXml, cib);
+    for (const [name, normal] of Object.entries(NORMAL_VALUES)) {
+      const definition = meta.definitionAt(name, { now: run.now });
+      if (!definition || isTrue(definition.value) === isTrue(normal) || /^default$/i.test(definition.value)) continue;
+      const { value, pair, set } = definition;
+      const isDefault = set.parent?.name === 'rsc_defaults';
+      // A container's setting is reported for the container.
+      if (!isDefault && resourceView(originalXml, cib).local('meta_attributes').get(name).kind === 'unset') continue;
+      const resource = originalXml.id ?? '';
+      const setting = `${name}=${value} of ${isDefault ? 'rsc_defaults' : resource}`;
+      if (seen.has(setting)) continue;
+      seen.add(setting);
+      const details = isDefault
+        ? { fix: crm('configure', 'rsc_defaults', `${name}=${normal}`) }
+        : { resource, fix: crm('resource', 'meta', resource, 'set', name, normal) };
       yield {
         finding: finding('maintenance', `${setting} disables recovery`, details),
         name: setting,

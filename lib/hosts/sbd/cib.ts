@@ -1,6 +1,5 @@
 /** Updates the fence devices and cluster properties to match the nodes' SBD settings. */
 
-import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogOption } from '../../../cib/options/self-fencing.js';
 import {
   fencingTimeoutFor,
@@ -10,6 +9,7 @@ import {
   watchdogSeconds,
   withMargin,
 } from '../../../cib/options/watchdog.js';
+import { optionValue } from '../../../cib/view/cluster.js';
 import { assign } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { SbdSetup } from '../../clients/sbd/description.js';
@@ -57,7 +57,7 @@ function disksToWrite({ target, former, readable }: SbdFit): readonly string[] |
 
 /** Remote nodes keep their SBD settings, so a device that targets only remote nodes must not be changed. */
 function targetsAny(device: Element, nodes: readonly string[]): boolean {
-  const values = (name: string): string[] => parametersOf(device, name).flatMap((pair) => pair.get('value') ?? []);
+  const values = (name: string): string[] => parametersOf(device, name).map(({ value }) => value);
   const mapped = values('pcmk_host_map').flatMap((map) => [...readAliases(map)].flat());
   const listed = [...values('pcmk_host_list').flatMap(readTargets), ...mapped];
   return listed.length === 0 || nodes.some((node) => includesName(listed, node));
@@ -65,7 +65,8 @@ function targetsAny(device: Element, nodes: readonly string[]): boolean {
 
 function updateDevice(device: Element, disks: readonly string[] | undefined, crashdump: boolean | undefined): void {
   const agent = agentOf(device);
-  for (const pair of parametersOf(device, diskParameter(agent))) if (disks) pair.set('value', joinDisks(agent, disks));
+  for (const { pair } of parametersOf(device, diskParameter(agent)))
+    if (disks) pair.set('value', joinDisks(agent, disks));
   if (crashdump === undefined) return;
   assign(device, 'instance_attributes', 'crashdump', crashdump ? '1' : undefined, {
     set: () => new Element('instance_attributes', { id: `${device.id}-parameters` }),
@@ -102,8 +103,7 @@ export function updateSbdFencing(cib: Element, change: SbdChange, fit: SbdFit): 
   const updatesWait = isDiskless && (change.setsWait || needsLongerWait || needsExplicitWait);
   if (updatesWait && needed !== watchdogSeconds(watchdogOption(cib, now))) set('watchdog-timeout', `${needed}s`);
   else if (!isDiskless && (present || change.fences === false)) set('watchdog-timeout', '0');
-  const options = configuredOptions(cib, now);
-  const timeout = watchdogSeconds(options.get('fencing-timeout') ?? options.get('stonith-timeout'));
+  const timeout = watchdogSeconds(optionValue(cib, 'fencing-timeout', now));
   const wait = updatesWait ? needed : msgwait && msgwait + DELAY_ALLOWANCE_SECONDS;
   if ((timeout ?? fencingTimeoutFor(0)) < withMargin(wait)) set('timeout', `${fencingTimeoutFor(wait)}s`);
 }

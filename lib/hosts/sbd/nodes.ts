@@ -100,7 +100,7 @@ function hostListStep(
   const extend = (cib: Element | undefined): Element[] =>
     fenceDevices(cib, [...SBD_AGENTS, WATCHDOG_AGENT])
       .flatMap((device) => parametersOf(device, 'pcmk_host_list'))
-      .flatMap((pair) => {
+      .flatMap(({ pair }) => {
         const listed = readTargets(pair.get('value') ?? '');
         if (includesName(listed, node) || !members.every((member) => includesName(listed, member))) return [];
         pair.set('value', [...listed, node].join(' '));

@@ -1,34 +1,42 @@
 /** Edits of the CIB's fencing configuration. They do no I/O, so a step's `run` and `effect` can share them. */
 
 import { CibError } from '../../../cib/result/error.js';
-import { plainPairs } from '../../../cib/view/write.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import type { Definition } from '../../../cib/view/setting.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { readCurrent } from '../../editing/workspace/current.js';
-import { templateOf } from '../../editing/workspace/template.js';
 import { writeOver } from '../../editing/workspace/write.js';
 import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 
 export type CibEdit = (cib: Element) => void;
 
-export const agentOf = (device: Element): string => (templateOf(device) ?? device).get('type') ?? '';
+export const agentOf = (device: Element): string => resourceView(device).agent?.type ?? '';
 
 /** The fence devices and their templates, which can hold parameters too. */
 export const fenceDevices = (cib: Element | undefined, agents?: readonly string[]): Element[] =>
   [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (each) => (templateOf(each) ?? each).get('class') === 'stonith' && (agents?.includes(agentOf(each)) ?? true),
+    (each) => resourceView(each).isFenceDevice && (agents?.includes(agentOf(each)) ?? true),
   );
 
-export const parametersOf = (device: Element, name: string): Element[] =>
-  plainPairs(device, 'instance_attributes', name);
+/** The parameter's definitions without a rule, also in a template or by reference. */
+export const parametersOf = (device: Element, name: string): Definition[] =>
+  settingsOf(device, 'instance_attributes')
+    .definitions(name)
+    .filter(({ rule }) => !rule);
 
 /** The disks that fencing writes to. sbd may know them by other paths, or no longer read them. */
 export const fencingDisks = (cib: Element | undefined): string[] =>
-  fenceDevices(cib, SBD_AGENTS)
-    .flatMap((device) => parametersOf(device, diskParameter(agentOf(device))))
-    .flatMap((pair) => splitDisks(pair.get('value')));
+  [
+    ...new Set(
+      fenceDevices(cib, SBD_AGENTS).flatMap((device) =>
+        parametersOf(device, diskParameter(agentOf(device))).map(({ value }) => value),
+      ),
+    ),
+  ].flatMap(splitDisks);
 
 /** @returns whether the edit changed the CIB */
 export function applyEdit(cib: Element, edit: CibEdit): boolean {

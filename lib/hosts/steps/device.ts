@@ -1,8 +1,8 @@
 /** Steps that add, replace or remove the quorum device. */
 
-import { configuredOptions } from '../../../cib/options/read.js';
 import { isFencingPolicy } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
+import { optionValue } from '../../../cib/view/cluster.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
 import { type QuorumView, withConfiguration, withoutDevice } from '../../corosync/tally.js';
@@ -75,7 +75,7 @@ async function checkQuorumPolicy(engine: HostEngine, node: string, configuration
   if (!(await engine.hosts.state(node, 'sbd')).running) return;
   const { cib, isLive } = await currentCib(engine, [node]);
   if (!cib || !isLive) return;
-  const policy = configuredOptions(cib, engine.context.now().getTime()).get('no-quorum-policy') ?? '';
+  const policy = optionValue(cib, 'no-quorum-policy', engine.context.now().getTime()) ?? '';
   const loss = isFencingPolicy(policy) && (await lossByDeviceChange(engine, [node], configuration));
   if (loss)
     refuseUnlessForced(engine, `${loss}, and no-quorum-policy=${policy} would reset it`, 'change the policy first');

@@ -3,14 +3,14 @@
  * so we add delays that favour the node with more resources or, in a tie, the first node.
  */
 
-import { configuredOptions } from '../../../cib/options/read.js';
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { addPair } from '../../../cib/view/write.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { firstPlainSet } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { votesIn } from '../../corosync/votes.js';
-import { templateOf } from '../../editing/workspace/template.js';
 import { namesByAddress } from '../corosync/names.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
@@ -28,19 +28,17 @@ const suffixOf = (name = '', value = ''): string => `-${name}-${value}`.replace(
 const isGenerated = (pair: Element): boolean =>
   Boolean(pair.id?.startsWith(PREFIX) && pair.id.endsWith(suffixOf(pair.get('name'), pair.get('value'))));
 
+/** The values that an operator gave these names, also in a template or by reference. */
 const operatorValues = (owner: Element, names: readonly string[]): string[] =>
-  [...owner.walk()].flatMap(
-    (pair) => (names.includes(pair.get('name') ?? '') && !isGenerated(pair) ? pair.get('value') : undefined) ?? [],
-  );
-
-const deviceValues = (device: Element, names: readonly string[]): string[] =>
-  [device, templateOf(device)].flatMap((owner) => (owner ? operatorValues(owner, names) : []));
+  ['instance_attributes', 'meta_attributes', 'cluster_property_set']
+    .flatMap((kind) => settingsOf(owner, kind).all)
+    .flatMap(({ name, value, pair }) => (names.includes(name) && !isGenerated(pair) ? value : []));
 
 /** A changed parameter of an unfencing device would restart resources. */
 const supportsDelay = (device: Element): boolean =>
   device.name === 'primitive' &&
   !/^fence_(watchdog|kdump|heuristics_)/.test(agentOf(device)) &&
-  !deviceValues(device, ['provides']).includes('unfencing');
+  !operatorValues(device, ['provides']).includes('unfencing');
 
 /** Each value is a time, or a map such as `node1:5s;node2:0`. */
 const longestDelay = (values: readonly string[]): number =>
@@ -61,14 +59,14 @@ function wantedPairs(cib: Element, winner: string, now: number): Wanted[] {
   const count = Math.max(1, ...levels.map((level) => (level.get('devices') ?? '').split(',').length));
   const operatorDelays = fenceDevices(cib).flatMap((device) => operatorValues(device, DELAYS));
   const hasPriorityDelay = operatorValues(options, [PRIORITY_DELAY]).length > 0;
-  const limit = (hasPriorityDelay && watchdogSeconds(configuredOptions(cib, now).get(PRIORITY_DELAY))) || Infinity;
+  const limit = (hasPriorityDelay && watchdogSeconds(clusterOptions(cib).at(PRIORITY_DELAY, { now }))) || Infinity;
   const delay =
     operatorDelays.length > 0
       ? longestDelay(operatorDelays)
       : Math.min(RACE_DELAY_SECONDS, Math.floor(limit / 2 / count));
   const delays = devices.map((each): Wanted => [each, 'instance_attributes', 'pcmk_delay_base', `${winner}:${delay}s`]);
   // With a fixed delay, the operator has chosen the winner.
-  const isRandom = devices.every((each) => deviceValues(each, ['pcmk_delay_base', 'delay']).length === 0);
+  const isRandom = devices.every((each) => operatorValues(each, ['pcmk_delay_base', 'delay']).length === 0);
   if (delay === 0 || !isRandom) return [];
   if (hasPriorityDelay) return operatorDelays.length > 0 ? [] : delays;
   const defaults = configuration.child('rsc_defaults') ?? configuration.append(new Element('rsc_defaults'));
@@ -97,7 +95,8 @@ export function updateRaceDelays(cib: Element, configuration: string | undefined
     const id = stem + suffixOf(name, value);
     if (operatorValues(owner, [name]).length > 0 || stale.delete(id)) continue;
     const set = (): Element => new Element(kind, { id: `${stem}-${kind}` });
-    addPair(owner, kind, { set, pair: () => new Element('nvpair', { id, name, value }), position: 0 });
+    const make = { set, pair: () => new Element('nvpair', { id, name, value }), position: 0 };
+    firstPlainSet(owner, kind, make).append(make.pair());
   }
   for (const pair of stale.values()) {
     const set = pair.parent as Element;

@@ -9,6 +9,7 @@ import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { maintainedAttribute } from '../../agents/stand-ins/attributes.js';
 import { standInMetadata } from '../../agents/stand-ins/metadata.js';
@@ -166,9 +167,9 @@ function assignNodeIds(hosts: readonly Node[]): CopyPlan['members'] {
 }
 
 const mappedPorts = (cib: Element): string[] =>
-  [...cib.walk()]
-    .filter((pair) => pair.get('name') === 'pcmk_host_map')
-    .flatMap((pair) => [...readAliases(pair.get('value')).values()]);
+  configuredPrimitives(cib)
+    .flatMap(({ parameters }) => parameters.definitions('pcmk_host_map'))
+    .flatMap(({ value }) => [...readAliases(value).values()]);
 
 function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<string, string> {
   const used = new Map<string, { agent: AgentName; parameters: Set<string> }>();

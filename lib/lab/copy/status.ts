@@ -1,4 +1,5 @@
 /** Extracts the state that a lab copy inherits from the original's status, and lists the state that it cannot copy. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -7,6 +8,7 @@ import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js'
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { historyIdOn, type Instance } from '../../../cib/cluster/placement/instances.js';
 import { parseScore } from '../../../cib/number/score.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions, CopiedCluster, Fault, InstanceRole } from '../../agents/stand-ins/model.js';
 
@@ -32,9 +34,9 @@ export function transientAttributes({ cib, resourcesById }: Cluster, { id, name 
   // numbers its instances differently.
   const current = (key: string): string =>
     key.startsWith('master-') && !resourcesById.get(key.slice('master-'.length))?.unique ? withoutInstance(key) : key;
-  const pairs = (state?.child('transient_attributes')?.elements('instance_attributes') ?? [])
-    .flatMap((set) => set.elements('nvpair'))
-    .map((pair) => [current(pair.get('name') ?? ''), pair.get('value') ?? ''] as const);
+  const owner = state?.child('transient_attributes');
+  const values = owner ? [...settingsOf(owner, 'instance_attributes').values()] : [];
+  const pairs = values.map(([key, value]) => [current(key), value] as const);
   return Object.fromEntries(
     pairs.filter(([key, value]) => value && !/^(?:shutdown|terminate|#feature-set|)$/.test(key)),
   );

@@ -3,6 +3,8 @@ import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { moveIds } from '../../../cib/references/relocation.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { assign } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import type { Correction } from './correction.js';
@@ -25,20 +27,12 @@ function resourceElement(cib: Element, id: string): Element | undefined {
   return undefined;
 }
 
-/** Updates an nvpair in every set that has it, or adds it to the first set. */
-function setPair(owner: Element, block: string, name: string, value: string): void {
-  let set = false;
-  for (const each of owner.elements(block)) {
-    for (const pair of each.elements('nvpair')) {
-      if (pair.get('name') !== name) continue;
-      pair.set('value', value);
-      set = true;
-    }
-  }
-  if (set) return;
-  const id = `${owner.id ?? 'cib'}-${block}`;
-  const first = owner.child(block) ?? owner.append(new Element(block, { id }));
-  first.append(new Element('nvpair', { id: sanitizeId(`${first.id}-${name}`), name, value }));
+function setPair(owner: Element, kind: string, name: string, value: string): void {
+  assign(owner, kind, name, value, {
+    position: owner.children.length,
+    set: () => new Element(kind, { id: `${owner.id ?? 'cib'}-${kind}-suggested` }),
+    pair: (set, name) => new Element('nvpair', { id: sanitizeId(`${set.id}-${name}`), name, value }),
+  });
 }
 
 /** @param kind the dedicated command for this setting, if there is one */
@@ -122,9 +116,8 @@ export const clearNodeAttribute = (node: string, name: string, text: string, cor
     for (const place of places) {
       for (const each of place?.elements() ?? []) {
         if (each.get('uname') !== node) continue;
-        for (const pair of [...each.walk()]) {
-          if (pair.name === 'nvpair' && pair.get('name') === name) changed = remove(pair) || changed;
-        }
+        const owner = each.child('transient_attributes') ?? each;
+        for (const { entry } of settingsOf(owner, 'instance_attributes').definitions(name)) changed = remove(entry);
       }
     }
     return changed;

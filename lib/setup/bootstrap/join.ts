@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import { readSharedFiles } from '../../clients/node/shared-files.js';
 import { parseDocument, type Section, valuesAt, writeDocument } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';
@@ -182,8 +183,7 @@ function quorumPolicyStep(setup: Setup): Step {
     title: 'Removing no-quorum-policy=ignore',
     isIrreversible: true,
     async isDone() {
-      const pairs = [...((await requireCib(setup)).child('configuration')?.child('crm_config')?.walk() ?? [])];
-      return !pairs.some((pair) => pair.get('name') === 'no-quorum-policy' && pair.get('value') === 'ignore');
+      return clusterOptions(await requireCib(setup)).usual('no-quorum-policy') !== 'ignore';
     },
     run: () => runToolOrThrow(setup, 'crm_attribute', [...property, '--delete']),
   };

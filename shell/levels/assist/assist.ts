@@ -1,7 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { agentText } from '../../../cib/view/agent.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
-import { agentOf } from '../../../lib/editing/checks/agents.js';
 import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { define } from '../../../lib/editing/workspace/update.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
@@ -41,7 +40,7 @@ const TEMPLATE = command({
     const primitives = primitivesOf(workspace, ids);
     if (primitives.every((primitive) => primitive.has('template'))) return undefined;
     const [first] = primitives as [Element];
-    const agents = new Set(primitives.map((primitive) => agentText(agentOf(primitive))));
+    const agents = new Set(primitives.map((primitive) => JSON.stringify(resourceView(primitive).agent)));
     if (agents.size !== 1 || primitives.some((primitive) => primitive.has('template'))) {
       throw new CibError('EINVAL', 'Cannot template the given primitives');
     }

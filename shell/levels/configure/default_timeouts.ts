@@ -1,16 +1,15 @@
+import { isTrue } from '../../../cib/options/boolean.js';
 import { agentText } from '../../../cib/view/agent.js';
-import { reachableDefinitions } from '../../../cib/view/precedence.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { mayBe } from '../../../cib/view/setting.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { type AgentMetadata, advised } from '../../../lib/agents/metadata.js';
-import { isYes } from '../../../lib/editing/boolean.js';
-import { agentOf, metadataOf } from '../../../lib/editing/checks/agents.js';
+import { metadataOf } from '../../../lib/editing/checks/agents.js';
 import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { isInPromotable } from '../../../lib/editing/workspace/meta.js';
 import { dropTemplateCopies, ownOperations } from '../../../lib/editing/workspace/operations.js';
 import type { Remark } from '../../../lib/editing/workspace/remove.js';
-import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
@@ -36,14 +35,11 @@ export const DEFAULT_TIMEOUTS = command({
       else if (found.kind.name !== 'primitive') {
         messages.push({ level: 'warning', text: `element ${id} is not a primitive` });
       } else {
-        const resource = withTemplate(workspace, found.element);
-        const metadata = resource && (await metadataOf(agentOf(resource), session.env));
+        const { agent } = resourceView(found.element);
+        const metadata = agent && (await metadataOf(agent, session.env));
         if (metadata) advice.set(id, metadata);
-        else if (!resource) messages.push({ level: 'warning', text: `template for ${id} not defined` });
-        else {
-          const text = `${agentText(agentOf(resource))}: no resource agent found for ${id}`;
-          messages.push({ level: 'error', text });
-        }
+        else if (!agent) messages.push({ level: 'warning', text: `template for ${id} not defined` });
+        else messages.push({ level: 'error', text: `${agentText(agent)}: no resource agent found for ${id}` });
       }
     }
     if (advice.size > 0) {
@@ -84,7 +80,7 @@ function setTimeouts(editor: ConfigurationEditor, id: string, metadata: AgentMet
 }
 
 function neededOperations(primitive: Element): string[] {
-  const settings = reachableDefinitions(primitive, 'meta_attributes', 'allow-migrate');
-  const migratable = settings.some(({ pair }) => isYes(pair.get('value') ?? ''));
-  return [...BASIC_OPERATIONS, ...(isInPromotable(primitive) ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
+  const { meta, isInPromotable } = resourceView(primitive);
+  const migratable = mayBe(meta.get('allow-migrate'), isTrue);
+  return [...BASIC_OPERATIONS, ...(isInPromotable ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
 }

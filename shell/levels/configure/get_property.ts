@@ -1,7 +1,6 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
-import { localTime } from '../../../cib/time/local.js';
-import { effectiveValues } from '../../../cib/view/precedence.js';
+import { optionValue } from '../../../cib/view/cluster.js';
 import { isYes } from '../../../lib/editing/boolean.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
@@ -33,12 +32,9 @@ export const GET_PROPERTY = command({
       const known = CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, ...(alias ? [alias] : [])]);
       return { value: known.sort().map((name) => ({ name })) };
     }
-    const section = (await session.workspace()).cib.child('configuration')?.child('crm_config');
-    const values = section && effectiveValues(section, 'cluster_property_set', { now: localTime(session.now()) });
+    const { cib } = await session.workspace();
     const value = names.map((name) => {
-      const option = CLUSTER_OPTIONS.options.find((known) => known.name === name || known.alias === name);
-      const otherName = option?.name === name ? option.alias : option?.name;
-      const found = values?.get(name) ?? values?.get(otherName ?? name) ?? option?.default;
+      const found = optionValue(cib, name, session.now().getTime());
       if (found === undefined && !asBoolean) throw new CibError('ENXIO', `${name}: Property not set`);
       return { name, value: asBoolean ? canonical(found) : found };
     });

@@ -110,7 +110,7 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
   const workspace = await session.workspace();
   const [{ define }, { overridesOfSet }] = await Promise.all([
     import('../../../lib/editing/workspace/update.js'),
-    import('../../../lib/editing/settings/overrides.js'),
+    import('../../../cib/view/overrides.js'),
   ]);
   await checkSupport(draft, workspace);
   const cleared = await conflictingMaintenance(draft, session, workspace);

@@ -1,9 +1,9 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../cib/view/cluster.js';
+import { overridesOf } from '../../../cib/view/overrides.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';

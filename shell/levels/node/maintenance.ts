@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { overridesIn } from '../../../lib/editing/settings/overrides.js';
+import { overridesIn } from '../../../lib/attributes/overrides.js';
 import { setAttribute } from '../../../lib/editing/workspace/meta.js';
 import { nodeNamed, remoteNodesIn } from '../../../lib/editing/workspace/nodes.js';
 import { optional } from '../../grammar/argument.js';

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { resolveReference } from '../../../cib/rules/reference.js';
-import { nameOfPair } from '../../../cib/view/precedence.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { resolved } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
@@ -32,17 +33,17 @@ const STANDARD_ATTRIBUTES = ['id', 'uname', 'type'];
 
 function summarizeNode(element: Element, online: ReadonlySet<string>): NodeSummary {
   const name = element.get('uname') ?? '';
+  const { reachable } = settingsOf(element, 'instance_attributes');
   return {
     name,
     id: element.get('id') ?? '',
     type: element.get('type') || 'member',
     online: online.has(name),
     further: Object.fromEntries([...element.attributes()].filter(([key]) => !STANDARD_ATTRIBUTES.includes(key))),
-    sets: [...element.elements('instance_attributes')].map((set) =>
-      (resolveReference(set, {}) ?? set)
-        .elements('nvpair')
-        .map((pair) => ({ name: nameOfPair(pair) ?? '', value: resolveReference(pair, {})?.get('value') ?? '' })),
-    ),
+    sets: element.elements('instance_attributes').flatMap((set) => {
+      const pairs = reachable.filter((each) => each.set === resolved(set));
+      return pairs.length > 0 || set.children.length === 0 ? [pairs.map(({ name, value }) => ({ name, value }))] : [];
+    }),
   };
 }
 
@@ -106,14 +107,12 @@ export const SERVER = command({
   grammar: many(node),
   async run(names, session) {
     const cib = await wholeCib(session);
-    const primitives = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
+    const primitives = configuredPrimitives(cib);
     return {
       value: nodesNamed(cib, names).flatMap((element) => {
         const name = element.get('uname') ?? element.get('id') ?? '';
         if (element.get('type') !== 'remote') return [name];
-        const connection = primitives.find((resource) => resource.name === 'primitive' && resource.id === name);
-        const parameters = [...(connection?.walk() ?? [])].filter(({ name: kind }) => kind === 'nvpair');
-        return [parameters.find((pair) => pair.get('name') === 'server')?.get('value') ?? name];
+        return [primitives.find(({ id }) => id === name)?.parameters.usual('server') ?? name];
       }),
     };
   },

@@ -1,7 +1,10 @@
+import { isTrue } from '../../../cib/options/boolean.js';
+import { nodeAttributes, transientAttributes } from '../../../cib/view/cluster.js';
+import { overridesOf } from '../../../cib/view/overrides.js';
+import { mayBe } from '../../../cib/view/setting.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import { plainPairs } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../lib/editing/boolean.js';
-import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import { setAttribute } from '../../../lib/editing/workspace/meta.js';
 import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
@@ -69,8 +72,10 @@ const standbyPairs = (owner: Element | undefined): Element[] =>
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
 
-const transientStandby = (cib: Element, node: Element): string | undefined =>
-  standbyPairs(stateOf(cib, node)?.child('transient_attributes'))[0]?.get('value');
+function transientStandby(cib: Element, node: Element): string | undefined {
+  const state = stateOf(cib, node);
+  return state && transientAttributes(state).usual('standby');
+}
 
 export const STANDBY = command({
   name: 'standby',
@@ -100,11 +105,9 @@ export const STANDBY = command({
 /** Completions for `online`: the nodes in standby. */
 async function standbyNodes(session: Session): Promise<string[]> {
   const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
-  const isOn = (pair: Element): boolean => isYes(pair.get('value') ?? '');
-  const names = nodesOf(cib).flatMap((node) => {
-    const pairs = [...standbyPairs(node), ...standbyPairs(stateOf(cib, node)?.child('transient_attributes'))];
-    return pairs.some(isOn) ? (node.get('uname') ?? []) : [];
-  });
+  const names = nodesOf(cib).flatMap((node) =>
+    mayBe(nodeAttributes(node).get('standby'), isTrue) ? (node.get('uname') ?? []) : [],
+  );
   return [...names, '--all'];
 }
 
@@ -118,11 +121,10 @@ export const ONLINE = command({
   },
   waits: true,
   run: (words, session) =>
-    editNodes(session, words, 'online', (cib, node) => {
-      const pairs = [...standbyPairs(node), ...standbyPairs(stateOf(cib, node)?.child('transient_attributes'))];
-      for (const pair of pairs) {
-        if (pair.has('id-ref')) pair.remove();
-        else pair.set('value', 'off');
+    editNodes(session, words, 'online', (cib, node, usedIds) => {
+      for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {
+        if (owner && settingsOf(owner, 'instance_attributes').usual('standby') !== undefined)
+          setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);
       }
     }),
 });

@@ -1,16 +1,15 @@
 import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
-import { holderOf, holdsEndedBy } from '../../../cib/view/write.js';
+import { overridesOf } from '../../../cib/view/overrides.js';
+import { holderOf, holdsEndedBy, plainPairs } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { glob } from '../../../lib/editing/glob.js';
 import type { ConfiguredObject } from '../../../lib/editing/objects.js';
-import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import {
   clonedIn,
   dropEmptySets,
   membersWith,
   oppositeOf,
-  ownPairs,
   removePairs,
   setAttribute,
   unshareMeta,
@@ -93,7 +92,7 @@ async function setOne(
       await clear(member, name, confirmRemoval(`Do you want to override '${name}' for child resource ${member.id}?`));
     }
   }
-  if (opposite !== undefined && ownPairs(holder, opposite).length > 0) {
+  if (opposite !== undefined && plainPairs(holder, 'meta_attributes', opposite).length > 0) {
     const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for resource ${holder.id}?`;
     await clear(holder, opposite, session.ask(question));
   }

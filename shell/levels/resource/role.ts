@@ -1,4 +1,4 @@
-import { isPromotable } from '../../../lib/editing/workspace/meta.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
@@ -44,14 +44,16 @@ export const STOP = command({
 async function setRole(session: Session, id: string, role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
   const found = workspace.findResource(id);
-  if (!found || !isPromotable(found.element)) return failure(`${id} is not a promotable resource`);
+  if (!found || !resourceView(found.element).isPromotable) return failure(`${id} is not a promotable resource`);
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
   if (!(await showTool(session, 'crm_resource', change))) return { failed: true };
   return { goals: [{ kind: role === 'Promoted' ? 'promote' : 'demote', id }] };
 }
 
-const promotable = word(fromSources('<rsc>', (sources) => sources.idsWhere(isPromotable)));
+const promotable = word(
+  fromSources('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).isPromotable)),
+);
 
 export const PROMOTE = command({
   name: 'promote',

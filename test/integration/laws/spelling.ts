@@ -5,10 +5,13 @@ import { ADDED, respell, type Spelling } from './spellings.js';
 
 /** These print the stored text, or the ids in it. Only their exit status and effect are compared. */
 const PRINTS_STORED_TEXT =
-  /^crm configure show|^pcs (?:config show|cluster cib|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config)|^crm_resource --query-xml|^pcs .*--output-format/;
+  /^crm configure show|^pcs (?:config show|cluster cib|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config|node (?:attribute|utilization)(?!.*=)|property (?:config|list|show)$)|^crm_resource --query-xml|^pcs .*--output-format/;
 
-/** A message that a value comes from elsewhere, and stays or is changed there. */
-const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|overridden|is another name|deprecated`);
+/** A message that names the other place of a value: the command has said why its effect differs. */
+const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|is overridden|is still set|Multiple attributes match|own copy`);
+
+/** Remarks on the spelling itself. */
+const REMARK = /deprecated|is another name|cibadmin --upgrade|^Configuration may need attention/;
 
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 const without = (lines: readonly string[], others: readonly string[]): string[] =>
@@ -21,6 +24,10 @@ const differences = (what: string, plain: readonly string[], spelt: readonly str
 
 /** crm_resource and crm_attribute name the ids of the set and pair that they write. */
 const withoutIds = (text: string): string => text.replace(/\b(id|set)=\S+ ?/g, '');
+
+/** A verification fails for a deprecated spelling, as Pacemaker's does. */
+const isExpectedToFail = (line: string, spelling: Spelling): boolean =>
+  /^(?:crm verify|crm_verify|pcs cluster verify)/.test(line) && (spelling === 'ms' || spelling === 'a former name');
 
 export class SpellingLaw {
   private readonly spelt = new Map<Spelling, string>();
@@ -38,21 +45,24 @@ export class SpellingLaw {
 
   /** How a line's outcome in a spelling differs from the plain one, unless the command says why. */
   async violations(line: string, plain: Outcome, spelling: Spelling): Promise<string[]> {
+    if (isExpectedToFail(line, spelling)) return [];
     const start = this.cibIn(spelling);
     const spelt = await this.run(line, start);
-    const said = (outcome: Outcome): string[] => linesOf(withoutIds(outcome.stdout + outcome.stderr));
-    const explanations = without(linesOf(spelt.stderr), linesOf(plain.stderr)).filter((each) =>
-      NAMES_THE_SOURCE.test(each),
-    );
+    const said = (outcome: Outcome): string[] =>
+      linesOf(withoutIds(outcome.stdout + outcome.stderr))
+        .filter((each) => !REMARK.test(each))
+        .map((each) => each.replaceAll('master:', 'clone:'));
     const answer = [
       ...(plain.code === spelt.code ? [] : [`exit status ${plain.code}, but ${spelt.code}`]),
       ...(PRINTS_STORED_TEXT.test(line) ? [] : differences('output', said(plain), said(spelt))),
-    ].filter((each) => !NAMES_THE_SOURCE.test(each));
+    ];
+    const isExplained =
+      !PRINTS_STORED_TEXT.test(line) && without(said(spelt), said(plain)).some((each) => NAMES_THE_SOURCE.test(each));
     const isUnchanged = plain.cib === this.cib && spelt.cib === start;
     const effect = isUnchanged
       ? []
       : differences('effect', await this.meaning(plain.cib), await this.meaning(spelt.cib));
-    return explanations.some((each) => !each.includes('deprecated')) ? [] : [...answer, ...effect];
+    return isExplained ? [] : [...answer, ...effect];
   }
 
   private meaning(cib: string): Promise<string[]> {

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { type ResourceView, resourcesIn } from '../../../cib/view/resource.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { checkOperations, checkParameters } from '../../../lib/agents/check.js';
 import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
@@ -95,7 +96,13 @@ t.test('metadata checks parameters and operations', async (t) => {
   const directory = t.testdir();
   installAgent(directory);
   const metadata = parseMetadata(readFileSync(join(directory, 'metadata.xml'), 'utf8'));
-  const resource = (content: string) => parseXml(`<primitive id="r" class="ocf" type="Thing">${content}</primitive>`);
+  const resource = (content: string, timeout?: string) => {
+    const defaults = timeout ? `<meta_attributes><nvpair name="timeout" value="${timeout}"/></meta_attributes>` : '';
+    const shared = '<instance_attributes id="x"><nvpair name="ip" value="1"/></instance_attributes>';
+    const cib = parseXml(`<configuration><resources><primitive id="r" class="ocf" type="Thing">${content}</primitive>
+      <template id="t">${shared}</template></resources><op_defaults>${defaults}</op_defaults></configuration>`);
+    return resourcesIn(cib)[0] as ResourceView;
+  };
   const set = (...names: string[]) =>
     `<instance_attributes>${names.map((name) => `<nvpair name="${name}" value="1"/>`).join('')}</instance_attributes>`;
   const ops = (...list: string[]) =>
@@ -132,7 +139,7 @@ t.test('metadata checks parameters and operations', async (t) => {
   ];
   for (const [content, timeout, texts] of operations) {
     t.same(
-      checkOperations(resource(content), metadata, timeout).map(({ text }) => text),
+      checkOperations(resource(content, timeout), metadata, true).map(({ text }) => text),
       texts,
       content,
     );

@@ -2,10 +2,11 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
-import { withoutRuleBased } from '../../../cib/view/write.js';
+import { overridesOf } from '../../../cib/view/overrides.js';
+import { needsAssign, removableDefinition, withoutRuleBased } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
-import { changeElement, findConfigured } from './element.js';
+import { assignTo, changeElement, findConfigured, unnamedOwner } from './element.js';
 import { changeAndReleaseHolds } from './holds.js';
 import { pairsPath, search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
@@ -25,22 +26,31 @@ export async function deleteAttribute(
   job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
 ): Promise<undefined> {
-  const { client, report, request } = job;
+  const { client, report, request, cib } = job;
   const { attribute, force } = request;
   const { pairId, name } = attribute;
-  const change: AttributeChange = { client, report, attribute, requestedId: request.resource ?? '', force };
+  const change: AttributeChange = { client, report, cib, attribute, requestedId: request.resource ?? '', force };
   if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
   const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
   let failure: CibError | undefined;
-  for (const target of targets) failure = await deleteFrom(change, target, job.cib);
+  for (const target of targets) failure = await deleteFrom(change, target);
   if (failure) throw failure;
 }
 
 /** @returns the error if the deletion failed. @throws CibError `ENOTUNIQ` if several attributes match */
-async function deleteFrom(change: AttributeChange, target: Resource, cib: Element): Promise<CibError | undefined> {
-  const { client, report, attribute } = change;
+async function deleteFrom(change: AttributeChange, target: Resource): Promise<CibError | undefined> {
+  const { client, report, attribute, cib } = change;
   const { setId, name } = attribute;
   const id = withoutInstance(target.id);
+  const owner = unnamedOwner(cib, target, attribute);
+  if (owner && needsAssign(owner, attribute.set, name)) {
+    const own = removableDefinition(owner, attribute.set, name);
+    const changed = await assignTo(client, target, attribute);
+    if (own) report.note(`Deleted '${id}' option: id=${own.entry.id ?? '(null)'} name=${name}`);
+    for (const text of overridesOf({ owner: changed.owner, kind: attribute.set, name, value: undefined }))
+      report.error(`warning: ${text}`);
+    return own ? undefined : new CibError('ENXIO');
+  }
   const matches = await search(change, id, attribute);
   const [found, ...others] = matches.length > 1 ? withoutRuleBased(findConfigured(cib, target), matches) : matches;
   if (others.length > 0) throw new CibError('ENOTUNIQ');

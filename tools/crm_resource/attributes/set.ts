@@ -2,12 +2,13 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
-import { plainPairs, setForModify, unusedId, withoutRuleBased } from '../../../cib/view/write.js';
+import { overridesOf } from '../../../cib/view/overrides.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { needsAssign, setForModify, unusedId, withoutRuleBased } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
-import { overridesOf } from '../../../lib/editing/settings/overrides.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
-import { changeElement, configured, findConfigured } from './element.js';
+import { assignTo, changeElement, configured, findConfigured, unnamedOwner } from './element.js';
 import { changeAndReleaseHolds } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
@@ -25,7 +26,6 @@ interface AppliedSetting {
 }
 
 interface Setting extends AttributeChange {
-  readonly cib: Element;
   readonly value: string;
   readonly recursive: boolean;
   /** The visited resources, so that a colocation cycle terminates. */
@@ -55,7 +55,7 @@ async function warnOfOverrides({ client, cib, resource, request, report }: Resou
     const named = findConfigured(root, resource);
     // For a clone, the value is written to its primitive if the primitive already has the attribute.
     const child = isClone(resource) && !request.force ? named?.child('primitive') : undefined;
-    const owner = child && plainPairs(child, kind, name).length > 0 ? child : named;
+    const owner = child && settingsOf(child, kind).definitions(name).length > 0 ? child : named;
     return owner ? overridesOf({ owner, kind, name, value }) : [];
   };
   // The change cannot add an override, so query the CIB again only if an override already existed.
@@ -88,14 +88,9 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
   if (attribute.pairId === undefined && !force) await search(setting, top, { name: attribute.name });
   let failure: CibError | undefined;
   for (const target of await selectTargets(setting, resource, top)) {
-    const matches = await search(setting, withoutInstance(target.id), attribute);
-    const isNamed = attribute.setId !== undefined || attribute.pairId !== undefined;
-    const found = isNamed ? matches : withoutRuleBased(findConfigured(setting.cib, target), matches);
-    if (found.length > 1) throw new CibError('ENOTUNIQ');
-    const planned = plan(setting, target, found[0]);
+    const write = await planWrite(setting, target);
     try {
-      await setting.client.call({ operation: 'modify', section: 'resources', input: planned.input });
-      setting.done.push(planned.done);
+      setting.done.push(await write());
       failure = undefined;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -104,6 +99,24 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
     await updateColocated(setting, target);
   }
   if (failure) throw failure;
+}
+
+/** @throws CibError `ENOTUNIQ` if the user has to choose a pair */
+async function planWrite(setting: Setting, target: Resource): Promise<() => Promise<AppliedSetting>> {
+  const { client, attribute, value } = setting;
+  const { set, name } = attribute;
+  const owner = unnamedOwner(setting.cib, target, attribute);
+  if (owner && needsAssign(owner, set, name)) {
+    return async () => {
+      const { definition } = await assignTo(client, target, attribute, value);
+      return { resource: target, set, name, value, setId: definition?.set.id, pairId: definition?.pair.id };
+    };
+  }
+  const matches = await search(setting, withoutInstance(target.id), attribute);
+  const found = owner ? withoutRuleBased(owner, matches) : matches;
+  if (found.length > 1) throw new CibError('ENOTUNIQ');
+  const { input, done } = plan(setting, target, found[0]);
+  return () => client.call({ operation: 'modify', section: 'resources', input }).then(() => done);
 }
 
 /** The resources to update. @throws CibError `ENOTUNIQ` if a parameter has the name of an existing meta-attribute */
@@ -144,7 +157,7 @@ function plan(
   const place =
     attribute.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`) : { id: attribute.setId };
   const setId = place.id;
-  const generatedId = attribute.pairId === undefined ? unusedId([owner], `${setId}-${name}`) : undefined;
+  const generatedId = attribute.pairId === undefined ? unusedId([cib], `${setId}-${name}`) : undefined;
   const pairElement = new Element('nvpair', { id: attribute.pairId ?? generatedId ?? '', name, value });
   const block = new Element(set, place, [pairElement]);
   const input = new Element(owner.name, { id }, [block]);

@@ -1,11 +1,15 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { needsAssign } from '../../../cib/view/write.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { Attribute } from '../request.js';
+import { unnamedOwner } from './element.js';
 import { type Searcher, search } from './search.js';
 
 /** A requested change of a resource attribute. */
 export interface AttributeChange extends Searcher {
+  readonly cib: Element;
   readonly attribute: Attribute;
   /** The resource id as given on the command line. */
   readonly requestedId: string;
@@ -27,7 +31,7 @@ export async function targetsOf(
   const { parent } = resource;
   // The clone inside a bundle is implicit, so it cannot hold attributes.
   if (isClone(parent) && !bundleOf(parent)) {
-    if ((await search(change, requestedId, attribute)).length === 1) return [resource];
+    if (await hasAttribute(resource, change)) return [resource];
     report.note(`Performing ${verb} of '${attribute.name}' on '${parent.id}', the parent of '${requestedId}'`);
     return [parent];
   }
@@ -42,8 +46,12 @@ export async function targetsOf(
   return [...(await descendantsWithAttribute(resource, change)), resource];
 }
 
-const hasAttribute = async (resource: Resource, change: AttributeChange): Promise<boolean> =>
-  (await search(change, withoutInstance(resource.id), change.attribute)).length === 1;
+async function hasAttribute(resource: Resource, change: AttributeChange): Promise<boolean> {
+  const { cib, attribute } = change;
+  const owner = unnamedOwner(cib, resource, attribute);
+  if (owner && needsAssign(owner, attribute.set, attribute.name)) return true;
+  return (await search(change, withoutInstance(resource.id), attribute)).length === 1;
+}
 
 /** The descendants that have the attribute, innermost first. One instance represents a clone. */
 async function descendantsWithAttribute(resource: Resource, change: AttributeChange): Promise<Resource[]> {

@@ -1,4 +1,5 @@
 import { isTrue } from '../../../cib/options/boolean.js';
+import { optionValue, sectionOf } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -7,7 +8,6 @@ import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { indented } from '../output/text.js';
 import { setProperties } from '../property/edit.js';
-import { PROPERTIES } from '../property/parameters.js';
 import { Acls, type Permission } from './edit.js';
 
 /** Edits the ACLs, and commits them unless an error was reported. */
@@ -39,11 +39,8 @@ const config: PcsCommand = {
   async run(words, context): Promise<Answer> {
     if (words.length > 0) throw new CommandLineError();
     const { cib } = await context.workspace();
-    const configuration = cib.child('configuration');
-    const set = configuration?.child('crm_config')?.child('cluster_property_set')?.elements('nvpair');
-    const value = set?.find((pair) => pair.get('name') === 'enable-acl')?.get('value');
-    const isOn = isTrue(value ?? PROPERTIES.find(({ name }) => name === 'enable-acl')?.default ?? undefined);
-    const acls = configuration?.child('acls');
+    const isOn = isTrue(optionValue(cib, 'enable-acl', context.world.now().getTime()));
+    const acls = sectionOf(cib, 'acls');
     const all = (name: string, linesOf: (element: Element) => string[]) => acls?.elements(name).flatMap(linesOf) ?? [];
     const lines = [
       ...all('acl_target', (user) => targetLines('User', user)),

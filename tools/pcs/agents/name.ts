@@ -1,6 +1,6 @@
 import { type AgentName, agentText } from '../../../cib/view/agent.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { templateOf } from '../../../lib/editing/workspace/template.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { enumerated } from '../output/messages.js';
@@ -50,8 +50,5 @@ async function findByType(context: PcsContext, text: string): Promise<AgentName>
 }
 
 /** The agent of a primitive, or of its template. */
-export function agentNameOf(primitive: Element): AgentName {
-  const source = templateOf(primitive) ?? primitive;
-  const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => source.get(name));
-  return { standard, ...(provider === undefined ? {} : { provider }), type };
-}
+export const agentNameOf = (primitive: Element): AgentName =>
+  resourceView(primitive).agent ?? { standard: '', type: '' };

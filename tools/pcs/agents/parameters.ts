@@ -1,10 +1,10 @@
 import { agentText } from '../../../cib/view/agent.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
-import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
-import { valueIn, valuesIn } from '../editing/nvset.js';
 import { deprecatedOption, missingOptions } from '../output/messages.js';
 import { listed, plural, quoted } from '../output/text.js';
 import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
@@ -48,9 +48,9 @@ export async function checkChangedParameters(
 ): Promise<void> {
   const { reports } = context;
   const before = reports.count;
-  const template = templateOf(resource);
-  const inherited = template ? valuesIn(template, 'instance_attributes') : [];
-  const current = new Map([...inherited, ...valuesIn(resource, 'instance_attributes')]);
+  const { template } = resourceView(resource);
+  const inherited = template ? settingsOf(template, 'instance_attributes').values() : [];
+  const current = settingsOf(resource, 'instance_attributes').values();
   const final = new Map([...inherited, ...[...current, ...changes].filter(([name]) => changes.get(name) !== '')]);
   if (!agent.problem) {
     // Existing parameters were accepted earlier.
@@ -140,7 +140,7 @@ function checkUnique(
     const values = names.sort().map((name) => given.get(name) ?? '');
     if (values.every((value) => value === '')) continue;
     const conflicting = sameAgent.filter((other) =>
-      names.every((name, at) => (valueIn(other, 'instance_attributes', name) ?? '') === values[at]),
+      names.every((name, at) => (resourceView(other).parameters.usual(name) ?? '') === values[at]),
     );
     if (conflicting.length === 0) continue;
     const ids = listed(conflicting.map(({ id = '' }) => id));

@@ -1,6 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 import { isActive } from '../../../lib/os/processes/services.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
@@ -8,7 +9,7 @@ import { readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { freeId, valueIn } from '../editing/nvset.js';
+import { freeId } from '../editing/nvset.js';
 import { checkedPrimitive, primitiveElement } from '../resource/primitive.js';
 import { remove } from '../resource/remove.js';
 import { localServices } from '../system/services.js';
@@ -20,12 +21,9 @@ import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory }
 
 /** Resources that run an instance of booth. */
 export const boothResources = (cib: Element, { config }: BoothFiles): Element[] =>
-  [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (element) =>
-      element.name === 'primitive' &&
-      element.get('type') === 'booth-site' &&
-      valueIn(element, 'instance_attributes', 'config') === config,
-  );
+  configuredPrimitives(cib)
+    .filter((each) => each.agent?.type === 'booth-site' && each.parameters.usual('config') === config)
+    .map(({ element }) => element);
 
 /** The instance's resources. @throws Refused if there is none, or several without --force */
 export function requireBoothResources(context: PcsContext, cib: Element): readonly Element[] {
@@ -40,7 +38,7 @@ export function requireBoothResources(context: PcsContext, cib: Element): readon
 /** The IP address resource, if it is the only other member of the booth resource's group. */
 function addressOf({ parent }: Element): Element | undefined {
   const members = parent?.name === 'group' ? parent.elements('primitive') : [];
-  return members.length === 2 ? members.find((member) => member.get('type') === 'IPaddr2') : undefined;
+  return members.length === 2 ? members.find((member) => resourceView(member).agent?.type === 'IPaddr2') : undefined;
 }
 
 /** The local site's IP address. @throws Refused unless the cluster is running and has exactly one such address */
@@ -50,7 +48,7 @@ export async function siteAddress(context: PcsContext): Promise<string> {
     throw error instanceof Refused || error instanceof CibError ? unknown : error;
   });
   const [address, ...others] = boothResources(cib, boothFiles(context)).map(addressOf);
-  const ip = address && valueIn(address, 'instance_attributes', 'ip');
+  const ip = address && resourceView(address).parameters.usual('ip');
   if (ip === undefined || others.length > 0) throw unknown;
   return ip;
 }

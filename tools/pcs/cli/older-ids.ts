@@ -1,7 +1,7 @@
 /** pcs 0.9 named a promotable clone `ID-master`, and later releases name it `ID-clone`. Scripts may use either. */
 
-import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsContext } from './context.js';
 
@@ -17,8 +17,7 @@ function actualId(configuration: Configuration, word: string): string {
   if (member === undefined || configuration.ids.has(word) || configuration.isNode(word)) return word;
   const clone = configuration.findResource(member)?.element.parent;
   const other = `${member}-${suffix === 'clone' ? 'master' : 'clone'}`;
-  const pairs = clone?.id === other ? clone.elements('meta_attributes').flatMap((set) => set.elements('nvpair')) : [];
-  return pairs.some((pair) => pair.get('name') === 'promotable' && isTrue(pair.get('value') ?? '')) ? other : word;
+  return clone?.id === other && resourceView(clone).isPromotable ? other : word;
 }
 
 /** Replace `ID-master` or `ID-clone` in the arguments with the clone's actual id. */

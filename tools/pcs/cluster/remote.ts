@@ -1,20 +1,19 @@
-import { agentText } from '../../../cib/view/agent.js';
+import { guestSettings, resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
-import { agentNameOf, namedAgent } from '../agents/name.js';
+import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { searchProblem } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { alreadyExists, emptyValue, unknownOptions } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { parsePrimitive } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
-import { checkGuestConflicts, isRemoteAgent, knownNodes } from '../resource/remote.js';
+import { checkGuestConflicts, knownNodes } from '../resource/remote.js';
 import { checkStopped } from '../resource/removal.js';
 import { removalPolicy } from '../resource/stop-before-removal.js';
 import { runTool } from '../system/tool.js';
@@ -75,7 +74,7 @@ export async function addGuest([name, id, ...words]: readonly string[], context:
   const resources = cib.child('configuration')?.child('resources');
   const found = primitives(cib).find((primitive) => primitive.id === id);
   if (!found) reports.error(searchProblem(cib, id, resources as Element, 'primitive'));
-  else if (valueIn(found, 'meta_attributes', 'remote-node') !== undefined) {
+  else if (resourceView(found).guestNode !== undefined) {
     reports.error(`the resource '${id}' is already a guest node`);
   }
   reports.check();
@@ -132,9 +131,8 @@ export async function removeRemote(words: readonly string[], context: PcsContext
   }
   const workspace = await context.workspace();
   const found = primitives(workspace.cib).filter((primitive) => {
-    const agent = agentText(agentNameOf(primitive));
-    const server = valueIn(primitive, 'instance_attributes', 'server');
-    return isRemoteAgent(agent) && (primitive.id === identifier || server === identifier);
+    const { id, isRemoteConnection, parameters } = resourceView(primitive);
+    return isRemoteConnection && (id === identifier || parameters.usual('server') === identifier);
   });
   checkFound(context, found, 'remote', identifier);
   const ids = found.map(({ id }) => id ?? '');
@@ -160,12 +158,12 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
   wait.check();
   const workspace = await context.workspace();
   const isGuest = (primitive: Element): boolean => {
-    const [node, address] = ['remote-node', 'remote-addr'].map((name) => valueIn(primitive, 'meta_attributes', name));
+    const [node, address] = [resourceView(primitive).guestNode, guestSettings(primitive).get('remote-addr')];
     return node !== undefined && [primitive.id, node, address].includes(identifier);
   };
   const found = primitives(workspace.cib).filter(isGuest);
   checkFound(context, found, 'guest', identifier);
-  const names = found.map((primitive) => valueIn(primitive, 'meta_attributes', 'remote-node') ?? '').sort();
+  const names = found.map((primitive) => resourceView(primitive).guestNode ?? '').sort();
   await checkResourcesStop(context, names);
   context.reports.check();
   await releaseHosts(context, names);

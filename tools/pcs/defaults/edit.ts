@@ -1,5 +1,5 @@
+import { overridesOfSet } from '../../../cib/view/overrides.js';
 import { Element } from '../../../cib/xml/element.js';
-import { overridesOfSet } from '../../../lib/editing/settings/overrides.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, sanitizeId, setValue, shortLabel } from '../editing/nvset.js';

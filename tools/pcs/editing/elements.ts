@@ -1,3 +1,4 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters } from '../output/text.js';
 
@@ -36,13 +37,8 @@ export function finderIn(cib: Element): Finder {
 function namesOf(element: Element): string[] {
   const { id, name } = element;
   const names = id === undefined || WITHOUT_ID.has(name) ? [] : [id];
-  for (const set of name === 'primitive' ? element.elements('meta_attributes') : []) {
-    for (const pair of set.elements('nvpair')) {
-      const guest = pair.get('name') === 'remote-node' ? pair.get('value') : undefined;
-      if (guest !== undefined) names.push(guest);
-    }
-  }
-  return names;
+  const guest = name === 'primitive' ? resourceView(element).guestNode : undefined;
+  return guest === undefined ? names : [...names, guest];
 }
 
 export const RESOURCES = ['bundle', 'clone', 'group', 'master', 'primitive'];

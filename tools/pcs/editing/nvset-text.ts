@@ -1,3 +1,4 @@
+import { nameOfPair, resolved } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, indented, pairText, sortedPairs } from '../output/text.js';
 import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
@@ -16,12 +17,14 @@ export interface SetData {
   readonly nvpairs: readonly PairData[];
 }
 
-export function setData(set: Element, evaluate: RuleEvaluator): SetData {
+/** A set as it is stored, but with the targets of references in their place. */
+export function setData(given: Element, evaluate: RuleEvaluator): SetData {
+  const set = resolved(given);
   const rule = set.child('rule');
-  const pairs = set.elements('nvpair').map((pair) => ({
-    id: pair.id ?? '',
-    name: pair.get('name') ?? '',
-    value: pair.get('value') ?? '',
+  const pairs = set.elements('nvpair').map((entry) => ({
+    id: resolved(entry).id ?? '',
+    name: nameOfPair(entry) ?? '',
+    value: resolved(entry).get('value') ?? '',
   }));
   return {
     id: set.id ?? '',

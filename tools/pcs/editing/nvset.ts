@@ -1,6 +1,6 @@
 import { TARGET_ROLE } from '../../../cib/merge/holds.js';
-import { nameOfPair } from '../../../cib/view/precedence.js';
-import { addPair, assign, type Maker } from '../../../cib/view/write.js';
+import { type SetKind, settingsOf } from '../../../cib/view/settings.js';
+import { assign, firstPlainSet, type Maker, nameOfPair } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { byCharacters } from '../output/text.js';
@@ -18,30 +18,11 @@ export function freeId(editor: Pick<Configuration, 'ids'>, wanted: string): stri
 /** Drop the characters that are invalid in an id, which must begin with a letter or `_`. */
 export const sanitizeId = (id: string): string => id.replace(/[^A-Za-z0-9_.-]/g, '').replace(/^[^A-Za-z_]+/, '');
 
-export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'cluster_property_set';
-
-/** The values in the owner's first set of the given type. */
-export const valuesIn = (owner: Element, name: SetName): Map<string, string> =>
-  new Map(
-    owner
-      .child(name)
-      ?.elements('nvpair')
-      .map((pair) => [pair.get('name') ?? '', pair.get('value') ?? '']),
-  );
-
-/** The first non-empty value of an attribute in any set of the given type. */
-export const valueIn = (owner: Element, set: SetName, name: string): string | undefined =>
-  owner
-    .elements(set)
-    .flatMap((each) => each.elements('nvpair'))
-    .find((pair) => pair.get('name') === name && pair.get('value'))
-    ?.get('value');
-
 /** Append a set of values, if there are any. */
 export function newSet(
   editor: ConfigurationEditor,
   owner: Element,
-  name: SetName,
+  name: SetKind,
   values: ReadonlyMap<string, string>,
 ): void {
   if (values.size === 0) return;
@@ -58,23 +39,28 @@ export function newSet(
 export function setValues(
   editor: ConfigurationEditor,
   owner: Element,
-  name: SetName,
+  name: SetKind,
   values: Iterable<readonly [name: string, value: string]>,
   at: 'first' | 'last' = 'last',
   setId = `${owner.id ?? 'cib'}-${name}`,
 ): void {
   const wanted = [...values].sort(([a], [b]) => byCharacters(a, b));
-  const present = new Set(owner.elements(name).flatMap((set) => set.elements('nvpair').map(nameOfPair)));
+  const settings = settingsOf(owner, name, editor.cib);
+  const stored = new Set(owner.elements(name).flatMap((set) => set.elements('nvpair').map(nameOfPair)));
   for (const [key, value] of wanted) {
     const factory: Maker = {
       position: at === 'first' ? 0 : owner.children.length,
       set: () => new Element(name, { id: freeId(editor, setId) }),
-      pair: (set) => newPair(editor, set, key, value, key),
+      pair: (set, ...pair) => newPair(editor, set, ...pair, key),
     };
     // Append new names without a search, which would take quadratic time for many names.
-    if (present.has(key) || key === TARGET_ROLE) assign(owner, name, key, value || undefined, factory);
-    else if (value !== '') addPair(owner, name, factory);
-    present.add(key);
+    if (stored.has(key) || settings.definitions(key).length > 0 || key === TARGET_ROLE) {
+      assign(owner, name, key, value || undefined, factory);
+    } else if (value !== '') {
+      const set = firstPlainSet(owner, name, factory);
+      set.append(factory.pair(set, key, value));
+    }
+    stored.add(key);
   }
 }
 
@@ -83,11 +69,14 @@ export function setValues(
  * @param label the suffix of a new pair's id
  */
 export function setValue(editor: ConfigurationEditor, set: Element, name: string, value: string, label = name): void {
-  const [first, ...others] = [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
+  const [first, ...others] = [...set.elements('nvpair')].filter((pair) => nameOfPair(pair) === name);
   for (const pair of value === '' && first ? [first, ...others] : others) pair.remove();
   if (value === '') return;
-  if (first) first.set('value', value);
-  else set.append(newPair(editor, set, name, value, label));
+  if (first && !first.has('id-ref')) first.set('value', value);
+  else {
+    first?.remove();
+    set.append(newPair(editor, set, name, value, label));
+  }
 }
 
 const newPair = (editor: ConfigurationEditor, set: Element, name: string, value: string, label: string): Element =>

@@ -1,7 +1,7 @@
+import type { SetKind } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { overridesIn } from '../../../lib/editing/settings/overrides.js';
+import { overridesIn } from '../../../lib/attributes/overrides.js';
 import type { PcsContext } from '../cli/context.js';
-import type { SetName } from './nvset.js';
 
 /**
  * Warn about changed attributes that another definition overrides. An empty value stands for a removal.
@@ -10,7 +10,7 @@ import type { SetName } from './nvset.js';
 export async function warnOfOverrides(
   context: PcsContext,
   owners: readonly ({ readonly element: Element | null | undefined } | undefined)[],
-  kind: SetName,
+  kind: SetKind,
   values: Iterable<readonly [name: string, value: string]>,
 ): Promise<void> {
   const client = await context.cib();

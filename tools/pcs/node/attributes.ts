@@ -1,3 +1,4 @@
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -58,16 +59,13 @@ async function show(
   const nodes = all.filter(({ uname }) => words.length === 0 || words[0] === uname);
   if (words.length > 0 && nodes.length === 0) throw new CommandLineError(`Unable to find a node: ${words[0]}`);
   if (isText && set === 'utilization') warnIfUnused(context, cib);
-  const valuesOf = (node: NodeData): SetData | undefined => {
-    const [first] = node[set];
-    const nvpairs = first?.nvpairs.filter(({ name }) => nameFilter === undefined || name === nameFilter) ?? [];
-    return first && nvpairs.length > 0 ? { ...first, nvpairs } : undefined;
-  };
   const lines = (node: NodeData): string[] => {
-    const values = valuesOf(node);
-    if (!values) return [];
+    const sets = node[set].flatMap((each) => {
+      const nvpairs = each.nvpairs.filter(({ name }) => nameFilter === undefined || name === nameFilter);
+      return nvpairs.length > 0 ? setLines({ ...each, nvpairs }, title) : [];
+    });
     const description = node.description ? [`Description: ${node.description}`] : [];
-    return [`Node: ${node.uname}`, ...indented([...description, ...setLines(values, title)])];
+    return sets.length > 0 ? [`Node: ${node.uname}`, ...indented([...description, ...sets])] : [];
   };
   const commandFor = (node: NodeData): string[] => {
     const given = exportedValues(node[set], context.reports);
@@ -100,9 +98,9 @@ export const attribute: PcsCommand = {
     workspace.edit((editor) => {
       const [first = ''] = values.keys();
       const element = nodeIn(editor, node, `unable to set attribute ${first}\nNode '${node}' is not in the cluster`);
-      const known = element.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
+      const known = settingsOf(element, 'instance_attributes').names();
       for (const [name, value] of values) {
-        if (value !== '' || context.has('force') || known.some((pair) => pair.get('name') === name)) continue;
+        if (value !== '' || context.has('force') || known.includes(name)) continue;
         throw new Refused(`attribute: '${name}' doesn't exist for node: '${node}'`, EXIT_NO_ATTRIBUTE);
       }
       setAttributes(editor, node, values);

@@ -1,3 +1,4 @@
+import { offValue } from '../../../cib/view/write.js';
 import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -7,7 +8,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
-import { missingNode, setAttributes } from './edit.js';
+import { missingNode, nodeIn, setAttributes } from './edit.js';
 
 /** The selected nodes. The default is the local node. */
 async function selectedNodes(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
@@ -41,7 +42,10 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
     const nodes = await selectedNodes(context, words, nodeNamesIn(workspace.cib));
     const values = new Map([[name, on ? 'on' : '']]);
     workspace.edit((editor) => {
-      for (const node of nodes) setAttributes(editor, node, values);
+      for (const node of nodes) {
+        const value = on ? 'on' : offValue(nodeIn(editor, node), 'instance_attributes', name);
+        setAttributes(editor, node, new Map([[name, value ?? '']]));
+      }
       return [];
     });
     await context.commit(workspace);

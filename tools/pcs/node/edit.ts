@@ -1,8 +1,9 @@
+import type { SetKind } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { nodeNamed } from '../../../lib/editing/workspace/nodes.js';
 import { Refused } from '../cli/errors.js';
-import { type SetName, setValues } from '../editing/nvset.js';
+import { setValues } from '../editing/nvset.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;
 
@@ -22,6 +23,6 @@ export const setAttributes = (editor: ConfigurationEditor, name: string, values:
 export const setUtilization = (editor: ConfigurationEditor, node: Element, values: Values): void =>
   setNodeValues(editor, node, 'utilization', '-utilization', values);
 
-function setNodeValues(editor: ConfigurationEditor, node: Element, kind: SetName, label: string, values: Values): void {
+function setNodeValues(editor: ConfigurationEditor, node: Element, kind: SetKind, label: string, values: Values): void {
   setValues(editor, node, kind, values, 'last', `nodes-${node.id}${label}`);
 }

@@ -1,4 +1,4 @@
-import { definitionsOf, hasRule } from '../../../cib/view/precedence.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
@@ -24,7 +24,7 @@ import { PROPERTIES, READ_ONLY } from './parameters.js';
 async function changeProperties(context: PcsContext, changes: ReadonlyMap<string, string>): Promise<void> {
   const workspace = await context.workspace();
   const set = propertySet(workspace.cib);
-  const names = set?.elements('nvpair').map((pair) => pair.get('name') ?? '') ?? [];
+  const names = set ? setData(set, skipEvaluation).nvpairs.map(({ name }) => name) : [];
   await checkProperties(
     context,
     changes,
@@ -88,16 +88,6 @@ function propertyCommands(cib: Element, reports: Reports): string[] {
   return words.length === 0 ? [] : [['pcs property set --force --', ...indented(words)].join(' \\\n')];
 }
 
-/** The cluster options in all sets without a rule. */
-function configuredOptions(cib: Element): [string, string][] {
-  const section = cib.child('configuration')?.child('crm_config');
-  if (!section) return [];
-  return PROPERTIES.flatMap(({ name }) => {
-    const definition = definitionsOf(section, 'cluster_property_set', name).find(({ set }) => !hasRule(set));
-    return definition ? [[name, definition.pair.get('value') ?? '']] : [];
-  });
-}
-
 const config: PcsCommand = {
   syntax: '[<property>... | --all | --defaults | --output-format text|cmd|json]',
   help: 'Show the configured properties. With names or --all, also show the defaults of unset ones.',
@@ -122,10 +112,11 @@ const config: PcsCommand = {
     const values = data?.nvpairs.map(({ name, value }): [string, string] => [name, value]) ?? [];
     const text = (): string[] => {
       if (words.length === 0 && !given.has('all')) return data ? setLines(data, 'Cluster Properties') : [];
-      const known = new Map([...values, ...configuredOptions(cib)]);
-      for (const [name, value] of [...known]) {
-        const alias = otherNameOf(name);
-        if (alias !== undefined && !known.has(alias)) known.set(alias, value);
+      const options = clusterOptions(cib);
+      const known = new Map(values);
+      for (const name of PROPERTIES.flatMap(({ name }) => [name, otherNameOf(name) ?? name])) {
+        const value = options.usual(name);
+        if (value !== undefined) known.set(name, value);
       }
       const unset = defaultsOf(PROPERTIES).filter(([name]) => !known.has(name));
       const lines = [

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isPlainSet } from '../../../cib/view/precedence.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { isPlainSet } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
@@ -25,7 +26,8 @@ export function setProperties(editor: ConfigurationEditor, values: Iterable<read
   for (const [name, value] of given) {
     setValue(editor, set, name, value, shortLabel(name));
     const alias = otherNameOf(name);
-    const isSet = alias !== undefined && set.elements('nvpair').some((pair) => pair.get('name') === alias);
+    const isSet =
+      alias !== undefined && clusterOptions(set).all.some((each) => each.set === set && each.name === alias);
     if (isSet && !given.has(alias)) setValue(editor, set, alias, value, shortLabel(alias));
   }
   return [set.id ?? OPTIONS];

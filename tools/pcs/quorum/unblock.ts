@@ -1,3 +1,4 @@
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import { commit } from '../../../lib/editing/workspace/write.js';
 import { requireYes } from '../cli/confirm.js';
@@ -6,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
-import { propertySet, setProperties } from '../property/edit.js';
+import { setProperties } from '../property/edit.js';
 import { runTool } from '../system/tool.js';
 
 /**
@@ -61,12 +62,7 @@ async function missingNodes(context: PcsContext): Promise<string[]> {
 /** Triggers a new transition by toggling a cluster property and restoring it. */
 async function triggerTransition(context: PcsContext): Promise<void> {
   const name = 'startup-fencing';
-  const set = propertySet((await context.workspace()).cib);
-  const before =
-    set
-      ?.elements('nvpair')
-      .find((pair) => pair.get('name') === name)
-      ?.get('value') ?? '';
+  const before = clusterOptions((await context.workspace()).cib).usual(name) ?? '';
   const toggled = ['false', 'off', 'no', 'n', '0'].includes(before.toLowerCase()) ? 'true' : 'false';
   for (const value of [toggled, before]) {
     const workspace = await context.workspace();

@@ -1,11 +1,11 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { resolveReference } from '../../../cib/rules/reference.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { offValue } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { assignIds } from '../../../lib/editing/identity.js';
 import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { overrideKey, ownOperations } from '../../../lib/editing/workspace/operations.js';
-import { templateOf } from '../../../lib/editing/workspace/template.js';
+import { ownOperations } from '../../../lib/editing/workspace/operations.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -113,7 +113,7 @@ export async function manage(ids: readonly string[], context: PcsContext): Promi
   requireIds(ids, 'manage');
   await changeManaged(context, ids, '', (editor, named) => {
     for (const resource of new Set(named.flatMap(elementsToManage))) {
-      setMeta(editor, resource, new Map([['is-managed', '']]));
+      setMeta(editor, resource, new Map([['is-managed', offValue(resource, 'meta_attributes', 'is-managed') ?? '']]));
       if (!context.has('monitor') || resource.name !== 'primitive') continue;
       const isSharedAndDisabled = (op: Element): boolean => op.parent?.parent !== resource && !isEnabled(op);
       if (monitorsOf(resource).some(isSharedAndDisabled)) unshareMonitors(context, editor, resource);
@@ -174,21 +174,17 @@ const monitorsIn = (operations: Element | undefined): Element[] =>
   operations?.elements('op').filter((op) => op.get('name') === 'monitor') ?? [];
 
 /** The monitors in effect, including those that come from a template or through `id-ref`. */
-function monitorsOf(primitive: Element): Element[] {
-  const [own = [], inherited = []] = [primitive, templateOf(primitive)].map((owner) => {
-    const operations = owner?.child('operations');
-    return monitorsIn(operations && resolveReference(operations, {}));
-  });
-  const overridden = new Set(own.map(overrideKey));
-  return [...own, ...inherited.filter((op) => !overridden.has(overrideKey(op)))];
-}
+const monitorsOf = (primitive: Element): Element[] =>
+  resourceView(primitive).operations.flatMap(({ name, element }) => (name === 'monitor' ? element : []));
 
 /** Give a primitive its own copy of shared monitors, so that changing them affects no other resource. */
 function unshareMonitors({ reports }: PcsContext, editor: ConfigurationEditor, primitive: Element): void {
   const operations = ownOperations(editor, primitive, 'monitor', (text) => reports.info(text));
   if (monitorsIn(operations).every(({ id }) => id !== undefined)) return;
   assignIds(primitive, undefined, editor.ids);
-  reports.info(`${primitive.id} now has its own copy of the monitors of template ${primitive.get('template')}`);
+  reports.info(
+    `${primitive.id} now has its own copy of the monitors of template ${resourceView(primitive).template?.id}`,
+  );
 }
 
 /** A resource with its ancestors and descendants, any of which can make it unmanaged. */

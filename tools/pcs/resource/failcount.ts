@@ -1,3 +1,4 @@
+import { transientAttributes } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { Refused } from '../cli/errors.js';
@@ -18,20 +19,16 @@ interface Failure {
 /** Read fail counts from node attributes such as `fail-count-a#monitor_10000`. */
 function readFailCounts(status: Element | undefined): Failure[] {
   return (status?.elements('node_state') ?? []).flatMap((state) => {
-    const sets = state.child('transient_attributes')?.elements('instance_attributes') ?? [];
-    return sets
-      .flatMap((set) => set.elements('nvpair'))
-      .flatMap((pair) => {
-        const found = /^fail-count-([^#:]+)(?::[^#]*)?#(.+)_(\d+)$/.exec(pair.get('name') ?? '');
-        if (!found) return [];
-        const [, resource = '', operation = '', interval = ''] = found;
-        const value = pair.get('value') ?? '0';
-        const count = value.toUpperCase() === 'INFINITY' ? Infinity : Number.parseInt(value, 10);
-        // An unparsable count means at least one failure.
-        return [
-          { node: state.get('uname') ?? '', resource, operation, interval, count: Number.isNaN(count) ? 1 : count },
-        ];
-      });
+    return [...transientAttributes(state).values()].flatMap(([name, value]) => {
+      const found = /^fail-count-([^#:]+)(?::[^#]*)?#(.+)_(\d+)$/.exec(name);
+      if (!found) return [];
+      const [, resource = '', operation = '', interval = ''] = found;
+      const count = value.toUpperCase() === 'INFINITY' ? Infinity : Number.parseInt(value, 10);
+      // An unparsable count means at least one failure.
+      return [
+        { node: state.get('uname') ?? '', resource, operation, interval, count: Number.isNaN(count) ? 1 : count },
+      ];
+    });
   });
 }
 

@@ -1,4 +1,5 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -45,12 +46,12 @@ export const containerOf = ({ parent }: Element): Element | undefined =>
 export const isClone = ({ name }: Element): boolean => name === 'clone' || name === 'master';
 
 /**
- * Rejects fence devices, which have their own commands. As in pcs, a device defined through a template is accepted.
+ * Rejects fence devices, which have their own commands.
  * @param instead the command to suggest
  * @throws Refused if an id names a fence device
  */
 export function rejectFenceDevices(cib: Element, ids: readonly string[], instead?: string): void {
-  if (!findResources(cib, ids).some((resource) => resource.get('class') === 'stonith')) return;
+  if (!findResources(cib, ids).some((resource) => resourceView(resource).isFenceDevice)) return;
   const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
   throw new Refused(`This command does not accept stonith resources.${hint}`);
 }

@@ -1,5 +1,6 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import { referrersIn } from '../../../cib/references/tree.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { checkMemberChange } from '../editing/containers.js';
@@ -61,7 +62,7 @@ export function checkMembers(
 function membershipProblem(resource: Element): string | undefined {
   const { id = '', name, parent } = resource;
   if (!RESOURCES.has(name)) return notOfType(id, 'primitive');
-  const kind = CONTAINERS.has(name) ? name : resource.get('class') === 'stonith' ? 'stonith' : undefined;
+  const kind = CONTAINERS.has(name) ? name : resourceView(resource).isFenceDevice ? 'stonith' : undefined;
   if (kind !== undefined) {
     return `'${id}' is ${typeWithArticle(kind)} resource, ${typeName(kind)} resources cannot be put into a group`;
   }

@@ -1,5 +1,6 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
+import { guestSettings } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsContext } from '../cli/context.js';
@@ -8,7 +9,7 @@ import { exclusive } from '../cli/parse.js';
 import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
-import { setValues, valuesIn } from '../editing/nvset.js';
+import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
@@ -80,7 +81,7 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   const isKnown = resource.name === 'primitive' || resource.name === 'group';
   if (isKnown) checkMeta(reports, meta, isFencing ? 'stonith' : 'resource');
   else warnUnchecked(reports, meta, 'bundle / clone');
-  if (!isFencing) await checkGuestMeta(context, cib, meta, valuesIn(resource, 'meta_attributes'));
+  if (!isFencing) await checkGuestMeta(context, cib, meta, guestSettings(resource));
   if (isClone(resource)) await checkCloneMeta(context, resource, meta);
   reports.check();
   workspace.edit((editor) => {
@@ -107,7 +108,7 @@ async function checkGuestMeta(
   context: PcsContext,
   cib: Element,
   changes: ReadonlyMap<string, string>,
-  current: ReadonlyMap<string, string>,
+  current: ReadonlyMap<string, string | undefined>,
 ): Promise<void> {
   const { reports } = context;
   checkValue(reports, changes, 'remote-connect-timeout', TIME, { removable: true });

@@ -1,3 +1,4 @@
+import { settingsOf } from '../../../cib/view/settings.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
@@ -7,7 +8,6 @@ import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { findElement } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 import { idProblems } from '../output/messages.js';
 import { byCharacters, listed } from '../output/text.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
@@ -136,7 +136,7 @@ function assignSetIds(op: Element): void {
 
 /** Monitors of a resource differ by role and depth. */
 const monitorKey = (op: Element): string =>
-  `${currentRole(op.get('role') ?? 'Started')} ${valueIn(op, 'instance_attributes', 'OCF_CHECK_LEVEL')}`;
+  `${currentRole(op.get('role') ?? 'Started')} ${settingsOf(op, 'instance_attributes').usual('OCF_CHECK_LEVEL')}`;
 
 function operationLine(op: Element): string {
   const options = op.attributes().filter(([name]) => name !== 'id' && name !== 'name');

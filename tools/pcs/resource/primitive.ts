@@ -1,3 +1,4 @@
+import { offValue } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
@@ -59,7 +60,11 @@ export function primitiveElement(editor: ConfigurationEditor, primitive: NewPrim
 }
 
 export const setDisabled = (editor: ConfigurationEditor, resource: Element, disabled: boolean): void =>
-  setMeta(editor, resource, new Map([['target-role', disabled ? 'Stopped' : '']]));
+  setMeta(
+    editor,
+    resource,
+    new Map([['target-role', disabled ? 'Stopped' : (offValue(resource, 'meta_attributes', 'target-role') ?? '')]]),
+  );
 
 /** Set meta-attributes. A new set is inserted as the first child. */
 export const setMeta = (editor: ConfigurationEditor, resource: Element, values: ReadonlyMap<string, string>): void =>

@@ -1,4 +1,5 @@
 import { agentText } from '../../../cib/view/agent.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
@@ -40,7 +41,7 @@ export const relations: PcsCommand = {
     const resource = findElement(cib, id);
     if (!resource) throw new Refused(notFound(id, 'resource'));
     if (!RESOURCES.includes(resource.name)) throw new Refused(notOfType(id, 'resource'));
-    if (resource.get('class') === 'stonith') {
+    if (resourceView(resource).isFenceDevice) {
       context.reports.error('This command does not accept stonith resource.');
       context.reports.check();
     }

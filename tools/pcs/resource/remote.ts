@@ -1,10 +1,8 @@
-import { agentText } from '../../../cib/view/agent.js';
+import { configuredPrimitives, guestSettings } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Agent } from '../agents/agent.js';
-import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 
 /**
  * Checks for resources that define remote and guest nodes. They should be created with `pcs cluster node`, which also
@@ -21,16 +19,14 @@ interface KnownNodes {
 
 export async function knownNodes(context: PcsContext, cib: Element): Promise<KnownNodes> {
   const [names, addresses] = [new Set<string>(), new Set<string>()];
-  for (const primitive of cib.child('configuration')?.child('resources')?.walk() ?? []) {
-    if (primitive.name !== 'primitive') continue;
-    const agent = agentText(agentNameOf(primitive));
-    const guest = valueIn(primitive, 'meta_attributes', 'remote-node');
-    if (isRemoteAgent(agent)) {
-      names.add(primitive.id ?? '');
-      addresses.add(valueIn(primitive, 'instance_attributes', 'server') ?? primitive.id ?? '');
-    } else if (guest !== undefined) {
-      names.add(guest);
-      addresses.add(valueIn(primitive, 'meta_attributes', 'remote-addr') ?? guest);
+  for (const primitive of configuredPrimitives(cib)) {
+    const { id, guestNode, element } = primitive;
+    if (primitive.isRemoteConnection) {
+      names.add(id);
+      addresses.add(primitive.parameters.usual('server') || id);
+    } else if (guestNode !== undefined) {
+      names.add(guestNode);
+      addresses.add(guestSettings(element).get('remote-addr') || guestNode);
     }
   }
   if (context.isAboutCluster) {

@@ -1,14 +1,14 @@
 import { agentText } from '../../../cib/view/agent.js';
-import { definitionsOf } from '../../../cib/view/precedence.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { finderIn, RESOURCES } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
-import { containerOf, primitivesIn } from './find.js';
+import { primitivesIn } from './find.js';
 import { isRemoteAgent } from './remote.js';
 import { removalPolicy } from './stop-before-removal.js';
 
@@ -44,7 +44,7 @@ export async function removeResources(
 function checkNotRemoteNode({ reports }: PcsContext, primitive: Element): void {
   if (primitive.name !== 'primitive') return;
   const agent = agentText(agentNameOf(primitive));
-  if (valueIn(primitive, 'meta_attributes', 'remote-node') !== undefined) {
+  if (resourceView(primitive).guestNode !== undefined) {
     reports.error(
       `this command is not sufficient for removing a guest node: '${primitive.id}', use 'pcs cluster node remove-guest'`,
     );
@@ -59,11 +59,8 @@ function checkNotRemoteNode({ reports }: PcsContext, primitive: Element): void {
 /** Agents that cannot fence a node on their own. */
 const AUXILIARY_AGENTS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
 
-function isDisabled(resource: Element): boolean {
-  const role = definitionsOf(resource, 'meta_attributes', 'target-role')[0]?.pair.get('value');
-  const container = containerOf(resource);
-  return role?.toLowerCase() === 'stopped' || (container !== undefined && isDisabled(container));
-}
+const isDisabled = (resource: Element): boolean =>
+  resourceView(resource).meta.usual('target-role')?.toLowerCase() === 'stopped';
 
 /** Report a forceable error if removing or disabling these resources leaves no means of fencing. */
 export function checkFencingRemains({ reports }: PcsContext, cib: Element, resources: readonly Element[]): void {
@@ -77,9 +74,8 @@ export function checkFencingRemains({ reports }: PcsContext, cib: Element, resou
   const active = primitivesIn(cib).filter(
     (each) => isFenceDevice(each) && !AUXILIARY_AGENTS.has(agentNameOf(each).type) && !isDisabled(each),
   );
-  const options = cib.child('configuration')?.child('crm_config');
   // The cluster sets have-watchdog when SBD runs.
-  const hasWatchdog = options && valueIn(options, 'cluster_property_set', 'have-watchdog') === 'true';
+  const hasWatchdog = clusterOptions(cib).usual('have-watchdog') === 'true';
   if (hasWatchdog || active.length === 0 || active.some(({ id }) => !ids.has(id))) return;
   reports.forceableError(
     'Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not being able to recover from certain failure conditions',

@@ -3,6 +3,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { rejectDuplicates } from '../cli/words.js';
 import { finderIn } from '../editing/elements.js';
 import { listed, plural } from '../output/text.js';
+import { isFenceDevice } from '../stonith/find.js';
 import { resourcesBy } from './find.js';
 import { removeResources } from './removal.js';
 
@@ -18,7 +19,7 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
   if (unknown.length > 0) {
     throw new CommandLineError(`Unable to find ${plural(unknown, 'resource')}: ${listed(unknown)}`);
   }
-  const fencing = ids.filter((id) => find(id)?.get('class') === 'stonith');
+  const fencing = ids.filter((id) => isFenceDevice(find(id)));
   if (fencing.length > 0) {
     throw new CommandLineError(
       `This command cannot remove stonith ${plural(fencing, 'resource')}: ${listed(fencing)}. Use 'pcs stonith remove' instead.`,

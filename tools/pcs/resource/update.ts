@@ -1,3 +1,4 @@
+import { guestSettings } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
@@ -9,7 +10,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
-import { setValues, valueIn } from '../editing/nvset.js';
+import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
@@ -126,7 +127,7 @@ async function checkGuestNodeChange(
 ): Promise<void> {
   const name = meta.get('remote-node');
   if (name === undefined || isFenceDevice(resource)) return;
-  if (valueIn(resource, 'meta_attributes', 'remote-node') === name) return;
+  if (guestSettings(resource).get('remote-node') === name) return;
   checkGuest(context, cib, await knownNodes(context, cib), meta, true);
   context.reports.check();
 }

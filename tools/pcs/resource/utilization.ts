@@ -1,11 +1,14 @@
-import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { mayBe } from '../../../cib/view/setting.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
-import { setValues, valueIn, valuesIn } from '../editing/nvset.js';
+import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
@@ -15,13 +18,7 @@ const STRATEGIES = ['balanced', 'minimal', 'utilization'];
 
 /** Warn if the placement strategy ignores utilization. */
 export function warnIfUnused({ reports }: PcsContext, cib: Element): void {
-  const options = cib.child('configuration')?.child('crm_config');
-  const name = 'placement-strategy';
-  const strategy =
-    (options && valueIn(options, 'cluster_property_set', name)) ??
-    CLUSTER_OPTIONS.options.find((option) => option.name === name)?.default ??
-    '';
-  if (STRATEGIES.includes(strategy)) return;
+  if (mayBe(clusterOptions(cib).get('placement-strategy'), (value = '') => STRATEGIES.includes(value))) return;
   reports.warning(
     "Utilization attributes configuration has no effect until cluster property option 'placement-strategy' is set to one of the values: 'balanced', 'minimal', 'utilization'",
   );
@@ -40,7 +37,7 @@ export function utilizationIn(words: readonly string[]): Map<string, string> {
 
 /** `<id>: cpu=1 memory=2` */
 export const utilizationLine = (id: string, owner: Element): string =>
-  ` ${id}: ${[...valuesIn(owner, 'utilization')]
+  ` ${id}: ${[...settingsOf(owner, 'utilization').values()]
     .sort(([a], [b]) => byCharacters(a, b))
     .map((pair) => pair.join('='))
     .join(' ')}`;
@@ -54,12 +51,10 @@ export const utilization: PcsCommand = {
     const { cib } = workspace;
     if (id !== undefined) rejectFenceDevices(cib, [id]);
     warnIfUnused(context, cib);
-    const primitives = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-      ({ name }) => name === 'primitive',
-    );
+    const primitives = configuredPrimitives(cib).map(({ element }) => element);
     const one = primitives.find((primitive) => primitive.id === id);
     if (id === undefined) {
-      const used = primitives.filter((primitive) => valuesIn(primitive, 'utilization').size > 0);
+      const used = primitives.filter((primitive) => settingsOf(primitive, 'utilization').values().size > 0);
       const sorted = used.sort((a, b) => byCharacters(a.id ?? '', b.id ?? ''));
       return { text: () => ['Resource Utilization:', ...sorted.map((each) => utilizationLine(each.id ?? '', each))] };
     }

@@ -1,3 +1,4 @@
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
@@ -26,7 +27,7 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
   const [services, { text, errorOutput }] = await Promise.all([isLive ? daemonLines(context) : [], runCrmMon(context)]);
   const cib = (await (await context.cib()).call({ operation: 'query' })).output as Element;
   const root = !isLive || hasConfiguration(context) ? readCorosync(context) : undefined;
-  const name = root ? optionOf(root, 'totem', 'cluster_name') : nameInCib(cib);
+  const name = root ? optionOf(root, 'totem', 'cluster_name') : clusterOptions(cib).usual('cluster-name');
   const trial = await pendingTrial(await context.cib());
   const warnings = [
     ...errorOutput,
@@ -48,15 +49,6 @@ export async function fullStatus(words: readonly string[], context: PcsContext):
     ],
   };
 }
-
-const nameInCib = (cib: Element): string | undefined =>
-  cib
-    .child('configuration')
-    ?.child('crm_config')
-    ?.elements('cluster_property_set')
-    .flatMap((set) => set.elements('nvpair'))
-    .find((pair) => pair.get('name') === 'cluster-name')
-    ?.get('value');
 
 async function runCrmMon(context: PcsContext): Promise<{ text: string; errorOutput: string[] }> {
   const { status, output, errorOutput } = await runTool(context, 'crm_mon', [

@@ -5,12 +5,11 @@ import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
-import { rankedSets } from '../../../cib/view/precedence.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { findBlocks } from '../../../lib/status/blocks.js';
-import { agentNameOf } from '../agents/name.js';
 import { listed } from '../output/text.js';
-import { isFenceDevice } from '../stonith/find.js';
 
 /** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
@@ -27,21 +26,12 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
 const CYCLE_AGENTS = ['fence_sbd', 'fence_heuristics_ping'];
 
 function fencingWarnings(cib: Element): string[] {
-  const devices = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-    (element) => element.name === 'primitive' && isFenceDevice(element),
-  );
-  const devicesWith = (matches: (name: string, value: string, type: string) => boolean): string[] =>
-    devices
-      .filter((device) =>
-        rankedSets(device, 'instance_attributes')
-          .flatMap((set) => set.elements('nvpair'))
-          .some((pair) => matches(pair.get('name') ?? '', pair.get('value') ?? '', agentNameOf(device).type)),
-      )
-      .map(({ id }) => id ?? '');
-  const withAction = devicesWith((name, value) => name === 'action' && value !== '');
-  const withCycle = devicesWith(
-    (name, value, type) => name === 'method' && value === 'cycle' && !CYCLE_AGENTS.includes(type),
-  );
+  const devices = configuredPrimitives(cib).filter(({ isFenceDevice }) => isFenceDevice);
+  const withAction = devices.filter(({ parameters }) => mayBe(parameters.get('action'), Boolean)).map(({ id }) => id);
+  const withCycle = devices
+    .filter(({ agent }) => !CYCLE_AGENTS.includes(agent?.type ?? ''))
+    .filter(({ parameters }) => mayBe(parameters.get('method'), (value) => value === 'cycle'))
+    .map(({ id }) => id);
   return [
     ...(withAction.length > 0
       ? [

@@ -1,5 +1,5 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { templateOf } from '../../../lib/editing/workspace/template.js';
 import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';
 
@@ -15,4 +15,4 @@ export function refuseResources(cib: Element, ids: readonly string[], instead?: 
 
 /** Also true for the template of a fence device. */
 export const isFenceDevice = (element: Element | undefined): boolean =>
-  element !== undefined && (templateOf(element) ?? element).get('class') === 'stonith';
+  element !== undefined && resourceView(element).isFenceDevice;

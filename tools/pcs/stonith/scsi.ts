@@ -1,6 +1,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import type { Definition } from '../../../cib/view/setting.js';
+import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { UNFENCING_TASK } from '../../../lib/scheduler/actions/fence.js';
@@ -11,7 +14,6 @@ import { patchCib, queryCib } from '../cluster/cib.js';
 import { readCorosync } from '../corosync/file.js';
 import { isRunning, nodeNames } from '../corosync/save.js';
 import { findElement, searchProblem } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 import { listed, plural } from '../output/text.js';
 import { callApi, requestOrReport } from '../pcsd/client.js';
 import { type NodeAttribute, withAttributes } from './transient-attributes.js';
@@ -62,30 +64,30 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
 const updateError = (reason: string): Refused =>
   new Refused(`Unable to perform restartless update of scsi devices: ${reason}`);
 
-const diskPairs = (device: Element): Element[] =>
-  device
-    .elements('instance_attributes')
-    .flatMap((set) => set.elements('nvpair'))
-    .filter((pair) => pair.get('name') === 'devices');
-
 /** The device, if its disks can be changed. @throws Refused */
 function requireScsiDevice(cib: Element, id: string): Element {
   const device = findElement(cib, id);
   if (device?.name !== 'primitive') throw new Refused(searchProblem(cib, id, undefined, 'primitive'));
-  const type = device.get('type') ?? '';
-  if (device.get('class') !== 'stonith' || !AGENTS.includes(type)) {
+  const { agent: { type = '' } = {}, isFenceDevice } = resourceView(device);
+  if (!isFenceDevice || !AGENTS.includes(type)) {
     throw new Refused(
       `Resource '${id}' is not a stonith resource or its type '${type}' is not supported for devices update. Supported types: ${listed(AGENTS)}`,
     );
   }
-  if (!valueIn(device, 'instance_attributes', 'devices')) {
+  const disks = disksOf(device);
+  if (!disks.some(({ value }) => value)) {
     throw updateError(`no devices option configured for stonith device '${id}'`);
   }
   // Rules can give each node its own paths, which one list would overwrite.
-  if (new Set(diskPairs(device).map((pair) => pair.get('value'))).size > 1)
+  if (new Set(disks.map(({ value }) => value)).size > 1)
     throw updateError(`stonith device '${id}' has more than one devices option`);
+  // Other devices would get the new disks without being unfenced.
+  if (disks.some(({ isOwn }) => !isOwn)) throw updateError(`stonith device '${id}' shares its devices option`);
   return device;
 }
+
+const disksOf = (device: Element): readonly Definition[] =>
+  settingsOf(device, 'instance_attributes').definitions('devices');
 
 /** `pcs stonith update-scsi-devices` */
 export async function updateDisks([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
@@ -93,17 +95,16 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   const before = await queryCib(context);
   const after = before.clone();
   const device = requireScsiDevice(after, id);
-  const current = (valueIn(device, 'instance_attributes', 'devices') as string).match(/[^\s,]+/g) ?? [];
+  const current = disksOf(device)[0]?.value.match(/[^\s,]+/g) ?? [];
   const wanted = wantedDisks(words, current, id, context);
-  for (const pair of diskPairs(device)) pair.set('value', wanted.join(','));
+  for (const { pair } of disksOf(device)) pair.set('value', wanted.join(','));
   const cluster = unpack(after, { now: context.world.now().getTime() });
   rewriteHistory(after, cluster, id);
   const attributes = rewriteUnfencing(after, cluster, id);
   await unfenceNewDisks(context, device, current, wanted);
   const change = {
     apply: () => patchCib(context, before, after),
-    isInEffect: async () =>
-      valueIn(requireScsiDevice(await queryCib(context), id), 'instance_attributes', 'devices') === wanted.join(','),
+    isInEffect: async () => disksOf(requireScsiDevice(await queryCib(context), id))[0]?.value === wanted.join(','),
   };
   // Ctrl-C must not leave attributes that differ from the configuration.
   await new Interruption().during(() => withAttributes(context, attributes, change));
@@ -176,11 +177,13 @@ async function unfenceNewDisks(
   reports.check();
   const nodes = [...status].filter(([, body]) => isRunning(body)).map(([name]) => name);
   const disks = { original_devices: current, updated_devices: wanted };
-  const isMultipath = device.get('type') === 'fence_mpath';
+  const { agent, parameters } = resourceView(device);
+  const isMultipath = agent?.type === 'fence_mpath';
   const keys = new Map(
-    [...(valueIn(device, 'instance_attributes', 'pcmk_host_map') ?? '').matchAll(/([^=:; \t]+)[=:]([^=:; \t]+)/g)].map(
-      ([, node, key]) => [node as string, key as string],
-    ),
+    [...(parameters.usual('pcmk_host_map') ?? '').matchAll(/([^=:; \t]+)[=:]([^=:; \t]+)/g)].map(([, node, key]) => [
+      node as string,
+      key as string,
+    ]),
   );
   const missing = isMultipath ? nodes.filter((node) => !keys.has(node)) : [];
   if (missing.length > 0) {

@@ -1,6 +1,6 @@
 import t from 'tap';
-import { meta, nvpairs, pairs, primitive, type Sections } from '../../../harness/cib.js';
-import { onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
+import { meta, nvpairs, pairs, primitive, type Sections } from '../../harness/cib.js';
+import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
 
 const scheduled = (kind: string, id: string, values: Record<string, string>): string =>
   `<${kind} id="${id}"><rule id="r"><date_expression id="d" operation="gt" start="2090-01-01"/></rule>${nvpairs(id, values)}</${kind}>`;
