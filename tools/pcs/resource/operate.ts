@@ -1,3 +1,4 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -29,7 +30,8 @@ export const restart: PcsCommand = {
     const { cib } = await context.workspace();
     let resource = findElement(cib, id);
     if (resource && !RESOURCES.includes(resource.name)) reports.error(notOfType(id, 'resource'));
-    if (resource?.get('class') === 'stonith') reports.error('This command does not accept stonith resource.');
+    if (resource && resourceView(resource).isFenceDevice)
+      reports.error('This command does not accept stonith resource.');
     reports.check();
     let outer = resource && containerOf(resource);
     if (outer?.name === 'group') outer = containerOf(outer);
