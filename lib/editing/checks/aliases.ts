@@ -1,6 +1,7 @@
 /** Cluster options that have an old and a new name. The cluster reads the old one only if the new one is not set. */
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { ConfiguredObject } from '../objects.js';
 import { type CheckFinding, warning } from './finding.js';
 
@@ -13,13 +14,12 @@ export function otherNameOf(name: string): string | undefined {
 /** Warn about properties set under an old name and overridden under the new name. */
 export function checkAliases({ element: set, id }: ConfiguredObject): CheckFinding[] {
   if (set.name !== 'cluster_property_set') return [];
-  const all = (set.parent?.elements(set.name) ?? []).flatMap((each) => (each.child('rule') ? [] : each.elements()));
-  return set.elements('nvpair').flatMap((pair) => {
-    const [name, current] = [pair.get('name'), canonicalValue(pair, 'name')];
-    const winner = name === current ? undefined : all.find((other) => other.get('name') === current);
-    if (!winner || canonicalValue(winner, 'value') === canonicalValue(pair, 'value')) return [];
-    return warning(
-      `${id}: ${name}=${pair.get('value')} has no effect, because ${current}=${winner.get('value')} is set`,
-    );
+  const options = clusterOptions(set);
+  return options.all.flatMap((given) => {
+    const { name, value } = given;
+    const winner = given.set === set ? options.get(name).definitions.at(-1) : undefined;
+    if (!winner || winner.rule || winner.name === name) return [];
+    if (canonicalValue(winner.pair, 'value') === canonicalValue(given.pair, 'value')) return [];
+    return warning(`${id}: ${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`);
   });
 }

@@ -31,7 +31,7 @@ export async function resourcesToStop(
   const running = ids.filter((id) => {
     const counts = busy.includes(id) ? mayBecomeActive : isActive;
     const active = instancesNamed(cluster, id).flatMap((each) => [...within(each)].filter(counts));
-    return active.length > 0 && active.every(({ managed, xml }) => managed && xml.get('class') !== 'stonith');
+    return active.length > 0 && active.every(({ managed, fenceDevice }) => managed && !fenceDevice);
   });
   if (running.length === 0 || !after) return running;
   const { maintenanceMode, stopRemovedResources } = ((await unpacked(configurationOf(after), now)) ?? cluster).options;

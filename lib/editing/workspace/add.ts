@@ -2,9 +2,10 @@
 
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { resolveReference } from '../../../cib/rules/reference.js';
+import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Settings } from '../../../cib/view/settings.js';
 import { settingsOf } from '../../../cib/view/settings.js';
+import { isPlainSet, nameOfPair } from '../../../cib/view/write.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../checks/aliases.js';
 import { makeId, withIds } from '../identity.js';
@@ -47,9 +48,10 @@ function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element
   const given = new Map(draft.elements('nvpair').map((pair) => [pair.get('name') ?? '', pair.get('value')]));
   for (const [name, value] of given) {
     const other = otherNameOf(name);
-    const pair = other === undefined || given.has(other) ? undefined : editor.pairIn(set, other);
-    if (!pair || value === undefined || pair.get('value') === value) continue;
-    editor.set(pair, 'value', value);
+    if (other === undefined || given.has(other) || value === undefined) continue;
+    const known = clusterOptions(set).all.find((each) => each.set === set && each.name === other);
+    if (!known || known.value === value) continue;
+    setPair(editor, set, new Element('nvpair', { name: other, value }));
     remark(`${other} is another name of ${name}, and was set to ${value} too`);
   }
 }
@@ -74,7 +76,7 @@ function setPair(editor: ConfigurationEditor, set: Element, given: Element, done
   if (value !== undefined && (first || editor.pairIn(set, ''))) {
     for (const pair of set.elements('nvpair')) {
       if (!pair.has('id-ref') || done.has(pair)) continue;
-      if ((nameOf(pair) ?? resolveReference(pair, {})?.get('name')) === name) editor.detach(pair);
+      if (nameOfPair(pair) === name) editor.detach(pair);
     }
   }
   const copy = given.clone();
@@ -117,7 +119,7 @@ export function keepNodeState(editor: ConfigurationEditor, old: Settings, node: 
     const value = old.usual(name) ?? '';
     if (!isTrue(value) || settingsOf(node, 'instance_attributes').usual(name) !== undefined) continue;
     const set =
-      node.elements('instance_attributes').find((each) => !each.child('rule') && !each.has('id-ref')) ??
+      node.elements('instance_attributes').find(isPlainSet) ??
       editor.insert(node, withIds(editor, new Element('instance_attributes'), uname));
     editor.insert(set, withIds(editor, new Element('nvpair', { name, value }), set.id ?? uname));
     remark(`node ${uname} keeps ${name}=${value}; to end that, set ${name}=off`);

@@ -1,20 +1,12 @@
+import { sectionOf } from '../../../cib/view/cluster.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 
-export const nodesOf = (cib: Element): Element[] => [
-  ...(cib.child('configuration')?.child('nodes')?.elements('node') ?? []),
-];
+export const nodesOf = (cib: Element): Element[] => sectionOf(cib, 'nodes')?.elements('node') ?? [];
 
 /** Names of remote and guest nodes, from their connection resources. */
-export function remoteNodesIn(cib: Element): string[] {
-  const resources = cib.child('configuration')?.child('resources');
-  const templates = new Map(resources?.elements('template').map((template) => [template.id, template]));
-  return [...(resources?.walk() ?? [])].flatMap((element) => {
-    if (element.name === 'nvpair' && element.get('name') === 'remote-node') return element.get('value') ?? [];
-    if (element.name !== 'primitive') return [];
-    const agent = templates.get(element.get('template')) ?? element;
-    return agent.get('type') === 'remote' && agent.get('provider') === 'pacemaker' ? (element.id ?? []) : [];
-  });
-}
+export const remoteNodesIn = (cib: Element): string[] =>
+  configuredPrimitives(cib).flatMap(({ nodeName }) => nodeName ?? []);
 
 /**
  * The element of a node. It is created for a remote node that has none yet.

@@ -1,9 +1,11 @@
 /** Operations that a primitive takes from a template or shares by `id-ref`, for commands that change one of them. */
 
+import { resourceView } from '../../../cib/view/resource.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { assignIds, withoutIds } from '../identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
+import type { Workspace } from './workspace.js';
 
 /** A primitive's operation overrides all template operations with the same key. */
 export function overrideKey(op: Element): string {
@@ -39,6 +41,29 @@ export function ownOperations(
     if (!hidden.has(overrideKey(op)) && (name === undefined || op.get('name') === name)) list.append(withoutIds(op));
   }
   return list;
+}
+
+/** Changes a resource's operations of one name. It first gets its own copies of those that it inherits or shares. */
+export function editOperations(
+  workspace: Workspace,
+  id: string,
+  name: string,
+  remark: Remark,
+  change: (editor: ConfigurationEditor, resource: Element) => void,
+): void {
+  const find = (configuration: Configuration): Element =>
+    (configuration.findResource(id) ?? configuration.find(id))?.element as Element;
+  const { operations, template } = resourceView(find(workspace));
+  // A new list would replace a referenced one, but only the template's operations of the same name.
+  const copies = operations.some((op) => !op.isOwn && (op.name === name || op.element.parent?.parent !== template));
+  workspace[copies ? 'edit' : 'editInPlace']((editor) => {
+    if (copies) {
+      ownOperations(editor, find(editor), name, remark);
+      assignIds(find(editor), undefined, editor.ids);
+    }
+    change(editor, find(editor));
+    return [id];
+  });
 }
 
 /** Replace a reference to shared operations with copies of them. */

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { makeId } from '../../../lib/editing/identity.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
+import { editOperations } from '../../../lib/editing/workspace/operations.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
@@ -21,15 +22,20 @@ export const MONITOR = command({
   async run(monitor, session) {
     const { resource } = monitor;
     const workspace = await session.workspace();
-    workspace.editInPlace((editor) => {
-      const found = editor.findResource(resource);
-      if (!found) throw noSuchObject(resource);
-      if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `${resource} is not a primitive`);
-      const op = newMonitor(found.element, monitor);
-      op.set('id', makeId(op, resource, editor.ids));
-      editor.insert(editor.childOf(found.element, 'operations'), op);
-      return [resource];
-    });
+    const found = workspace.findResource(resource);
+    if (!found) throw noSuchObject(resource);
+    if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `${resource} is not a primitive`);
+    editOperations(
+      workspace,
+      resource,
+      'monitor',
+      (text) => session.say('info', text),
+      (editor, primitive) => {
+        const op = newMonitor(primitive, monitor);
+        op.set('id', makeId(op, resource, editor.ids));
+        editor.insert(editor.childOf(primitive, 'operations'), op);
+      },
+    );
     return undefined;
   },
 });

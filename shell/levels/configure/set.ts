@@ -1,8 +1,17 @@
+import { ATTRIBUTE_SETS, RESOURCES, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { resourceView } from '../../../cib/view/resource.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { isPlainSet, nameOfPair, needsAssign } from '../../../cib/view/write.js';
+import { Element } from '../../../cib/xml/element.js';
+import { withIds } from '../../../lib/editing/identity.js';
 import { sameInterval } from '../../../lib/editing/interval.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { ownerOf } from '../../../lib/editing/workspace/hidden.js';
+import { setAttribute } from '../../../lib/editing/workspace/meta.js';
+import { editOperations } from '../../../lib/editing/workspace/operations.js';
+import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { type Candidate, type Expectation, verbatim } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -20,16 +29,15 @@ const PATH: Expectation = {
 /** The paths of an object's settable values. */
 async function settablePaths(session: Session, id: string): Promise<Candidate[]> {
   const element = id === '' ? undefined : (await session.workspace()).find(id)?.element;
-  const paths: string[] = [];
-  for (const part of element?.walk() ?? []) {
-    const operation = part.name === 'op' ? `${part.get('name')}.` : '';
-    if (operation) {
-      for (const name of part.attributeNames().filter((each) => each !== 'id' && each !== 'name')) {
-        paths.push(`${id}.${operation}${name}`);
-      }
-    } else if (part.name === 'nvpair') paths.push(`${id}.${part.get('name')}`);
-  }
-  return paths.map((text) => ({ text }));
+  const paths = [...(element?.walk() ?? [])].flatMap((part) => {
+    if (part.name === 'nvpair') return nameOfPair(part) ?? [];
+    if (!RESOURCES_AND_TEMPLATES.has(part.name)) return [];
+    const options = resourceView(part).operations.flatMap(({ name, element: op }) =>
+      op.attributeNames().flatMap((each) => (each === 'id' || each === 'name' ? [] : `${name}.${each}`)),
+    );
+    return [...[...ATTRIBUTE_SETS].flatMap((kind) => settingsOf(part, kind).names()), ...options];
+  });
+  return [...new Set(paths)].map((path) => ({ text: `${id}.${path}` }));
 }
 
 export const SET = command({
@@ -46,47 +54,90 @@ export const SET = command({
     if (value === HIDDEN || hasMaskedPart('', value))
       throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
     const workspace = await session.workspace();
-    workspace.editInPlace((editor) => {
-      const words = path.split('.');
-      // Ids and attribute names may contain dots.
-      const ids = words.slice(1).map((_, at) => words.slice(0, at + 1).join('.'));
-      const id = ids.findLast((each) => editor.find(each)) ?? words[0] ?? '';
-      const object = editor.find(id)?.element;
-      const name = path.slice(id.length + 1);
-      const pairs = object ? pairsNamed(object, name) : [];
-      const operation = name.split('.');
-      const option = operation.pop() as string;
-      if (pairs.length === 0 && (operation.length > 2 || !isOptionName(option))) {
-        throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
-      }
-      if (!object) throw new CibError('ENXIO', `Object ${id} not found`);
-      if (pairs.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${pairs.length}`);
-      const [pair] = pairs;
-      if (pair) editor.set(pair, 'value', value);
-      else if (operation.length > 0) {
-        const op = operationOf(object, id, operation);
-        const { opAttributes } = vocabularyOf(editor.cib.get('validate-with'));
-        if (!op.has(option) && !opAttributes.has(option)) {
-          throw new CibError(
-            'EINVAL',
-            `invalid operation option '${option}' (expected one of ${[...opAttributes].join(', ')})`,
-          );
-        }
-        editor.set(op, option, value);
-      } else throw new CibError('ENXIO', `Attribute not found: ${path}`);
-      const owner = pair ? ownerOf(pair) : object;
-      if (owner !== object) session.say('info', `${id} has no ${name}; changed that of its member ${owner.id}`);
-      return [id];
-    });
+    const words = path.split('.');
+    // Ids and attribute names may contain dots.
+    const ids = words.slice(1).map((_, at) => words.slice(0, at + 1).join('.'));
+    const id = ids.findLast((each) => workspace.find(each)) ?? words[0] ?? '';
+    const object = workspace.find(id)?.element;
+    const name = path.slice(id.length + 1);
+    const places = object ? placesOf(object, name) : [];
+    const operation = name.split('.');
+    const option = operation.pop() as string;
+    if (places.length === 0 && (operation.length > 2 || !isOptionName(option))) {
+      throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
+    }
+    if (!object) throw new CibError('ENXIO', `Object ${id} not found`);
+    if (places.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${places.length}`);
+    if (places[0]) setValue(session, workspace, id, places[0], [name, value]);
+    else if (operation.length > 0) setOption(session, workspace, id, operation, [option, value]);
+    else throw new CibError('ENXIO', `Attribute not found: ${path}`);
     return undefined;
   },
 });
 
-/** The object's nvpairs with this name. If it has none, its members' nvpairs with this name. */
-function pairsNamed(object: Element, name: string): Element[] {
-  const all = [...object.walk()].filter((element) => element.name === 'nvpair' && element.get('name') === name);
-  const own = all.filter((pair) => ownerOf(pair) === object);
+/** One stored pair, or a setting that the owner has in several sets, from its template or by reference. */
+type Place = { readonly owner: Element } & ({ readonly pair: Element } | { readonly kind: string });
+
+/** Where the object has this name. If it has none, where its members have. */
+function placesOf(object: Element, name: string): Place[] {
+  const owners = [...object.walk()].filter((each) => each === object || RESOURCES.has(each.name));
+  const settings = owners.flatMap((owner) =>
+    [...ATTRIBUTE_SETS].flatMap((kind) => (needsAssign(owner, kind, name) ? { owner, kind } : [])),
+  );
+  const isCovered = ({ parent: set }: Element): boolean =>
+    settings.some(({ owner, kind }) => set?.parent === owner && set.name === kind && isPlainSet(set));
+  const pairs = [...object.walk()].filter((each) => each.name === 'nvpair' && nameOfPair(each) === name);
+  const all = [...settings, ...pairs.flatMap((pair) => (isCovered(pair) ? [] : { owner: ownerOf(pair), pair }))];
+  const own = all.filter(({ owner }) => owner === object);
   return own.length > 0 ? own : all;
+}
+
+type Assignment = readonly [name: string, value: string];
+
+function setValue(session: Session, workspace: Workspace, id: string, place: Place, [name, value]: Assignment): void {
+  const isMember = place.owner !== workspace.find(id)?.element;
+  const ownerIn = (editor: ConfigurationEditor): Element =>
+    (isMember ? editor.findResource(place.owner.id ?? '') : editor.find(id))?.element as Element;
+  if (isMember) session.say('info', `${id} has no ${name}; changed that of its member ${place.owner.id}`);
+  if ('kind' in place) {
+    workspace.edit((editor) => {
+      setAttribute(ownerIn(editor), place.kind, [name, value], editor.ids);
+      return [id];
+    });
+    return;
+  }
+  workspace.editInPlace((editor) => {
+    const [{ pair }] = placesOf(editor.find(id)?.element as Element, name) as [Place & { pair: Element }];
+    if (!pair.has('id-ref')) editor.set(pair, 'value', value);
+    else editor.swap(pair, withIds(editor, new Element('nvpair', { name, value }), pair.parent?.id ?? id));
+    return [id];
+  });
+}
+
+function setOption(
+  session: Session,
+  workspace: Workspace,
+  id: string,
+  path: readonly string[],
+  [name, value]: Assignment,
+): void {
+  editOperations(
+    workspace,
+    id,
+    path[0] ?? '',
+    (text) => session.say('info', text),
+    (editor, object) => {
+      const op = operationOf(object, id, path);
+      const { opAttributes } = vocabularyOf(editor.cib.get('validate-with'));
+      if (!op.has(name) && !opAttributes.has(name)) {
+        throw new CibError(
+          'EINVAL',
+          `invalid operation option '${name}' (expected one of ${[...opAttributes].join(', ')})`,
+        );
+      }
+      editor.set(op, name, value);
+    },
+  );
 }
 
 function operationOf(object: Element, id: string, [operation = '', interval]: readonly string[]): Element {

@@ -51,7 +51,7 @@ export class SpellingLaw {
     const said = (outcome: Outcome): string[] =>
       linesOf(withoutIds(outcome.stdout + outcome.stderr))
         .filter((each) => !REMARK.test(each))
-        .map((each) => each.replaceAll('master:', 'clone:'));
+        .map((each) => each.replace(/\b(?:master|ms)(?=:|$)/g, 'clone'));
     const answer = [
       ...(plain.code === spelt.code ? [] : [`exit status ${plain.code}, but ${spelt.code}`]),
       ...(PRINTS_STORED_TEXT.test(line) ? [] : differences('output', said(plain), said(spelt))),

@@ -1,7 +1,7 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Placement } from '../../../lib/editing/live/goals.js';
 import { banLines, lifetimeLines } from '../../../lib/editing/locations/text.js';
-import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -51,7 +51,7 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
 
 function problemsOf(resource: Element, action: Action, promoted: boolean): string[] {
   const problems: string[] = [];
-  if (resource.get('class') === 'stonith') problems.push('This command does not accept stonith resource.');
+  if (resourceView(resource).isFenceDevice) problems.push('This command does not accept stonith resource.');
   const container = containerOf(resource);
   const outer = container?.name === 'group' ? containerOf(container) : container;
   const bundle = outer?.name === 'bundle' ? outer : undefined;
@@ -66,11 +66,11 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
       `Resource '${resource.id}' is in a bundle and cannot be banned. If you want to ban the bundle, use the bundle id (${bundle.id})`,
     );
   }
-  const isInPromotable = clone !== undefined && isPromotable(clone);
+  const isInPromotable = clone !== undefined && resourceView(clone).isPromotable;
   if (action === 'move' && clone && !isInPromotable) {
     return [...problems, `to move clone resources you must use the clone id (${clone.id})`];
   }
-  if (promoted && !(isClone(resource) && isPromotable(resource))) {
+  if (promoted && !resourceView(resource).isPromotable) {
     const hint = isInPromotable ? ` (${clone.id})` : '';
     problems.push(`when specifying --promoted you must use the promotable clone id${hint}`);
   } else if (action === 'move' && isInPromotable) {
