@@ -52,6 +52,3 @@ type Test = (value: string | undefined) => boolean;
 
 /** Whether the test holds at some time or on some node. Use it for guards and warnings. */
 export const mayBe = (setting: Setting, test: Test): boolean => possibleValues(setting).some(test);
-
-/** Whether the test holds at all times and on all nodes. */
-export const isAlways = (setting: Setting, test: Test): boolean => possibleValues(setting).every(test);

@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
 import { resourceView } from '../../cib/view/resource.js';
+import { isPlainSet } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../lib/agents/advise.js';
 import type { AgentMetadata } from '../../lib/agents/metadata.js';
@@ -53,7 +54,7 @@ export async function adviseIntervals(
   if (ops.some((op) => !op.has('interval'))) completeIntervals(resource, await metadata(resource));
 }
 
-/** The metadata of the agent that a resource names itself, if this host has it. */
+/** The metadata of the agent of a resource, if this host has it. */
 export async function findMetadata(resource: Element, { env }: Session): Promise<AgentMetadata | undefined> {
   const { agent } = resourceView(resource);
   try {
@@ -80,10 +81,10 @@ async function addCloneDefaults(clone: Element, session: Session, workspace: Wor
   const given = resourceView(clone, workspace.cib).local('meta_attributes').names();
   const missing = ['promotable', 'interleave'].filter((name) => !given.includes(name));
   if (primitive?.name !== 'primitive' || missing.length === 0) return;
-  const metadata = primitive.has('template') ? undefined : await metadataOf(primitive, session);
+  const metadata = await (primitive.has('template') ? findMetadata : metadataOf)(primitive, session);
   const wanted = metadata && isPromotable(metadata) ? missing : missing.filter((name) => name === 'interleave');
   if (wanted.length === 0) return;
-  const plain = clone.elements('meta_attributes').find((each) => !each.child('rule') && !each.has('id-ref'));
+  const plain = clone.elements('meta_attributes').find(isPlainSet);
   const set = plain ?? clone.append(new Element('meta_attributes'));
   for (const name of wanted) set.append(new Element('nvpair', { id: '', name, value: 'true' }));
 }
