@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
 import { changedObjects, LARGE_SECTIONS, type ObjectChange } from '../changes.js';
+import { Configuration } from '../workspace/configuration.js';
 import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
 
@@ -20,7 +21,8 @@ export interface PastChange {
  * @param id only the changes of this object, also under its earlier ids
  */
 export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<PastChange> {
-  let name = id;
+  // The changes of a node are recorded under its id. A resource of the same name takes precedence.
+  let name = id && (new Configuration(cib).find(id)?.id ?? id);
   let isKnown = true;
   const epochOf = ({ adminEpoch, epoch }: JournalEntry['to']): string => `${adminEpoch}.${epoch}`;
   // Changes that were made after the CIB was read are not in it.

@@ -51,4 +51,7 @@ t.test('the log says what each change was', async (t) => {
   t.notOk(await run('configure', 'delete l', `commit comment ${'x'.repeat(501)}`));
   t.match(output(), 'a comment must not exceed 500 characters');
   t.match(await log('1'), [/^0\.7\.0 /], 'nothing was changed');
+
+  t.ok(await run('refresh', 'node 7: n1', 'commit force', 'node n1 attributes rack=4', 'commit force'));
+  t.match(await log('n1'), [/^0\.8\.0 \+/, /^0\.9\.0 ~/], 'a node, by its name');
 });
