@@ -97,7 +97,7 @@ export function unpackRemoteNodes(cluster: Cluster, section: Element | undefined
 function guestConnection(primitive: Element): Element | undefined {
   const meta = guestSettings(primitive);
   const name = meta.get('remote-node');
-  if (name === undefined) return undefined;
+  if (!name) return undefined;
   return connectionResource({
     name,
     container: primitive.id ?? '',

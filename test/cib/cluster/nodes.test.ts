@@ -105,6 +105,11 @@ t.test('quorum', (t) => {
   t.end();
 });
 
+t.test('an empty remote-node defines no guest node', async (t) => {
+  const { nodesByName, resourcesById } = cluster({ resources: dummy('vm', meta('vm', { 'remote-node': '' })) });
+  t.same([nodesByName.has(''), [...resourcesById.keys()]], [false, ['vm']]);
+});
+
 t.test('remote and guest nodes', (t) => {
   const remote = dummy('far', '', 'class="ocf" provider="pacemaker" type="remote"');
   const guest = dummy('vm', meta('vm', { 'remote-node': 'inside', 'remote-port': '4000' }));
