@@ -44,13 +44,8 @@ export function readOperations(reader: Reader, context: ParseContext, into: Elem
 function readOperation(reader: Reader, context: ParseContext): Element {
   const name = reader.need(NAME, 'Expected identifier', OPERATION_NAME)[0];
   const op = new Element('op', { name });
-  const pairs = readPairs(reader, context, 'op');
-  // A monitor is recurring, so its default interval comes from the agent's metadata.
-  if (name !== 'monitor' && !pairs.some((nvpair) => nvpair.get('name') === 'interval')) {
-    pairs.push(new Element('nvpair', { name: 'interval', value: '0s' }));
-  }
   let parameters: Element | undefined;
-  for (const nvpair of pairs) {
+  for (const nvpair of readPairs(reader, context, 'op')) {
     const attribute = nvpair.get('name') ?? '';
     if (!context.vocabulary.opAttributes.has(attribute)) {
       parameters ??= op.append(new Element('instance_attributes'));
@@ -63,6 +58,8 @@ function readOperation(reader: Reader, context: ParseContext): Element {
       setOption(reader, op, attribute, value);
     }
   }
+  // A monitor is recurring, so its default interval comes from the agent's metadata.
+  if (name !== 'monitor' && !op.has('interval')) op.set('interval', '0s');
   readSets(reader, context, op, OPERATION_SETS, { implicit: 'op_params' });
   return op;
 }

@@ -12,10 +12,12 @@ const DATE_OPERATIONS = ['in_range', 'gt', 'lt', 'date_spec', 'spec', 'in'];
 /** Map date operations from the CIB's names to crm's keywords, and back. */
 const DATE_WORDS: Record<string, string> = { in_range: 'in', date_spec: 'spec' };
 const DATE_NAMES: Record<string, string> = { in: 'in_range', spec: 'date_spec' };
-/** `yearsdays` is how crmsh has always spelt it. */
-const DATE_PARTS =
-  'hours monthdays weekdays yearsdays months weeks years weekyears moon days yeardays minutes seconds'.split(' ');
+/** The fields that the cluster reads. Only Pacemaker 2 reads `moon`. */
+const SPEC_FIELDS = 'hours monthdays weekdays months weeks years weekyears moon yeardays minutes seconds'.split(' ');
+const DURATION_FIELDS = ['hours', 'months', 'weeks', 'years', 'days', 'minutes', 'seconds'];
 const DATE_BOUNDS = ['start', 'end'];
+/** Recognised in both places, so that a misplaced field is refused instead of becoming an attribute of the set. */
+const DATE_FIELDS = [...SPEC_FIELDS, ...DURATION_FIELDS, 'yearsdays'];
 
 export function writeRule(rule: Element, printOptions: PrintOptions): string {
   const { paint } = printOptions;
@@ -191,12 +193,12 @@ function readDate(reader: Reader): Element {
     return expression.set(operation === 'lt' ? 'end' : 'start', reader.any(free('<date>')));
   }
   if (operation === 'in_range')
-    return setDate(expression, 'duration', readDateParts(reader, [...DATE_BOUNDS, ...DATE_PARTS], 2));
-  return setDate(expression, 'date_spec', readDateParts(reader, DATE_PARTS, 1));
+    return setDate(expression, 'duration', readDateParts(reader, [...DATE_BOUNDS, ...DURATION_FIELDS], 2));
+  return setDate(expression, 'date_spec', readDateParts(reader, SPEC_FIELDS, 1));
 }
 
 function readDateParts(reader: Reader, names: readonly string[], minCount: number): [string, string][] {
-  const pattern = new RegExp(`(${names.join('|')})(?:=(.+))?`);
+  const pattern = new RegExp(`(${[...names, ...DATE_FIELDS].join('|')})(?:=(.+))?`);
   const expectation: Expectation = {
     title: '<name>=<value>',
     complete: () => names.map((name) => ({ text: `${name}=`, open: true })),
@@ -205,7 +207,10 @@ function readDateParts(reader: Reader, names: readonly string[], minCount: numbe
   for (;;) {
     const match = reader.take(pattern, expectation);
     if (!match) break;
-    setOption(reader, parts, match[1] as string, match[2] ?? '');
+    // crmsh and the schemas have a misspelling, which the cluster ignores.
+    const name = (match[1] as string).replace('yearsdays', 'yeardays');
+    if (!names.includes(name)) reader.fail(`Invalid field ${match[1]}: expected ${names.join(', ')}`, reader.at - 1);
+    setOption(reader, parts, name, match[2] ?? '');
   }
   const pairs = parts.attributes();
   if (pairs.length < minCount) {

@@ -31,7 +31,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   bundle: {
     summary: 'Define a container bundle',
     usage:
-      '<id> {docker|podman|rkt} image=<image> [<option>=<value> ...]\n  [network [<option>=<value> ...] [port-mapping <option>=<value> ...] ...]\n  [storage storage-mapping <option>=<value> ... ...]\n  [meta <list>] [primitive <resource>]',
+      '<id> {docker|podman|rkt} image=<image> [<option>=<value> ...]\n  [network [<option>=<value> ...] [port-mapping <option>=<value> ...] ...]\n  [storage storage-mapping <option>=<value> ... ...]\n  [meta <list>] [params <list>] [primitive <resource>]',
     help: 'Runs `replicas` containers of an image, each with its own address and storage, and optionally a primitive inside each.\n\nA primitive needs pacemaker-remoted in the image, and `ip-range-start` or `control-port`. Constraints name the bundle, not the primitive.',
     examples: ['bundle b podman image=web replicas=3 network ip-range-start=10.0.0.100 primitive web'],
   },
@@ -136,7 +136,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   alert: {
     summary: 'Define an alert',
     usage:
-      '<id> <path> [attributes <list>] [meta <list>]\n  [select {nodes|fencing|resources|attributes { <attribute> ... }} ...]\n  [to [{] <recipient> [attributes <list>] [meta <list>] [}] ...]',
+      '<id> <path> [attributes <list>] [meta <list>]\n  [select {nodes|fencing|resources|attributes [{ <attribute> ... }]} ...]\n  [to [{] <recipient> [attributes <list>] [meta <list>] [}] ...]',
     help: 'Runs a program for node, fencing and resource events, once for each recipient, with the event in CRM_alert_* variables. Attribute changes need `select attributes`.\n\nThe program runs as hacluster, and must exist on every node.',
     examples: ['alert mail /usr/share/alerts/mail.sh to admin@example.com'],
   },

@@ -9,6 +9,7 @@ import { DESCRIPTION, NAME } from '../patterns.js';
 import { description, type PrintOptions, quoted } from '../text.js';
 
 const SELECTORS = ['nodes', 'fencing', 'resources', 'attributes'];
+const CLAUSES = ['attributes', 'meta', 'select', 'to'];
 
 function writeSelect(select: Element): string {
   const words = ['select'];
@@ -23,7 +24,10 @@ function writeSelect(select: Element): string {
 
 /** Braces separate a recipient's attribute sets from alert-level sets that follow it. */
 function writeRecipient(recipient: Element, braces: boolean, printOptions: PrintOptions): string {
-  const words = [printOptions.paint.value(quoted(recipient.get('value') ?? ''))];
+  const words = [
+    printOptions.paint.value(quoted(recipient.get('value') ?? '')),
+    ...description(recipient, printOptions.paint),
+  ];
   for (const child of recipient.elements()) {
     const word = wordFor(ALERT_SETS, child.name);
     if (word !== undefined) words.push(writeSet(word, child, printOptions));
@@ -37,24 +41,27 @@ function needsBraces(alert: Element): boolean {
   return after.includes('instance_attributes') || after.includes('meta_attributes');
 }
 
+const isKeyword = (word = ''): boolean => SELECTORS.includes(word) || CLAUSES.includes(word.toLowerCase());
+
 function readSelect(reader: Reader, alert: Element): void {
   let select: Element | undefined;
   reader.expect(oneOf('<selector>', SELECTORS));
   while (reader.next !== undefined && SELECTORS.includes(reader.next)) {
     const name = reader.any(oneOf('<selector>', SELECTORS));
-    if (name === 'attributes' && !reader.keyword('{')) {
+    const hasNames = name === 'attributes' && reader.keyword('{') !== undefined;
+    // Before anything but a keyword, `attributes` starts a set of the alert.
+    if (name === 'attributes' && !hasNames && !reader.done && !isKeyword(reader.next)) {
       reader.back();
       break;
     }
     select ??= alert.child('select') ?? alert.append(new Element('select'));
     const selector = select.append(new Element(`select_${name}`));
-    if (name !== 'attributes') continue;
-    while (!reader.keyword('}')) {
+    while (hasNames && !reader.keyword('}')) {
       const attribute = reader.need(NAME, 'Expected identifier', free('<attribute>'))[0];
       selector.append(new Element('attribute', { name: attribute }));
     }
   }
-  if (!select) reader.fail('Expected nodes, fencing, resources or attributes { <name> ... } after select');
+  if (!select) reader.fail('Expected nodes, fencing, resources or attributes [{ <name> ... }] after select');
 }
 
 export const ALERT_SYNTAX: ObjectSyntax = {
@@ -83,7 +90,7 @@ export const ALERT_SYNTAX: ObjectSyntax = {
     if (descriptionMatch) alert.set('description', descriptionMatch[1] as string);
     let recipients = 0;
     while (!reader.done) {
-      const word = reader.keyword('attributes', 'meta', 'select', 'to');
+      const word = reader.keyword(...CLAUSES);
       if (word === 'select') readSelect(reader, alert);
       else if (word === 'to') {
         const braces = reader.keyword('{') !== undefined;
@@ -93,16 +100,16 @@ export const ALERT_SYNTAX: ObjectSyntax = {
         });
         const text = reader.take(DESCRIPTION, free('description=<text>'));
         if (text) recipient.set('description', text[1] as string);
-        const until = ['attributes', 'meta', 'to', 'select', ...(braces ? ['}'] : [])];
+        const until = [...CLAUSES, ...(braces ? ['}'] : [])];
         readArguments(reader, context, recipient, ALERT_SETS, { until });
         if (braces && !reader.keyword('}')) reader.fail('Expected }');
         alert.append(recipient);
       } else if (word !== undefined) {
         reader.back();
-        readArguments(reader, context, alert, ALERT_SETS, { until: ['attributes', 'meta', 'to', 'select'] });
+        readArguments(reader, context, alert, ALERT_SETS, { until: CLAUSES });
       } else reader.fail('Expected to');
     }
-    reader.keyword('attributes', 'meta', 'select', 'to');
+    reader.keyword(...CLAUSES);
     return alert;
   },
 };

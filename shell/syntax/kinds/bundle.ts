@@ -4,19 +4,20 @@ import { REFERENCE } from '../../../lib/editing/objects.js';
 import { free, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
-import { readPairs, readSetContent, writeSetContent } from '../nvset.js';
+import { CONTAINER_SETS, readPairs, readSetContent, wordFor, writeSetContent } from '../nvset.js';
 import { setOption } from '../option.js';
 import { DESCRIPTION, NAME } from '../patterns.js';
 import { description, type PrintOptions, pair } from '../text.js';
 
 const CONTAINERS = ['docker', 'podman', 'rkt'];
 const MAPPINGS = ['port-mapping', 'storage-mapping'];
-const SECTION_KEYWORDS = ['network', 'storage', 'meta', 'primitive'];
-const META = 'meta_attributes';
+/** The words that cannot be the id of the primitive. */
+const SECTIONS = ['network', 'storage', 'meta', 'primitive'];
+const KEYWORDS = [...CONTAINERS, ...SECTIONS, 'params'];
 
 function writePart(child: Element, printOptions: PrintOptions): string {
   const { paint } = printOptions;
-  const word = child.name === META ? 'meta' : child.name === 'instance_attributes' ? 'params' : child.name;
+  const word = wordFor(CONTAINER_SETS, child.name) ?? child.name;
   let text = paint.keyword(word);
   if (CONTAINERS.includes(child.name) || child.name === 'network') {
     for (const [name, value] of child.attributes()) text += ` ${pair(name, value, paint)}`;
@@ -32,12 +33,13 @@ function writePart(child: Element, printOptions: PrintOptions): string {
 }
 
 function readPart(word: string, reader: Reader, context: ParseContext, bundle: Element): void {
-  if (word === 'meta') {
-    bundle.append(readSetContent(reader, context, META, { until: ['network', 'storage', 'primitive'] }) as Element);
+  const set = CONTAINER_SETS[word];
+  if (set) {
+    bundle.append(readSetContent(reader, context, set, { until: KEYWORDS }) as Element);
     return;
   }
   if (word === 'primitive') reader.expect(fromSources('<resource>', (sources) => sources.resources(true)));
-  const pairs = readPairs(reader, context, word, { until: SECTION_KEYWORDS });
+  const pairs = readPairs(reader, context, word, { until: word === 'primitive' ? SECTIONS : KEYWORDS });
   if (word === 'primitive') {
     const [only, ...more] = pairs;
     if (!only || more.length > 0 || only.get('value')) {
@@ -69,7 +71,7 @@ export const BUNDLE_SYNTAX: ObjectSyntax = {
     const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
     if (descriptionMatch) bundle.set('description', descriptionMatch[1] as string);
     for (;;) {
-      const word = reader.keyword(...CONTAINERS, 'network', 'storage', 'meta', 'primitive');
+      const word = reader.keyword(...KEYWORDS);
       if (word === undefined) return bundle;
       readPart(word, reader, context, bundle);
     }

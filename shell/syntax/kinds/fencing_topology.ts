@@ -42,7 +42,8 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
       return { target, devices: devices.join(' ') };
     });
     const keyword = paint.keyword('fencing_topology');
-    if (new Set(lists.map(({ devices }) => devices)).size === 1 && lists.length === nodeCount) {
+    const isForAll = lists.length === nodeCount && topology.elements().every((level) => level.has('target'));
+    if (isForAll && new Set(lists.map(({ devices }) => devices)).size === 1) {
       return [`${keyword} ${lists[0]?.devices}`];
     }
     return [keyword, ...lists.map(({ target, devices }) => `${target} ${devices}`)];

@@ -165,8 +165,8 @@ t.test('syntax errors name the offending word', async (t) => {
       "syntax in location: Mixing bool ops not allowed: or != and near <e> parsing 'location l d rule a eq b or c eq d and e eq f'",
     ],
     [
-      'primitive p Dummy op start depth=1',
-      "syntax in primitive: Attribute order error: interval must appear before any instance attribute parsing 'primitive p Dummy op start depth=1'",
+      'primitive p Dummy op start depth=1 interval=0',
+      "syntax in primitive: Attribute order error: interval must appear before any instance attribute parsing 'primitive p Dummy op start depth=1 interval=0'",
     ],
     ['tag t', "syntax in tag: Expected at least 2 arguments near <tag> parsing 'tag t'"],
     [
@@ -176,6 +176,13 @@ t.test('syntax errors name the offending word', async (t) => {
     ['frobnicate x', "syntax: Unknown command near <frobnicate> parsing 'frobnicate x'"],
   ];
   for (const [line, message] of cases) t.throws(() => readObject(splitWords(line), reading()), { message }, line);
+});
+
+t.test('an operation takes a parameter without an interval', async (t) => {
+  const [given, complete] = ['', 'interval=0s'].map((interval) =>
+    serialize(elementOf(`primitive a Dummy op start timeout=60 ${interval} trace_ra=1`).element),
+  );
+  t.equal(given, complete);
 });
 
 t.test('roles have the names that the schema knows', async (t) => {
