@@ -1,4 +1,5 @@
 import { booleanValue } from '../options/boolean.js';
+import { targetsOf } from '../references/names.js';
 import { Element } from '../xml/element.js';
 import { differs } from './aspects.js';
 import type { Conflict, Side } from './conflict.js';
@@ -59,7 +60,7 @@ function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Side {
 function wasDeletedWithDevice({ base, mine, theirs }: Conflict, current: Element): boolean {
   if (!(base instanceof Element) || base.name !== 'fencing-level' || !mine || theirs) return false;
   const exists = (id: string): boolean => current.some((element) => element.name === 'primitive' && element.id === id);
-  return !(base.get('devices') ?? '').split(',').some(exists);
+  return !targetsOf(base).some(exists);
 }
 
 /** Meta attributes of a container that stop or unmanage its members, with the values that do so. */

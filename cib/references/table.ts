@@ -52,7 +52,7 @@ const MAP_KEYS = /(?<=^|[;\s])[^;\s:=]+(?=[:=])/g;
 
 /** The strings that an XPath compares these attributes with. ACL users have ids of another namespace. */
 const xpathTests = (kind: NameKind, attributes: string, prefix = ''): Place[] => {
-  const names = new RegExp(`(?<=(?<!acl_target\\[)@(?:${attributes})\\s*=\\s*['"]${prefix})[^'"]+`, 'g');
+  const names = new RegExp(`(?<=(?<!acl_target\\[)@(?:${attributes})\\s*!?=\\s*['"]${prefix})[^'"]+`, 'g');
   return ['acl_permission', 'read', 'write', 'deny'].map((element) => ({ element, attribute: 'xpath', kind, names }));
 };
 
@@ -69,7 +69,7 @@ const listedNames = (pattern: Place): Place => ({
   when: (element) => /^!?\^(?:[\w.-]+|\([\w.|-]+\))\$$/.test(element.get(pattern.attribute) ?? ''),
 });
 
-export const PLACES: readonly Place[] = [
+const REFERENCES: readonly Place[] = [
   ...references(['rsc_location', 'rsc_ticket'], 'rsc'),
   ...references(['rsc_colocation'], 'rsc', 'with-rsc'),
   ...references(['rsc_order'], 'first', 'then'),
@@ -80,7 +80,10 @@ export const PLACES: readonly Place[] = [
   ...references(['cluster_property_set', 'instance_attributes', 'meta_attributes', 'utilization'], 'id-ref'),
   ...references(['nvpair', 'operations', 'resource_set', 'rule'], 'id-ref'),
   { element: 'fencing-level', attribute: 'devices', kind: 'reference', names: /[^,]+/g },
+];
 
+export const PLACES: readonly Place[] = [
+  ...REFERENCES,
   { ...setting('meta_attributes', 'container'), kind: 'id' },
   promotionScore('nvpair', 'name'),
   promotionScore('expression', 'attribute'),
@@ -103,8 +106,8 @@ export const PLACES: readonly Place[] = [
   { element: 'node', attribute: 'uname', kind: 'node', when: has('type', 'remote'), defines: true },
 
   ...PATTERNS.map(listedNames),
-  ...xpathTests('id', 'id|rsc'),
+  ...xpathTests('id', [...new Set(REFERENCES.map(({ attribute }) => attribute))].join('|')),
   // A permission to move a resource names a constraint that exists only while the resource is moved.
   ...xpathTests('id', 'id', MOVE_PREFIX),
-  ...xpathTests('node', 'uname'),
+  ...xpathTests('node', 'uname|node|target'),
 ];

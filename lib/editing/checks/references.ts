@@ -1,6 +1,6 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { namesOf } from '../../../cib/references/names.js';
+import { namesOf, targetsOf } from '../../../cib/references/names.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
@@ -69,7 +69,7 @@ function checkSubject(workspace: Workspace, id: string, constraint: Element, res
 function checkTopology(workspace: Workspace, id: string, topology: Element): CheckFinding[] {
   const levels = [...topology.elements('fencing-level')];
   const targets = levels.flatMap((level) => level.get('target') ?? []);
-  const devices = levels.flatMap((level) => (level.get('devices') ?? '').split(','));
+  const devices = levels.flatMap(targetsOf);
   return [
     ...targets
       .filter((target) => !workspace.isNode(target))

@@ -1,4 +1,5 @@
 /** Summarizes a configuration difference. Values may be secret, so only keywords are quoted. */
+import { resourcesOf as constrainedResources } from '../../../cib/references/constraints.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCE_ELEMENTS, resourcesIn } from './configuration.js';
 import type { DifferenceOf, ElementChange } from './difference.js';
@@ -16,8 +17,6 @@ const NOUNS: Readonly<Record<string, string>> = {
   'fencing-level': 'fencing level',
 };
 
-const REFERENCES = ['rsc', 'with-rsc', 'first', 'then'];
-
 const isResource = ({ name }: Element): boolean => RESOURCE_ELEMENTS.has(name) || name === 'template';
 
 const pathOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
@@ -27,9 +26,7 @@ export function resourcesOf({ changes }: DifferenceOf<'configuration'>): string[
   return changes.flatMap((change) => {
     const path = pathOf(change);
     const constraint = path[1]?.name === 'constraints' ? path[2] : undefined;
-    const named = [...(constraint?.walk() ?? [])].flatMap((each) =>
-      (each.name === 'resource_ref' ? ['id'] : REFERENCES).flatMap((name) => each.get(name) ?? []),
-    );
+    const named = constraint ? constrainedResources(constraint) : [];
     return [...resourcesIn(change), ...named, path.findLast(isResource)?.id ?? []].flat();
   });
 }

@@ -1,3 +1,4 @@
+import { retarget } from '../../../cib/references/names.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
@@ -139,11 +140,7 @@ function wrapInClone(editor: ConfigurationEditor, resource: string, { id, meta }
   editor.section('resources').append(clone);
   setValues(editor, clone, 'meta_attributes', meta);
   // Redirect the resource's constraints to the clone.
-  for (const constraint of editor.section('constraints').elements()) {
-    for (const name of ['rsc', 'first', 'then', 'with-rsc']) {
-      if (constraint.get(name) === resource) constraint.set(name, clone.id ?? '');
-    }
-  }
+  for (const constraint of editor.section('constraints').elements()) retarget(constraint, resource, clone.id ?? '');
   return clone.id ?? '';
 }
 

@@ -141,6 +141,26 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     run: ['delete g'],
     has: /site[^>]*with-rsc="a".*site[^>]*with-rsc="b"/,
   },
+  'all members of a deleted group can run in an opt-in cluster': {
+    given: ['property symmetric-cluster=false', 'group g a b', 'location l g 100: n1'],
+    run: ['delete g'],
+    has: /<rsc_location id="l"[^>]*><resource_set[^>]*><resource_ref id="a"\/><resource_ref id="b"/,
+  },
+  'the members of a deleted group can be cleared of its move': {
+    given: ['group g a b'],
+    run: ['commit', 'up', 'resource move g n1 P1D', 'configure delete g', 'resource clear a', 'resource clear b'],
+    lacks: /rsc_location/,
+  },
+  'a ban with an outdated id is cleared': {
+    given: ['location cli-ban-a-on-former a -inf: n1'],
+    run: ['commit', 'up', 'resource clear a'],
+    lacks: /rsc_location/,
+  },
+  'a rename warns of a secret in the template': {
+    given: ['rsc_template t lsb:x key=lrm://', 'primitive p @t'],
+    run: ['rename p q'],
+    says: /secret q set key/,
+  },
   'a stopped group releases its members': {
     given: ['group g a b meta target-role=Stopped'],
     run: ['delete g'],

@@ -71,6 +71,7 @@ t.test('a trial and a failed rollback', async (t) => {
   }
   t.match(tool('pcs', 'resource', 'enable', 'new').stderr, /^Warning: this change overlaps .* in primitive new;/);
   t.match(await said('configure rename new newer'), /overlaps .* in primitive new; .* will remove primitive newer/);
+  t.match(await said('configure location after newer 5: alpha'), /in primitive newer; .* will remove location after/);
 
   t.notOk(await text.run('configure', 'primitive second Dummy params unknown=1', 'commit confirm 5'));
   t.match(text.output(), /another change is awaiting confirmation \(commit 0\.2\.0 by \S+\)/, 'before the review');

@@ -62,6 +62,19 @@ t.test('fencing in the CIB', async (t) => {
   t.match(await cib.pcs('cluster verify'), { code: 1, stderr: /Node 'n9' does not appear to exist/ });
 });
 
+t.test('a ban and a permission follow a renamed node', async (t) => {
+  const cib = new CibFile({
+    nodes: '<node id="1" uname="n1"/>',
+    resources: '<primitive id="r" class="lsb" type="x"/>',
+    acls: `<acl_role id="a"><acl_permission id="p" kind="deny" xpath="//node[@uname='n1']"/></acl_role>`,
+  });
+  t.teardown(() => cib.remove());
+  await cib.pcs('resource ban r n1 lifetime=P1D');
+  t.match(await cib.pcs('cluster node rename-cib n1 n9'), { code: 0, stderr: /ACL permission 'p': xpath updated/ });
+  t.match(cib.text, /"cli-ban-r-on-n9".*"cli-ban-r-on-n9-rule"/s);
+  t.same(cib.text.match(/\S*n1\b/g), ['uname="n1']);
+});
+
 t.test('local failures are reported', async (t) => {
   const uidgid = (line: string, path: string) =>
     pcs(`cluster uidgid ${line}`, { env: { PCS_SETTINGS_corosync_uidgid_dir: path } });
