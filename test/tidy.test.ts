@@ -1,8 +1,9 @@
-/** The rules of CONTRIBUTING.md for imports, function length, the clock and dead files. */
+/** The rules of CONTRIBUTING.md for imports, settings, function length, the clock and dead files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
+import { RAW_READS, STORED_TEXT } from './stored-text.js';
 
 const root = findRoot(dirname(fileURLToPath(import.meta.url)));
 const FOLDERS = ['cib', 'lib', 'daemon', 'tools', 'shell', 'completions', 'web'];
@@ -134,10 +135,28 @@ function cyclesOf(needs: ReadonlyMap<string, readonly string[]>): string[][] {
 }
 
 t.test('kinds of resources are told apart in one place', async (t) => {
-  const answering = /\/kinds\/|^cib\/cluster\/model\/relations\.ts$/;
+  const answering = /\/kinds\/|^cib\/cluster\/model\/relations\.ts$|^cib\/view\//;
   // A schema's groups are not resources.
   const others = all.filter(({ path }) => !answering.test(path) && !path.startsWith('cib/schema/'));
   t.same(matching(others, /\bkind [!=]== '(?:primitive|group|clone|bundle)'/), []);
+});
+
+t.test('settings are read through the view', async (t) => {
+  const reads = all.flatMap(({ path, text }) =>
+    RAW_READS.filter(([pattern]) => pattern.test(text)).map(([, replacement]) => ({ path, replacement })),
+  );
+  const exceptions = STORED_TEXT.flatMap(([, ...paths]) => paths);
+  t.same(
+    reads
+      .filter(({ path }) => !exceptions.some((prefix) => path.startsWith(prefix)))
+      .map(({ path, replacement }) => `${path}: use ${replacement}, or give a reason in test/stored-text.ts`),
+    [],
+  );
+  t.same(
+    exceptions.filter((prefix) => !reads.some(({ path }) => path.startsWith(prefix))),
+    [],
+    'every exception is needed',
+  );
 });
 
 t.test('no function has more than 70 lines', async (t) => {

@@ -25,10 +25,11 @@ export interface Change {
 /** A warning for each override. Only switches are shown with their values: others may be secrets. */
 export function overridesOf(change: Change): string[] {
   const { owner, kind, name, value } = change;
+  if (value === undefined && !SWITCH_DEFAULTS.has(name)) return remainsOf(owner, kind, name);
   const resource = kind === META && RESOURCES.has(owner.name) ? resourceView(owner) : undefined;
-  const inherits = resource !== undefined && value === undefined && SWITCH_DEFAULTS.has(name);
+  const inherits = resource !== undefined && value === undefined;
   const own = (inherits ? resource.meta : settingsOf(owner, kind)).get(name).definitions;
-  const members = value !== undefined || inherits ? (resource?.within().slice(1) ?? []) : [];
+  const members = resource?.within().slice(1) ?? [];
   const differs = (definition: Definition): boolean => !hasSameValue(change, definition);
   return [
     ...[...own.filter(differs), ...(resource ? maintenanceOver(resource, change) : [])].map((each) =>
@@ -46,6 +47,12 @@ export function overridesOf(change: Change): string[] {
     ...(resource && name === TARGET_ROLE && value?.toLowerCase() !== 'stopped' ? restartBans(resource) : []),
   ];
 }
+
+/** After a removal: where the name is still set, even if to its default. */
+export const remainsOf = (owner: Element, kind: string, name: string): string[] =>
+  settingsOf(owner, kind)
+    .get(name)
+    .definitions.map((each) => `${name} of ${nameOf(owner)} is still set ${placeText(owner, each)}`);
 
 /** Like `overridesOf`, for a set that the user named. Ignores its rule, and checks only higher-precedence sets. */
 export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {
@@ -104,12 +111,10 @@ const nameOf = (owner: Element): string => owner.get('uname') ?? owner.id ?? own
 export const definitionText = ({ name, value }: Definition): string =>
   SWITCH_DEFAULTS.has(name) ? `${name}=${value}` : name;
 
-function overrideText(subject: Element, { name, value }: Change, definition: Definition): string {
-  const { set, rule } = definition;
+function placeText(subject: Element, { set, rule }: Definition): string {
   const source = set.parent && set.parent !== subject ? ` of ${nameOf(set.parent)}` : '';
-  const how =
-    value === undefined && !SWITCH_DEFAULTS.has(name)
-      ? 'is still set'
-      : `is overridden by ${definitionText(definition)}`;
-  return `${name} of ${nameOf(subject)} ${how} in set ${set.id}${source}${rule ? ' whenever its rule applies' : ''}`;
+  return `in set ${set.id}${source}${rule ? ' whenever its rule applies' : ''}`;
 }
+
+const overrideText = (subject: Element, { name }: Change, definition: Definition): string =>
+  `${name} of ${nameOf(subject)} is overridden by ${definitionText(definition)} ${placeText(subject, definition)}`;

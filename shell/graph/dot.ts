@@ -83,7 +83,7 @@ class GraphBuilder {
     const agent = standard === 'ocf' || standard === 'stonith' ? type : `${standard}:${type}`;
     const wrapperStyle = WRAPPER_STYLES[element.parent?.name ?? ''];
     const kinds = ['primitive', `class:${standard}`, ...(wrapperStyle ? [wrapperStyle] : [])];
-    const template = element.get('template');
+    const template = resourceView(element).template?.id;
     const id = element.id ?? '';
     const edge = template === undefined ? [] : [this.edge(template, id, this.styles['template:edge'] ?? {})];
     return [this.vertex(id, `${id}\\n${agent}`, kinds), ...edge];

@@ -1,4 +1,3 @@
-import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { ExposureFinder } from '../../lib/editing/impact/impact.js';
@@ -27,12 +26,6 @@ export async function withCurrentStatus(client: CibClient, edited: Element): Pro
   const schema = edited.get('validate-with');
   if (schema !== undefined) cib.set('validate-with', schema);
   return (await upgradeConfigured(cib)).root;
-}
-
-/** Run the scheduler on the current CIB. */
-export async function scheduleNow(session: Session, run: Omit<RunOptions, 'now'> = {}): Promise<Cluster> {
-  const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../lib/scheduler/schedule.js')]);
-  return schedule(cib, { now: session.now().getTime(), ...run });
 }
 
 export const exposureFinder =

@@ -1,4 +1,6 @@
 /** The protection rules, and what the nodes have observed of their fence devices. */
+import { resourcesIn } from '../../../cib/view/resource.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { canFence, type FencingPlan, fencingPlan, isolates } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';
 import { judge } from '../../protection/judge.js';
@@ -30,9 +32,13 @@ function* checkDevices({ cluster, fencers, facts }: Survey): Iterable<HealthFind
     for (const device of devices) {
       const name = unsafeParameter(device);
       if (name === undefined) continue;
+      const resource = resourcesIn(cluster.cib).find(({ id }) => id === device.id);
+      const shared = resource?.parameters.get(name).definitions.find(({ isOwn }) => !isOwn);
       yield finding('fencing-action-unsafe', `${name} of ${device.id} can turn a query into fencing`, {
         resource: device.id,
-        fix: crm('resource', 'param', device.id, 'delete', name),
+        fix: shared
+          ? crm('configure', 'xpath', 'delete', `//nvpair[@id=${xpathLiteral(shared.pair.id ?? '')}]`)
+          : crm('resource', 'param', device.id, 'delete', name),
       });
     }
     for (const { device, failure, targets } of facts.get(node)?.rehearsal ?? []) {

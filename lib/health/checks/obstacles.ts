@@ -7,6 +7,7 @@ import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluste
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
+import { transientAttributes } from '../../../cib/view/cluster.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
@@ -87,10 +88,13 @@ function* nodeModes(cluster: Cluster): Iterable<Obstacle> {
   for (const node of hostsOf(cluster)) {
     for (const { attribute, code, verb } of NODE_MODES) {
       if (!isTrue(node.attributes.get(attribute))) continue;
+      const state = cluster.cib.child('status')?.child('node_state', node.id);
+      // Unlike `online`, `ready` changes only the permanent attribute.
+      const isTransient = verb === 'ready' && state && transientAttributes(state).usual(attribute) !== undefined;
       yield {
         finding: finding(code, `is in ${attribute} mode, so it cannot take over`, {
           node: node.name,
-          fix: crm('node', verb, node.name),
+          fix: isTransient ? crm('node', 'status-attr', node.name, 'delete', attribute) : crm('node', verb, node.name),
         }),
         name: `${attribute} mode of ${node.name}`,
         matches: (element) => element.get('name') === attribute && isOfNode(element, node),

@@ -9,7 +9,7 @@ import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
-import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { maintainedAttribute } from '../../agents/stand-ins/attributes.js';
 import { standInMetadata } from '../../agents/stand-ins/metadata.js';
@@ -176,8 +176,7 @@ function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<str
   for (const { agent: given, xml } of primitivesOf(cluster)) {
     const agent = agentName(given.class, given.provider, given.type);
     const entry = used.get(agentText(agent)) ?? { agent, parameters: new Set() };
-    const pairs = xml.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
-    for (const name of pairs.flatMap((pair) => pair.get('name') ?? [])) entry.parameters.add(name);
+    for (const name of resourceView(xml, cluster.cib).local('instance_attributes').names()) entry.parameters.add(name);
     used.set(agentText(agent), entry);
   }
   const generated = [...used].map(

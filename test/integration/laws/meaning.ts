@@ -10,10 +10,12 @@ import { transitionOf } from '../shell/laws/oracle.js';
 import { NOW } from './cluster.js';
 
 const SETS = ['instance_attributes', 'meta_attributes'];
+/** The same as no value. */
+const DEFAULTS = / (?:standby=off|is-managed=true|target-role=Started)$/;
 const FORMER_NAMES = /^(?:stonith-|master-(?:node-)?max)/;
 
 const listed = (prefix: string, values: Iterable<readonly [string, string]>): string[] =>
-  [...values].map(([name, value]) => `${prefix} ${name}=${value}`);
+  [...values].map(([name, value]) => `${prefix} ${name}=${value}`).filter((line) => !DEFAULTS.test(line));
 
 const attributesOf = (element: Element): string =>
   element

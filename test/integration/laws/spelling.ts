@@ -25,9 +25,15 @@ const differences = (what: string, plain: readonly string[], spelt: readonly str
 /** crm_resource and crm_attribute name the ids of the set and pair that they write. */
 const withoutIds = (text: string): string => text.replace(/\b(id|set)=\S+ ?/g, '');
 
-/** A verification fails for a deprecated spelling, as Pacemaker's does. */
-const isExpectedToFail = (line: string, spelling: Spelling): boolean =>
-  /^(?:crm verify|crm_verify|pcs cluster verify)/.test(line) && (spelling === 'ms' || spelling === 'a former name');
+/**
+ * Commands that are about the spelling. A verification fails for a deprecated one, as Pacemaker's does. `assist template`
+ * introduces one. A command on one set of defaults leaves the others, or asks which is meant.
+ */
+const isAboutSpelling = (line: string, spelling: Spelling): boolean =>
+  (/^(?:crm verify|crm_verify|pcs cluster verify)/.test(line) && (spelling === 'ms' || spelling === 'a former name')) ||
+  (line.startsWith('crm configure assist template') && spelling === 'a template') ||
+  (/^(?:crm configure delete|pcs .* defaults set delete) \w+-options|^pcs .* defaults (?:update )?[\w-]+=/.test(line) &&
+    spelling.endsWith(' set'));
 
 export class SpellingLaw {
   private readonly spelt = new Map<Spelling, string>();
@@ -45,7 +51,7 @@ export class SpellingLaw {
 
   /** How a line's outcome in a spelling differs from the plain one, unless the command says why. */
   async violations(line: string, plain: Outcome, spelling: Spelling): Promise<string[]> {
-    if (isExpectedToFail(line, spelling)) return [];
+    if (isAboutSpelling(line, spelling)) return [];
     const start = this.cibIn(spelling);
     const spelt = await this.run(line, start);
     const said = (outcome: Outcome): string[] =>

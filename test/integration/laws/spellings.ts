@@ -54,8 +54,9 @@ function sharedPairs(configuration: Element): void {
   for (const [at, pair] of named(configuration, 'nvpair').entries()) {
     if (pair.has('id-ref')) continue;
     const id = `${ADDED}-pair-${at}`;
+    const kind = pair.parent?.name.replace('cluster_property_set', 'meta_attributes') ?? '';
     replace(pair, new Element('nvpair', { 'id-ref': id }));
-    const set = new Element('meta_attributes', { id: `${id}-set` }, [pair.set('id', id)]);
+    const set = new Element(kind, { id: `${id}-set` }, [pair.set('id', id)]);
     store(configuration, `${at}-store`).append(set);
   }
 }

@@ -2,7 +2,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
-import { overridesOf } from '../../../cib/view/overrides.js';
+import { remainsOf } from '../../../cib/view/overrides.js';
 import { needsAssign, removableDefinition, withoutRuleBased } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
@@ -47,8 +47,7 @@ async function deleteFrom(change: AttributeChange, target: Resource): Promise<Ci
     const own = removableDefinition(owner, attribute.set, name);
     const changed = await assignTo(client, target, attribute);
     if (own) report.note(`Deleted '${id}' option: id=${own.entry.id ?? '(null)'} name=${name}`);
-    for (const text of overridesOf({ owner: changed.owner, kind: attribute.set, name, value: undefined }))
-      report.error(`warning: ${text}`);
+    for (const text of remainsOf(changed.owner, attribute.set, name)) report.error(`warning: ${text}`);
     return own ? undefined : new CibError('ENXIO');
   }
   const matches = await search(change, id, attribute);
