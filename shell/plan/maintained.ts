@@ -2,6 +2,8 @@
 
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import { resourceView } from '../../cib/view/resource.js';
+import { mayBe } from '../../cib/view/setting.js';
 import type { Element } from '../../cib/xml/element.js';
 import { addTo } from '../../lib/editing/lists.js';
 import type { Configuration } from '../../lib/editing/workspace/configuration.js';
@@ -62,18 +64,16 @@ type Owner = 'agent' | 'cluster' | 'shared';
 /** The owner of an attribute of a node, property set or primitive; undefined if only administrators write it. */
 export type Ownership = (pair: Element) => Owner | undefined;
 
-const primitiveOf = ({ parent: set }: Element): Element | undefined =>
-  set?.parent?.name === 'primitive' ? set.parent : undefined;
-
 const isOfNodeOrCluster = ({ parent: set }: Element): boolean =>
   set?.name === 'cluster_property_set' || set?.parent?.name === 'node';
 
 function isAutoset(pair: Element): boolean {
-  const primitive = primitiveOf(pair);
-  const byDefault = AUTOSET_DEFAULTS.get(primitive?.get('type') ?? '');
-  if (!primitive || !byDefault || pair.parent?.name !== 'utilization') return false;
-  const setting = pairsIn(primitive).find((each) => nameOf(each) === `autoset_utilization_${nameOf(pair)}`);
-  return AUTOSET_NAMES.includes(nameOf(pair)) && isTrue(setting?.get('value') ?? byDefault);
+  const owner = pair.parent?.name === 'utilization' ? pair.parent.parent : undefined;
+  if (owner?.name !== 'primitive' || !AUTOSET_NAMES.includes(nameOf(pair))) return false;
+  const { agent, parameters } = resourceView(owner);
+  const byDefault = AUTOSET_DEFAULTS.get(agent?.type ?? '');
+  const setting = parameters.get(`autoset_utilization_${nameOf(pair)}`);
+  return byDefault !== undefined && mayBe(setting, (value) => isTrue(value ?? byDefault));
 }
 
 /** The attributes that known agents write. */

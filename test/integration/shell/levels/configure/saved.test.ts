@@ -94,9 +94,11 @@ for (const command of ['apply', 'load replace', 'load push', 'load update']) {
   t.test(`${command} neither deletes nor revives the state of agents`, async (t) => {
     const { run, file, others, show, colleague } = await site(t);
     await others('primitive vm VirtualDomain', 'primitive etcd podman-etcd');
+    await others('rsc_template guest VirtualDomain', 'primitive vm2 @guest');
     await run(`configure save ${file}`);
     await others(FENCE, 'property standalone_node=alpha', 'property cluster-patch: cluster-patch=record');
     await colleague.run('node attribute beta set db2hadr-a_b_c_reint 1', 'resource utilization vm set cpu 4');
+    await colleague.run('resource utilization vm2 set cpu 2');
     const fenced = await show();
     t.ok(await run(`configure ${command} ${file}`, `configure save ${file}`));
     t.equal(await show(), fenced);
