@@ -84,7 +84,6 @@ async function addCloneDefaults(clone: Element, session: Session, workspace: Wor
   const metadata = await (primitive.has('template') ? findMetadata : metadataOf)(primitive, session);
   const wanted = metadata && isPromotable(metadata) ? missing : missing.filter((name) => name === 'interleave');
   if (wanted.length === 0) return;
-  const plain = clone.elements('meta_attributes').find(isPlainSet);
-  const set = plain ?? clone.append(new Element('meta_attributes'));
+  const set = clone.elements('meta_attributes').find(isPlainSet) ?? clone.append(new Element('meta_attributes'));
   for (const name of wanted) set.append(new Element('nvpair', { id: '', name, value: 'true' }));
 }

@@ -25,17 +25,3 @@ export function childrenOf(element: Element | undefined): Map<string, Node> {
 
 export const sameOrder = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
-
-/** Merge two orders: each key that only `other` has is inserted after its predecessor there. */
-export function interleaved(order: readonly string[], other: readonly string[], wanted: ReadonlySet<string>): string[] {
-  const kept = order.filter((key) => wanted.has(key));
-  const followers = new Map(kept.map((key): [string, string[]] => [key, []]));
-  const leading: string[] = [];
-  let run = leading;
-  for (const key of new Set(other)) {
-    const known = followers.get(key);
-    if (known) run = known;
-    else if (wanted.has(key)) run.push(key);
-  }
-  return [...leading, ...kept.flatMap((key) => [key, ...(followers.get(key) ?? [])])];
-}

@@ -1,8 +1,9 @@
 import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
+import { mergeOrder } from '../../cib/merge/order.js';
 import type { Element, Node } from '../../cib/xml/element.js';
 import { areCompeting } from '../../lib/editing/competing-sets.js';
 import { defaultAttributesOf } from '../../lib/editing/objects.js';
-import { childrenOf, interleaved, sameOrder } from './children.js';
+import { childrenOf, sameOrder } from './children.js';
 
 /** Elements in which the order of the members has a meaning. */
 const ORDERED: ReadonlySet<string> = new Set([
@@ -21,7 +22,7 @@ const ORDERED: ReadonlySet<string> = new Set([
 export function revertCosmeticChanges(before: Element, after: Element): void {
   const defaults = defaultAttributesOf(after) ?? [];
   for (const [name, value] of defaults) if (before.get(name) === value && !after.has(name)) after.set(name, value);
-  const names = interleaved(before.attributeNames(), after.attributeNames(), new Set(after.attributeNames()));
+  const names = inFormerOrder(before.attributeNames(), after.attributeNames());
   const values = names.flatMap((name) => [name, after.get(name) as string]);
   after.flat.splice(0, after.flat.length, ...values);
   const [old, current] = [childrenOf(before), childrenOf(after)];
@@ -29,13 +30,14 @@ export function revertCosmeticChanges(before: Element, after: Element): void {
     const was = old.get(key);
     if (node.kind === 'element' && was?.kind === 'element') revertCosmeticChanges(was, node);
   }
-  const order = interleaved([...old.keys()], [...current.keys()], new Set(current.keys())).map(
-    (key) => current.get(key) as Node,
-  );
+  const order = inFormerOrder([...old.keys()], [...current.keys()]).map((key) => current.get(key) as Node);
   if (order.every((node, at) => node === after.children[at]) || changesPrecedence(after, order)) return;
   if (ORDERED.has(after.name) && !sameOrder(membersAmong(order), membersAmong(after.children))) return;
   after.children.splice(0, after.children.length, ...order);
 }
+
+const inFormerOrder = (former: readonly string[], keys: readonly string[]): string[] =>
+  mergeOrder({ base: former, mine: former, theirs: keys }, new Set(keys), 'mine');
 
 function changesPrecedence(parent: Element, order: readonly Node[]): boolean {
   return [...ATTRIBUTE_SETS, 'cluster_property_set'].some((name) => {

@@ -3,8 +3,8 @@ import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
 import { OPERATION_SETS, readPairs, readSets, writeSets } from './nvset.js';
-import { setOption } from './option.js';
-import { IDSPEC, NAME } from './patterns.js';
+import { readName, setOption } from './option.js';
+import { IDSPEC } from './patterns.js';
 import { description, type PrintOptions, pair } from './text.js';
 
 /** Lines for an `operations` element: its id if it has one, then the operations. */
@@ -42,7 +42,7 @@ export function readOperations(reader: Reader, context: ParseContext, into: Elem
 }
 
 function readOperation(reader: Reader, context: ParseContext): Element {
-  const name = reader.need(NAME, 'Expected identifier', OPERATION_NAME)[0];
+  const name = readName(reader, OPERATION_NAME);
   const op = new Element('op', { name });
   let parameters: Element | undefined;
   for (const nvpair of readPairs(reader, context, 'op')) {

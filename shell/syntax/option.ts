@@ -1,5 +1,16 @@
 import type { Element } from '../../cib/xml/element.js';
+import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
+import { NAME } from './patterns.js';
+
+export const readName = (reader: Reader, expectation: Expectation = free('<id>')): string =>
+  reader.need(NAME, 'Expected identifier', expectation)[0];
+
+/** Store an optional `description=<text>`. */
+export function readDescription(reader: Reader, element: Element): void {
+  const match = reader.take(/description=(.+)/i, free('description=<text>'));
+  if (match) element.set('description', match[1] as string);
+}
 
 export const isOptionName = (name: string): boolean => /^[a-z_][\w.-]*$/i.test(name);
 

@@ -2,8 +2,8 @@ import { Element } from '../../cib/xml/element.js';
 import { type Expectation, free, oneOf } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
-import { setOption } from './option.js';
-import { IDSPEC, NAME, SCORE } from './patterns.js';
+import { readName, setOption } from './option.js';
+import { IDSPEC, SCORE } from './patterns.js';
 import { type PrintOptions, pair, scoreOf } from './text.js';
 import { roleName } from './vocabulary.js';
 
@@ -161,10 +161,10 @@ function readExpression(reader: Reader, context: ParseContext): Element {
   if (reader.keyword('date')) return readDate(reader);
   const unary = reader.take(UNARY, oneOf('defined', ['defined', 'not_defined']));
   if (unary) {
-    const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
+    const attribute = readName(reader, ATTRIBUTE);
     return new Element('expression', { operation: unary[0].toLowerCase(), attribute });
   }
-  const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
+  const attribute = readName(reader, ATTRIBUTE);
   const operator = operatorPattern(context.vocabulary.expressionTypes);
   const match = reader.need(operator, `Expected ${operator.source}`, oneOf('<operator>', OPERATORS));
   const expression = new Element('expression', { operation: (match[3] as string).toLowerCase(), attribute });

@@ -1,5 +1,6 @@
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { isRemovedOption, upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
+import { isPlainSet } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, LOCATION, MASTER, PROPERTY } from '../kinds.js';
 import type { DraftObject } from '../objects.js';
@@ -52,8 +53,7 @@ function promotableClone(master: Element): Element {
       if (name) pair.set('name', name);
       if (pair.get('name') === 'promotable') pair.remove();
     }
-  const plainSet = [...clone.elements('meta_attributes')].find((set) => !set.child('rule') && !set.has('id-ref'));
-  const set = plainSet ?? clone.append(new Element('meta_attributes'));
+  const set = clone.elements('meta_attributes').find(isPlainSet) ?? clone.append(new Element('meta_attributes'));
   set.append(new Element('nvpair', { name: 'promotable', value: 'true' }));
   return clone;
 }

@@ -5,11 +5,11 @@ import { type Expectation, free, fromSources, oneOf } from '../../grammar/expect
 import type { Reader } from '../../grammar/reader.js';
 import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
-import { DESCRIPTION, INITIAL_ID, NAME } from '../patterns.js';
+import { readDescription, readName } from '../option.js';
+import { INITIAL_ID } from '../patterns.js';
 import { description, type PrintOptions, pair, quoted } from '../text.js';
 
-const RIGHTS = ['read', 'write', 'deny'];
-const RIGHT: Expectation = oneOf('<right>', RIGHTS);
+const RIGHT: Expectation = oneOf('<right>', ['read', 'write', 'deny']);
 /** Maps a permission's XML attributes to crm keywords, in output order. */
 const PERMISSION_WORDS: Readonly<Record<string, string>> = {
   xpath: 'xpath',
@@ -83,10 +83,11 @@ function specsAllowedAfter(specs: readonly string[], previous: string): string[]
   return specs.filter((spec) => !excluded.includes(spec));
 }
 
+const readRight = (reader: Reader): string =>
+  reader.need(/read|write|deny/i, 'Expected (read|write|deny)', RIGHT)[0].toLowerCase();
+
 function readOldRule(reader: Reader): Element {
-  const rule = new Element(
-    reader.need(new RegExp(`(${RIGHTS.join('|')})`, 'i'), 'Expected (read|write|deny)', RIGHT)[0].toLowerCase(),
-  );
+  const rule = new Element(readRight(reader));
   let specs: readonly string[] = OLD_SPECS;
   for (;;) {
     reader.expect(SPEC);
@@ -111,12 +112,11 @@ function splitTarget(word: string, reader: Reader): [name: string, value: string
 
 /** One permission of crm syntax may name several targets: each becomes an element. */
 function readPermissions(reader: Reader): Element[] {
-  const kind = reader.need(new RegExp(`(${RIGHTS.join('|')})`, 'i'), 'Expected (read|write|deny)', RIGHT)[0];
-  const permission = new Element('acl_permission', { kind: kind.toLowerCase() });
+  const kind = readRight(reader);
+  const permission = new Element('acl_permission', { kind });
   const id = reader.take(INITIAL_ID, free('<id>:'));
   if (id) permission.set('id', (id[1] ?? id[2]) as string);
-  const descriptionField = reader.take(DESCRIPTION, free('description=<text>'));
-  if (descriptionField) permission.set('description', descriptionField[1] as string);
+  readDescription(reader, permission);
   const targets = new Map<string, string[]>();
   for (;;) {
     reader.expect(SPEC);
@@ -141,19 +141,13 @@ function readPermissions(reader: Reader): Element[] {
   return permissions;
 }
 
-const readElementWithId = (reader: Reader, element: string): Element =>
-  new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-
 export const ROLE_SYNTAX: ObjectSyntax = {
   kind: ROLE,
   minArguments: 2,
   write: (element, printOptions) => write('role', element, printOptions),
   read(reader, context: ParseContext) {
-    const role = readElementWithId(reader, 'acl_role');
-    const descriptionField = context.vocabulary.newAcls
-      ? reader.take(DESCRIPTION, free('description=<text>'))
-      : undefined;
-    if (descriptionField) role.set('description', descriptionField[1] as string);
+    const role = new Element('acl_role', { id: readName(reader) });
+    if (context.vocabulary.newAcls) readDescription(reader, role);
     while (!reader.done) {
       for (const rule of context.vocabulary.newAcls ? readPermissions(reader) : [readOldRule(reader)])
         role.append(rule);
@@ -168,7 +162,7 @@ export const USER_SYNTAX: ObjectSyntax = {
   minArguments: 2,
   write: (element, printOptions) => write('user', element, printOptions),
   read(reader) {
-    const user = readElementWithId(reader, 'acl_user');
+    const user = new Element('acl_user', { id: readName(reader) });
     const role = fromSources('role:<role>', (sources) => sources.ids('role').map((id) => `role:${id}`));
     while (!reader.done) {
       const reference = reader.take(/role:(.+)/i, role);
@@ -185,10 +179,10 @@ const subjectSyntax = (kind: ObjectKind): ObjectSyntax => ({
   minArguments: 2,
   write: (element, printOptions) => write(kind.name, element, printOptions),
   read(reader) {
-    const target = readElementWithId(reader, kind.name);
+    const target = new Element(kind.name, { id: readName(reader) });
     const role = fromSources('<role>', (sources) => sources.ids('role'));
     while (!reader.done) {
-      target.append(new Element('role', { id: reader.need(NAME, 'Expected identifier', role)[0] }));
+      target.append(new Element('role', { id: readName(reader, role) }));
     }
     reader.expect(role);
     return target;

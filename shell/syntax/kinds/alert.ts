@@ -5,7 +5,7 @@ import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
 import { ALERT_SETS, wordFor, writeSet } from '../nvset.js';
-import { DESCRIPTION, NAME } from '../patterns.js';
+import { readDescription, readName } from '../option.js';
 import { description, type PrintOptions, quoted } from '../text.js';
 
 const SELECTORS = ['nodes', 'fencing', 'resources', 'attributes'];
@@ -57,7 +57,7 @@ function readSelect(reader: Reader, alert: Element): void {
     select ??= alert.child('select') ?? alert.append(new Element('select'));
     const selector = select.append(new Element(`select_${name}`));
     while (hasNames && !reader.keyword('}')) {
-      const attribute = reader.need(NAME, 'Expected identifier', free('<attribute>'))[0];
+      const attribute = readName(reader, free('<attribute>'));
       selector.append(new Element('attribute', { name: attribute }));
     }
   }
@@ -84,10 +84,9 @@ export const ALERT_SYNTAX: ObjectSyntax = {
     return parts;
   },
   read(reader, context) {
-    const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
+    const id = readName(reader);
     const alert = new Element('alert', { id, path: reader.need(/(.*)/, 'Expected path', FILE)[0] });
-    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
-    if (descriptionMatch) alert.set('description', descriptionMatch[1] as string);
+    readDescription(reader, alert);
     let recipients = 0;
     while (!reader.done) {
       const word = reader.keyword(...CLAUSES);
@@ -98,8 +97,7 @@ export const ALERT_SYNTAX: ObjectSyntax = {
           id: `${id}-recipient-${++recipients}`,
           value: reader.any(free('<recipient>')),
         });
-        const text = reader.take(DESCRIPTION, free('description=<text>'));
-        if (text) recipient.set('description', text[1] as string);
+        readDescription(reader, recipient);
         const until = [...CLAUSES, ...(braces ? ['}'] : [])];
         readArguments(reader, context, recipient, ALERT_SETS, { until });
         if (braces && !reader.keyword('}')) reader.fail('Expected }');

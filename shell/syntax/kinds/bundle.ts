@@ -1,12 +1,11 @@
 import { Element } from '../../../cib/xml/element.js';
 import { BUNDLE } from '../../../lib/editing/kinds.js';
 import { REFERENCE } from '../../../lib/editing/objects.js';
-import { free, fromSources } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { CONTAINER_SETS, readPairs, readSetContent, wordFor, writeSetContent } from '../nvset.js';
-import { setOption } from '../option.js';
-import { DESCRIPTION, NAME } from '../patterns.js';
+import { readDescription, readName, setOption } from '../option.js';
 import { description, type PrintOptions, pair } from '../text.js';
 
 const CONTAINERS = ['docker', 'podman', 'rkt'];
@@ -67,9 +66,8 @@ export const BUNDLE_SYNTAX: ObjectSyntax = {
     ...[...bundle.elements()].map((child) => writePart(child, printOptions)),
   ],
   read(reader, context) {
-    const bundle = new Element('bundle', { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
-    if (descriptionMatch) bundle.set('description', descriptionMatch[1] as string);
+    const bundle = new Element('bundle', { id: readName(reader) });
+    readDescription(reader, bundle);
     for (;;) {
       const word = reader.keyword(...KEYWORDS);
       if (word === undefined) return bundle;

@@ -1,10 +1,11 @@
 import { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../lib/editing/boolean.js';
 import { COLOCATION, ORDER, TICKET } from '../../../lib/editing/kinds.js';
-import { assignments, type Expectation, free, fromSources, oneOf } from '../../grammar/expectation.js';
+import { assignments, type Expectation, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
-import { NAME, SCORE } from '../patterns.js';
+import { readName } from '../option.js';
+import { SCORE } from '../patterns.js';
 import { type Qualifier, readResourceSets, writeResourceSets } from '../resource_set.js';
 import { numericScore, refuseBareScore, scoreAttribute } from '../rule.js';
 import { description, type PrintOptions, scoreOf } from '../text.js';
@@ -109,9 +110,6 @@ function readSubject(
   reader.any(RESOURCE);
 }
 
-const readElementWithId = (reader: Reader, element: string): Element =>
-  new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
-
 const SCORES: Expectation = {
   title: '<score>:',
   complete: () => [{ text: 'inf:' }, { text: '-inf:' }],
@@ -136,7 +134,7 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
     return parts('colocation', constraint, score, [...words, ...option(constraint, 'node-attribute')], printOptions);
   },
   read(reader, context) {
-    const constraint = readElementWithId(reader, 'rsc_colocation');
+    const constraint = new Element('rsc_colocation', { id: readName(reader) });
     refuseBareScore(reader);
     constraint.set(...scoreAttribute(reader.need(SCORE, 'Expected <score>:', SCORES)[1] as string));
     const attribute = reader.takeLast(/node-attribute=(.+)/);
@@ -156,7 +154,7 @@ export const ORDER_SYNTAX: ObjectSyntax = {
     return parts('order', constraint, score, [...words, ...option(constraint, 'symmetrical')], printOptions);
   },
   read(reader, context) {
-    const constraint = readElementWithId(reader, 'rsc_order');
+    const constraint = new Element('rsc_order', { id: readName(reader) });
     const { kinds } = context.vocabulary;
     // A resource may be named inf.
     if (!/^[a-z]/i.test(reader.next ?? '')) refuseBareScore(reader);
@@ -198,7 +196,7 @@ export const TICKET_SYNTAX: ObjectSyntax = {
     return [head.join(' '), ...description(constraint, paint)];
   },
   read(reader, context) {
-    const constraint = readElementWithId(reader, 'rsc_ticket');
+    const constraint = new Element('rsc_ticket', { id: readName(reader) });
     constraint.set('ticket', reader.need(SCORE, 'Expected <ticket-id>:', TICKETS)[1] as string);
     const policy = reader.takeLast(new RegExp(`loss-policy=(${LOSS_POLICIES.join('|')})`, 'i'));
     if (policy) constraint.set('loss-policy', (policy[1] as string).toLowerCase());

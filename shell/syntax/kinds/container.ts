@@ -1,12 +1,13 @@
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, GROUP, MASTER } from '../../../lib/editing/kinds.js';
 import { REFERENCE } from '../../../lib/editing/objects.js';
-import { except, free, fromSources } from '../../grammar/expectation.js';
+import { except, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { CONTAINER_SETS, writeSets } from '../nvset.js';
-import { DESCRIPTION, NAME, RESOURCE } from '../patterns.js';
+import { readDescription, readName } from '../option.js';
+import { RESOURCE } from '../patterns.js';
 import { description, type PrintOptions } from '../text.js';
 
 function write(keyword: string, container: Element, printOptions: PrintOptions): string[] {
@@ -26,15 +27,14 @@ function readContainerOptions(
   container: Element,
   children: Iterable<string>,
 ): Element {
-  const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
-  if (descriptionMatch) container.set('description', descriptionMatch[1] as string);
+  readDescription(reader, container);
   readArguments(reader, context, container, CONTAINER_SETS, { implicit: 'params' });
   for (const id of children) container.append(new Element(REFERENCE, { id }));
   return container;
 }
 
 function readClone(element: string, reader: Reader, context: ParseContext): Element {
-  const clone = new Element(element, { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
+  const clone = new Element(element, { id: readName(reader) });
   return readContainerOptions(reader, context, clone, [reader.need(RESOURCE, 'Expected resource', MEMBER)[0]]);
 }
 
@@ -43,7 +43,7 @@ export const GROUP_SYNTAX: ObjectSyntax = {
   minArguments: 2,
   write: (element, printOptions) => write('group', element, printOptions),
   read(reader, context) {
-    const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
+    const id = readName(reader);
     const children = new Set<string>();
     for (;;) {
       const { next } = reader;

@@ -4,8 +4,8 @@ import { assignments, type Expectation, free, fromSources } from '../../grammar/
 import type { Reader } from '../../grammar/reader.js';
 import type { Word } from '../../grammar/words.js';
 import type { ObjectSyntax } from '../kind.js';
-import { setOption } from '../option.js';
-import { NAME, RESOURCE, SCORE } from '../patterns.js';
+import { readName, setOption } from '../option.js';
+import { RESOURCE, SCORE } from '../patterns.js';
 import { readResourceSets, separateBrackets, writeResourceSets } from '../resource_set.js';
 import { readRules, refuseBareScore, scoreAttribute, writeRule } from '../rule.js';
 import { description, type PrintOptions, scoreOf } from '../text.js';
@@ -66,7 +66,7 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
     ];
   },
   read(reader, context) {
-    const location = new Element('rsc_location', { id: reader.need(NAME, 'Expected identifier', free('<id>'))[0] });
+    const location = new Element('rsc_location', { id: readName(reader) });
     const pattern = reader.take(/\/(.+)\//, free('/<pattern>/'));
     if (pattern) location.set('rsc-pattern', pattern[1] as string);
     else if (reader.next?.startsWith('{')) {
@@ -87,11 +87,10 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
         reader,
         location,
         'node',
-        reader.need(
-          NAME,
-          'Expected identifier',
+        readName(
+          reader,
           fromSources('<node>', (sources) => sources.nodes()),
-        )[0],
+        ),
       );
       const role = reader.take(ROLE, free('role=<role>'));
       if (role) setOption(reader, location, 'role', roleName(role[1] as string, context.vocabulary));

@@ -4,7 +4,8 @@ import { free, fromSources } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
 import { NODE_SETS, writeSets } from '../nvset.js';
-import { DESCRIPTION, INITIAL_ID } from '../patterns.js';
+import { readDescription } from '../option.js';
+import { INITIAL_ID } from '../patterns.js';
 import { description, isBare } from '../text.js';
 
 const NAME_AND_TYPE = /([^:]+)(?::(normal|member|ping|remote))?/i;
@@ -31,8 +32,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
     );
     node.set('uname', name);
     if (type) node.set('type', type.toLowerCase());
-    const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
-    if (descriptionMatch) node.set('description', descriptionMatch[1] as string);
+    readDescription(reader, node);
     readArguments(reader, context, node, NODE_SETS, { implicit: 'attributes' });
     return node;
   },

@@ -6,7 +6,7 @@ import { readArguments } from '../arguments.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { RESOURCE_SETS, wordFor, writeSet } from '../nvset.js';
 import { writeOperations } from '../operation.js';
-import { DESCRIPTION, NAME } from '../patterns.js';
+import { readDescription, readName } from '../option.js';
 import { description, type PrintOptions } from '../text.js';
 
 /** The agent in crm syntax, without the default class and provider. */
@@ -68,13 +68,12 @@ function readAgent(reader: Reader, context: ParseContext, into: Element): void {
 }
 
 function readPrimitive(element: string, reader: Reader, context: ParseContext): Element {
-  const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
+  const id = readName(reader);
   const resource = new Element(element, { id });
   const template = element === 'primitive' ? reader.take(/@(.+)/, free('@<template>')) : undefined;
   if (template) resource.set('template', template[1] as string);
   else readAgent(reader, context, resource);
-  const descriptionMatch = reader.take(DESCRIPTION, free('description=<text>'));
-  if (descriptionMatch) resource.set('description', descriptionMatch[1] as string);
+  readDescription(reader, resource);
   readArguments(reader, context, resource, RESOURCE_SETS, { implicit: 'params', operations: true });
   return resource;
 }
