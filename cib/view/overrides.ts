@@ -57,8 +57,14 @@ export const remainsOf = (owner: Element, kind: string, name: string): string[] 
 /** Like `overridesOf`, for a set that the user named. Ignores its rule, and checks only higher-precedence sets. */
 export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {
   const [owner, kind] = [set.parent as Element, set.name];
+  // A script may set thousands of names in one set, so read that set only if another has one of these names.
+  const others = owner.cloneShallow();
+  for (const each of owner.elements(kind)) if (each !== set) others.children.push(each);
+  const elsewhere = settingsOf(others, kind, owner);
+  const contested = [...values].filter(([name]) => elsewhere.definitions(name).length > 0);
+  if (contested.length === 0) return [];
   const settings = settingsOf(owner, kind);
-  return [...values].flatMap(([name, value]) => {
+  return contested.flatMap(([name, value]) => {
     const all = settings.definitions(name);
     const stronger = all.slice(
       0,
