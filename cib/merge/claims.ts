@@ -1,4 +1,5 @@
 /** Finds and decides the conflicts in which different units claim one name, identity or setting. */
+import { groupBy } from '../order/group.js';
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { differs, NAME, VALUE } from './aspects.js';
@@ -7,7 +8,6 @@ import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { entryIdentity } from './entries.js';
 import { canonicalValue } from './equivalence.js';
-import { groupBy } from './pairing.js';
 import { isWrapper, nameOf } from './table.js';
 import { otherSide, SIDES, type Unit, type Version } from './unit.js';
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../order/group.js';
 import { removeFrom } from '../references/constraints.js';
 import { ownId, referenceAttributes, rewritten } from '../references/names.js';
 import { plainTree, type Tree } from '../references/tree.js';
@@ -8,7 +9,6 @@ import type { Side } from './conflict.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isObject } from './objects.js';
 import { mergeOrder } from './order.js';
-import { groupBy } from './pairing.js';
 import { otherSide, type Unit } from './unit.js';
 
 /** An attribute of the merged tree that refers to ids, as `side` wrote it. */

@@ -1,4 +1,5 @@
 /** Finds and decides the conflicts that leave a container or a reference of the merged tree invalid. */
+import { groupBy } from '../order/group.js';
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { PLACE, VALUE } from './aspects.js';
@@ -7,7 +8,6 @@ import { survivesDeletion } from './constraints.js';
 import type { Decisions } from './decisions.js';
 import type { BrokenReference, Draft } from './draft.js';
 import { namesOf } from './overlaps.js';
-import { groupBy } from './pairing.js';
 import { otherSide, SIDES, type Unit, VERSIONS } from './unit.js';
 
 /** Ensure that every container has a valid number of members. */

@@ -1,8 +1,8 @@
 /** Features that identify an object across a rename. */
+import { groupBy } from '../order/group.js';
 import { ownId, referenceAttributes, targetsOf } from '../references/names.js';
 import type { Element } from '../xml/element.js';
 import { isObject, objectKeyOf } from './objects.js';
-import { groupBy } from './pairing.js';
 import { isWrapper, labelOf, nameOf, type Reader, ruleOf } from './table.js';
 
 export const identityOf = (object: Element, reader: Reader): string => {

@@ -2,6 +2,8 @@
  * The confidence of an uncertain match, which may really be a deletion plus an unrelated creation. `likely`: most
  * evidence supports the match. `possible`: the match cannot be ruled out.
  */
+import { groupBy } from '../order/group.js';
+
 export type Doubt = 'likely' | 'possible';
 
 export interface Match<T> {
@@ -83,16 +85,4 @@ export class Pairing<T> {
       }
     }
   }
-}
-
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K | undefined): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key === undefined) continue;
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
 }

@@ -1,4 +1,5 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
+import { groupBy } from '../order/group.js';
 import { mentionsOf } from '../references/names.js';
 import { type Element, equal } from '../xml/element.js';
 import {
@@ -14,7 +15,7 @@ import {
 } from './likeness.js';
 import { readerOf } from './meaning.js';
 import { isContainer, isObject, objectKeyOf } from './objects.js';
-import { type DoubtOf, groupBy, type Match, Pairing } from './pairing.js';
+import { type DoubtOf, type Match, Pairing } from './pairing.js';
 import type { Renames } from './recorded.js';
 import { hasDerivedId, labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
 

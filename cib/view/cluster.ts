@@ -10,6 +10,10 @@ export function sectionOf(member: Element, name: string): Element | undefined {
   return root.name === name ? root : (root.child('configuration') ?? root).child(name);
 }
 
+/** The elements in a section, all or those of one name. */
+export const sectionEntries = (member: Element, section: string, name?: string): Element[] =>
+  sectionOf(member, section)?.elements(name) ?? [];
+
 /** The configured cluster options, without their defaults. */
 export const clusterOptions = (member: Element): Settings =>
   settingsOf(sectionOf(member, 'crm_config') ?? member, 'cluster_property_set');

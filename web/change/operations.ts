@@ -6,6 +6,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import { sectionEntries } from '../../cib/view/cluster.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
@@ -106,7 +107,7 @@ export async function checkOperation(
   cib: Element,
   { name, subject }: ChangeRequest & { kind: 'operation' },
 ): Promise<void> {
-  const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
+  const nodes = sectionEntries(cib, 'nodes', 'node');
   const known =
     client.backend === 'live' && (await isSubjectToAcls(client))
       ? await readAllNodes(client, 'pcsd')

@@ -1,3 +1,4 @@
+import { sectionEntries } from '../../cib/view/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
 import { ruleData, skipEvaluation } from '../../tools/pcs/rules/data.js';
 
@@ -7,7 +8,7 @@ const attributesOf = (element: Element): Record<string, string> => Object.fromEn
 
 /** Constraints by element name. Set constraints have `sets` instead of resources. */
 export function constraintsIn(cib: Element): Record<string, readonly Attributes[]> {
-  const all = cib.child('configuration')?.child('constraints')?.elements() ?? [];
+  const all = sectionEntries(cib, 'constraints');
   const entriesFor = (name: string, toEntries: (element: Element) => readonly Attributes[]): readonly Attributes[] =>
     all.filter((element) => element.name === name).flatMap(toEntries);
   return {

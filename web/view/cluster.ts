@@ -6,7 +6,7 @@ import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { maskedValue } from '../../cib/options/secrets.js';
-import { clusterOptions } from '../../cib/view/cluster.js';
+import { clusterOptions, sectionEntries } from '../../cib/view/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
@@ -70,7 +70,7 @@ const pairOf = (name: string, value: string, secret: RegExp): Pair => ({
 });
 
 function fencingLevelsOf(cib: Element): Pair[] {
-  const levels = cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
+  const levels = sectionEntries(cib, 'fencing-topology', 'fencing-level');
   return levels
     .map((level) => {
       const pattern = level.get('target-pattern');

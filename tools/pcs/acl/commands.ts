@@ -1,8 +1,8 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { optionValue, sectionOf } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -12,32 +12,25 @@ import { Acls, type Permission } from './edit.js';
 
 /** Edits the ACLs, and commits them unless an error was reported. */
 async function editAcls(context: PcsContext, edit: (acls: Acls) => void): Promise<void> {
-  const workspace = await context.workspace();
-  workspace.edit((editor) => {
+  await context.edit((editor) => {
     edit(new Acls(editor, context.reports));
     context.reports.check('');
-    return [];
   });
-  await context.commit(workspace);
 }
 
 /** `pcs acl enable` and `disable`. */
 const enableCommand = (on: boolean): PcsCommand => ({
   help: on ? 'Enable ACL enforcement.' : 'Disable ACL enforcement.',
   options: ['f'],
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
-    const workspace = await context.workspace();
-    workspace.edit((editor: ConfigurationEditor) => setProperties(editor, [['enable-acl', String(on)]]));
-    await context.commit(workspace);
-  },
+  run: withoutArguments(async (context) => {
+    await context.edit((editor) => setProperties(editor, [['enable-acl', String(on)]]));
+  }),
 });
 
 const config: PcsCommand = {
   help: 'Show the ACLs and whether they are enabled.',
   options: ['f'],
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context): Promise<Answer> => {
     const { cib } = await context.workspace();
     const isOn = isTrue(optionValue(cib, 'enable-acl', context.world.now().getTime()));
     const acls = sectionOf(cib, 'acls');
@@ -49,7 +42,7 @@ const config: PcsCommand = {
     ];
     const state = isOn ? 'ACLs are enabled' : "ACLs are disabled, run 'pcs acl enable' to enable";
     return { text: () => [state, '', ...lines] };
-  },
+  }),
 };
 
 const targetLines = (title: string, target: Element): string[] => [
@@ -148,7 +141,7 @@ const assign: PcsCommand = {
   options: ['f'],
   async run(words, context) {
     const { role, kinds, name } = parseAssignment(context, words, 'to');
-    await editAcls(context, (acls) => acls.assign(role, acls.findTarget(name, kinds)));
+    await editAcls(context, (acls) => acls.assign(role, acls.find(name, kinds)));
   },
 };
 
@@ -159,7 +152,7 @@ const unassign: PcsCommand = {
   async run(words, context) {
     const autodelete = warnOfAutodelete(context);
     const { role, kinds, name } = parseAssignment(context, words, 'from');
-    await editAcls(context, (acls) => acls.unassign(role, acls.findTarget(name, kinds), autodelete));
+    await editAcls(context, (acls) => acls.unassign(role, acls.find(name, kinds), autodelete));
   },
 };
 

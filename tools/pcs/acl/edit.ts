@@ -4,6 +4,7 @@ import { findElement, notFound, searchProblem } from '../editing/elements.js';
 import { freeId } from '../editing/nvset.js';
 import { alreadyExists, idProblems, wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
+import { checkNewId } from '../validation/ids.js';
 
 export interface Permission {
   /** `read`, `write` or `deny` */
@@ -28,18 +29,13 @@ export class Acls {
   }
 
   /** Finds an element with one of these names, or reports an error. */
-  private find(id: string, names: readonly string[], inside = this.section): Element | undefined {
+  find(id: string, names: readonly string[]): Element | undefined {
     for (const name of names) {
-      const found = [...inside.walk()].find((element) => element.name === name && element.id === id);
+      const found = [...this.section.walk()].find((element) => element.name === name && element.id === id);
       if (found) return found;
     }
     this.reports.error(searchProblem(this.editor.cib, id, this.section, ...names));
     return undefined;
-  }
-
-  /** Finds an ACL user or group, or reports an error. */
-  findTarget(id: string, names: readonly string[]): Element | undefined {
-    return this.find(id, names);
   }
 
   createTarget(id: string, name: string, roles: readonly string[]): void {
@@ -75,7 +71,7 @@ export class Acls {
   }
 
   createRole(id: string, permissions: readonly Permission[], description?: string): void {
-    this.checkNewRole(id);
+    checkNewId(this.reports, this.editor.cib, id, 'ACL role');
     this.checkPermissions(permissions);
     this.reports.check();
     this.grant(this.newRole(id, description), permissions);
@@ -94,7 +90,7 @@ export class Acls {
       this.find(id, ['acl_role']);
       this.reports.check('');
     }
-    if (!role) this.checkNewRole(id);
+    if (!role) checkNewId(this.reports, this.editor.cib, id, 'ACL role');
     this.checkPermissions(permissions);
     this.reports.check();
     this.grant(role ?? this.newRole(id), permissions);
@@ -102,12 +98,6 @@ export class Acls {
 
   removePermission(id: string): void {
     this.find(id, ['acl_permission'])?.remove();
-  }
-
-  private checkNewRole(id: string): void {
-    const problems = idProblems(id, 'ACL role');
-    if (problems.length === 0 && findElement(this.editor.cib, id)) problems.push(alreadyExists(id));
-    for (const problem of problems) this.reports.error(problem);
   }
 
   private newRole(id: string, description?: string): Element {

@@ -1,5 +1,6 @@
 import type { AgentName } from '../../../cib/view/agent.js';
 import type { PcsContext } from '../cli/context.js';
+import { byCharacters } from '../output/text.js';
 import { runTool } from '../system/tool.js';
 
 /** Lists the agents installed on this host. */
@@ -20,10 +21,7 @@ async function queryNames(context: PcsContext, ...args: readonly string[]): Prom
   return [...new Set(lines.filter(Boolean))].sort(ignoringCase);
 }
 
-const ignoringCase = (a: string, b: string): number => {
-  const [left, right] = [a.toLowerCase(), b.toLowerCase()];
-  return left < right ? -1 : left > right ? 1 : 0;
-};
+const ignoringCase = (a: string, b: string): number => byCharacters(a.toLowerCase(), b.toLowerCase());
 
 export const standards = (context: PcsContext): Promise<string[]> => queryNames(context, '--list-standards');
 export const providers = (context: PcsContext): Promise<string[]> => queryNames(context, '--list-ocf-providers');

@@ -1,7 +1,8 @@
 import { agentText } from '../../../cib/view/agent.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { rootOf } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
@@ -9,7 +10,6 @@ import { deprecatedOption, missingOptions } from '../output/messages.js';
 import { listed, plural, quoted } from '../output/text.js';
 import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
-import { agentNameOf } from './name.js';
 import { runValidateAll, type Validation, validationText } from './validate.js';
 
 /** Validates a resource's parameters against its agent's metadata and against other resources. */
@@ -21,7 +21,7 @@ export async function checkNewParameters(
   context: PcsContext,
   agent: Agent,
   given: Options,
-  resources: Element,
+  cib: Element,
   validateWithAgent = true,
 ): Promise<void> {
   const { reports } = context;
@@ -34,7 +34,7 @@ export async function checkNewParameters(
   }
   checkFencingAction(context, agent, given);
   if (agent.problem) return;
-  checkUnique(context, agent, given, resources, undefined);
+  checkUnique(context, agent, given, cib, undefined);
   if (validateWithAgent && reports.count === before) await selfValidation(context, agent, given);
 }
 
@@ -44,7 +44,6 @@ export async function checkChangedParameters(
   agent: Agent,
   changes: Options,
   resource: Element,
-  resources: Element,
 ): Promise<void> {
   const { reports } = context;
   const before = reports.count;
@@ -61,7 +60,7 @@ export async function checkChangedParameters(
   }
   checkFencingAction(context, agent, changes);
   if (agent.problem) return;
-  checkUnique(context, agent, changes, resources, resource.id);
+  checkUnique(context, agent, changes, rootOf(resource), resource.id);
   if (reports.count > before || !canValidate(context, agent)) return;
   const original = await runValidateAll(context, agent, current);
   if (original.valid) return selfValidation(context, agent, final);
@@ -128,22 +127,24 @@ function checkUnique(
   { reports }: PcsContext,
   agent: Agent,
   given: Options,
-  resources: Element,
+  cib: Element,
   self: string | undefined,
 ): void {
   const groups = new Map<string, string[]>();
   for (const { name, uniqueGroup } of agent.parameters) {
     if (uniqueGroup !== undefined) groups.set(uniqueGroup, [...(groups.get(uniqueGroup) ?? []), name]);
   }
-  const sameAgent = [...resources.walk()].filter((element) => element.id !== self && usesAgent(agent, element));
+  const sameAgent = configuredPrimitives(cib).filter(
+    (other) => other.id !== self && other.agent && agentText(other.agent) === agent.fullName,
+  );
   for (const [group, names] of groups) {
     const values = names.sort().map((name) => given.get(name) ?? '');
     if (values.every((value) => value === '')) continue;
     const conflicting = sameAgent.filter((other) =>
-      names.every((name, at) => (resourceView(other).parameters.usual(name) ?? '') === values[at]),
+      names.every((name, at) => (other.parameters.usual(name) ?? '') === values[at]),
     );
     if (conflicting.length === 0) continue;
-    const ids = listed(conflicting.map(({ id = '' }) => id));
+    const ids = listed(conflicting.map(({ id }) => id));
     reports.forceableError(
       names.length === 1
         ? `Value '${values[0]}' of option '${names[0]}' is not unique across '${agent.fullName}' resources. Following resources are configured with the same value of the instance attribute: ${ids}`
@@ -151,9 +152,6 @@ function checkUnique(
     );
   }
 }
-
-const usesAgent = ({ fullName }: Agent, element: Element): boolean =>
-  element.name === 'primitive' && agentText(agentNameOf(element)) === fullName;
 
 const canValidate = ({ env }: PcsContext, { name, actions }: Agent): boolean =>
   env[ON_BEHALF] === undefined &&

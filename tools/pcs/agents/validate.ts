@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { PcsContext } from '../cli/context.js';
-import { byCharacters, indented } from '../output/text.js';
+import { indented, sortedPairs } from '../output/text.js';
 import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
@@ -21,9 +21,10 @@ export const validationText = ({ reason }: Validation): string =>
 const SECRET = 'lrm://';
 
 export async function runValidateAll(context: PcsContext, { name }: Agent, parameters: Options): Promise<Validation> {
-  const options = [...parameters]
-    .sort(([a], [b]) => byCharacters(a, b))
-    .flatMap(([key, value]) => ['--option', `${key}=${value === SECRET ? 'secret-value' : value}`]);
+  const options = sortedPairs(parameters).flatMap(([key, value]) => [
+    '--option',
+    `${key}=${value === SECRET ? 'secret-value' : value}`,
+  ]);
   const common = ['--validate', '--output-as', 'xml'];
   const provider = name.provider === undefined ? [] : ['--provider', name.provider];
   const [tool, agent, element] = isStonith(name)

@@ -1,39 +1,36 @@
+import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Answer, Noun, OutputFormat, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
-import { byKeyword, pairs, pairsOf } from '../cli/words.js';
-import { findElement, searchProblem } from '../editing/elements.js';
+import { argsAfter, byKeyword, pairs, pairsOf } from '../cli/words.js';
+import { searchProblem } from '../editing/elements.js';
 import { freeId, sanitizeId, setValues } from '../editing/nvset.js';
 import { jsonText } from '../output/json.js';
-import { alreadyExists, idProblems, missingOptions } from '../output/messages.js';
+import { missingOptions } from '../output/messages.js';
+import { checkIdFully } from '../validation/ids.js';
 import { alertCommands, alertData, alertLines, legacyAlertData } from './show.js';
 
 const FORMATS: readonly OutputFormat[] = ['cmd', 'json'];
 const OPTIONS = '[options <option>=<value>...] [meta <meta-option>=<value>...]';
-
-const alertsSection = (cib: Element): Element | undefined => cib.child('configuration')?.child('alerts');
 
 const config: PcsCommand = {
   syntax: '[--output-format text|cmd|json]',
   help: 'Show the configured alerts and their recipients.',
   options: ['f'],
   formats: FORMATS,
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
-    const alerts =
-      alertsSection((await context.workspace()).cib)
-        ?.elements('alert')
-        .map(alertData) ?? [];
+  run: withoutArguments(async (context): Promise<Answer> => {
+    const alerts = sectionEntries((await context.workspace()).cib, 'alerts', 'alert').map(alertData);
     return {
       text: () => alerts.flatMap(alertLines),
       cmd: () => alerts.flatMap((alert) => alertCommands(alert, context.reports)),
       json: () => ({ alerts }),
       pretty: true,
     };
-  },
+  }),
 };
 
 /** The arguments of an alert or recipient: its XML attributes, instance attributes and meta-attributes. */
@@ -45,8 +42,8 @@ interface Details {
 
 function parseDetails(words: readonly string[], known: readonly string[]): Details {
   const groups = byKeyword(words, ['options', 'meta']);
-  const argsAfter = (keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
-  return { own: pairsOf(argsAfter(''), known), options: pairs(argsAfter('options')), meta: pairs(argsAfter('meta')) };
+  const pairsAfter = (keyword: string): Map<string, string> => pairs(argsAfter(groups, keyword));
+  return { own: pairsOf(argsAfter(groups, ''), known), options: pairsAfter('options'), meta: pairsAfter('meta') };
 }
 
 function setDetails(editor: ConfigurationEditor, element: Element, { own, options, meta }: Details): void {
@@ -57,15 +54,9 @@ function setDetails(editor: ConfigurationEditor, element: Element, { own, option
   setValues(editor, element, 'meta_attributes', meta, 'first');
 }
 
-function checkId({ reports }: PcsContext, cib: Element, id: string | undefined, what: string): void {
-  if (!id) return;
-  for (const problem of idProblems(id, what)) reports.error(problem);
-  if (findElement(cib, id)) reports.error(alreadyExists(id));
-}
-
 /** An alert or recipient. @throws Refused if there is none */
 function requireElement({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
-  const alerts = alertsSection(cib);
+  const alerts = sectionOf(cib, 'alerts');
   const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
   if (!element) reports.error(searchProblem(cib, id, alerts, name));
   reports.check('');
@@ -82,7 +73,7 @@ const create: PcsCommand = {
     const [id, path] = [details.own.get('id'), details.own.get('path')];
     const workspace = await context.workspace();
     if (!path) context.reports.error(missingOptions(['path']));
-    checkId(context, workspace.cib, id, 'alert-id');
+    if (id) checkIdFully(context.reports, workspace.cib, id, 'alert-id');
     context.reports.check();
     workspace.edit((editor) => {
       const created = new Element('alert', { id: id || freeId(editor, 'alert'), path: path ?? '' });
@@ -100,15 +91,13 @@ const update: PcsCommand = {
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
     const details = parseDetails(words, ['description', 'path']);
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.edit((editor) => {
       const alert = requireElement(context, editor.cib, id, 'alert');
       const path = details.own.get('path');
       if (path) alert.set('path', path);
       setDetails(editor, alert, details);
       return [id];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -118,18 +107,15 @@ const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
-      const alerts = alertsSection(editor.cib);
+    await context.edit((editor) => {
+      const alerts = sectionOf(editor.cib, 'alerts');
       for (const id of words) {
         const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
         if (element) element.remove();
         else context.reports.error(searchProblem(editor.cib, id, alerts, name));
       }
       context.reports.check();
-      return [];
     });
-    await context.commit(workspace);
   },
 });
 
@@ -147,12 +133,11 @@ const addRecipient: PcsCommand = {
     if (alertId === undefined || words.length === 0) throw new CommandLineError();
     const details = parseDetails(words, ['description', 'id', 'value']);
     const [id, value] = [details.own.get('id'), details.own.get('value')];
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.edit((editor) => {
       const alert = requireElement(context, editor.cib, alertId, 'alert');
       if (value) checkValue(context, alert, value, id ?? '');
       else context.reports.error(missingOptions(['value']));
-      checkId(context, editor.cib, id, 'recipient-id');
+      if (id) checkIdFully(context.reports, editor.cib, id, 'recipient-id');
       context.reports.check();
       const created = new Element('recipient', {
         id: id || freeId(editor, sanitizeId(`${alertId}-recipient`)),
@@ -161,7 +146,6 @@ const addRecipient: PcsCommand = {
       setDetails(editor, alert.append(created), details);
       return [alertId];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -173,8 +157,7 @@ const updateRecipient: PcsCommand = {
     if (id === undefined) throw new CommandLineError();
     const details = parseDetails(words, ['description', 'value']);
     const value = details.own.get('value');
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.edit((editor) => {
       const recipient = requireElement(context, editor.cib, id, 'recipient');
       if (value) checkValue(context, recipient.parent as Element, value, id);
       else if (value === '') context.reports.error("Recipient value '' is not valid.");
@@ -183,7 +166,6 @@ const updateRecipient: PcsCommand = {
       setDetails(editor, recipient, details);
       return [recipient.parent?.id ?? ''];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -206,11 +188,10 @@ export const ALERT: Noun = {
       help: 'Show alerts as JSON, in the legacy format.',
       hidden: true,
       options: ['f'],
-      async run(words, context): Promise<Answer> {
-        if (words.length > 0) throw new CommandLineError();
-        const alerts = alertsSection((await context.workspace()).cib)?.elements('alert') ?? [];
+      run: withoutArguments(async (context): Promise<Answer> => {
+        const alerts = sectionEntries((await context.workspace()).cib, 'alerts', 'alert');
         return { text: () => [jsonText(alerts.map(legacyAlertData))] };
-      },
+      }),
     },
   },
 };

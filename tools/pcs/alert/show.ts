@@ -1,9 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { exportedValues, warnOmitted } from '../editing/export.js';
-import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { firstSetLines, type SetData, setsOf } from '../editing/nvset-text.js';
 import type { Reports } from '../output/reports.js';
 import { indented, listed, shellPairs, shellWord } from '../output/text.js';
-import { skipEvaluation } from '../rules/data.js';
 
 /** The fields that alerts and recipients share in the JSON output. */
 interface CommonData {
@@ -31,9 +30,6 @@ interface SelectData {
   readonly attributes: boolean;
   readonly attributes_select: readonly { readonly id: string; readonly name: string }[];
 }
-
-const setsOf = (element: Element, name: string): SetData[] =>
-  element.elements(name).map((set) => setData(set, skipEvaluation));
 
 export const alertData = (alert: Element): AlertData => ({
   id: alert.id ?? '',
@@ -64,13 +60,10 @@ function selectData(select: Element | undefined): SelectData | null {
   };
 }
 
-/** Only the first set is shown, and only if it has values. */
-const firstSet = (sets: readonly SetData[]): SetData | undefined => (sets[0]?.nvpairs.length ? sets[0] : undefined);
-
-function valueLines({ instance_attributes, meta_attributes }: CommonData): string[] {
-  const [options, meta] = [firstSet(instance_attributes), firstSet(meta_attributes)];
-  return [...(options ? setLines(options, 'Attributes') : []), ...(meta ? setLines(meta, 'Meta Attributes') : [])];
-}
+const valueLines = ({ instance_attributes, meta_attributes }: CommonData): string[] => [
+  ...firstSetLines(instance_attributes, 'Attributes'),
+  ...firstSetLines(meta_attributes, 'Meta Attributes'),
+];
 
 const descriptionLines = ({ description }: CommonData): string[] =>
   description ? [`Description: ${description}`] : [];

@@ -91,8 +91,7 @@ export async function createResource(words: readonly string[], context: PcsConte
 }
 
 /** `pcs booth remove`: also removes the IP address, unless its group has other members. */
-export async function removeResource(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function removeResource(context: PcsContext): Promise<void> {
   installedName(context);
   const { cib } = await context.workspace();
   const ids = requireBoothResources(context, cib).flatMap((booth) =>
@@ -102,8 +101,7 @@ export async function removeResource(words: readonly string[], context: PcsConte
 }
 
 /** `pcs booth destroy`: deletes the configuration and key of an unused instance. */
-export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function destroy(context: PcsContext): Promise<void> {
   const name = installedName(context);
   const files = boothFiles(context);
   const { reports } = context;

@@ -1,4 +1,5 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { OptionName } from '../cli/options.js';
 import { createResource, destroy, removeResource } from './cluster.js';
 import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';
@@ -17,14 +18,14 @@ const remove: PcsCommand = {
 const serviceCommand = (verb: 'start' | 'stop' | 'enable' | 'disable', help: string): PcsCommand => ({
   help,
   options: ['name'],
-  run: service(verb),
+  run: withoutArguments(service(verb)),
 });
 
 const removeBooth: PcsCommand = {
   actsLive: false,
   help: 'Remove the booth resource and its IP address resource.',
   options: ['f', 'force', 'future', 'name', 'no-stop'],
-  run: removeResource,
+  run: withoutArguments(removeResource),
 };
 
 export const BOOTH: Noun = {
@@ -47,7 +48,7 @@ export const BOOTH: Noun = {
     destroy: {
       help: 'Remove the configuration and the key from this host, if nothing uses them.',
       options: ['force', 'name'],
-      run: destroy,
+      run: withoutArguments(destroy),
     },
     config: {
       actsLive: false,
@@ -100,12 +101,12 @@ export const BOOTH: Noun = {
       actsLive: false,
       help: 'Restart the resource that runs booth.',
       options: ['force', 'name'],
-      run: restart,
+      run: withoutArguments(restart),
     },
     sync: {
       help: 'Copy the local booth configuration and key to all nodes.',
       options: ['skip-offline', 'request-timeout', ...FILE_OPTIONS],
-      run: sync,
+      run: withoutArguments(sync),
     },
     pull: {
       syntax: '<node>',
@@ -117,17 +118,17 @@ export const BOOTH: Noun = {
       actsLive: false,
       help: 'Show the status of booth, its peers and tickets.',
       options: ['name'],
-      run: status,
+      run: withoutArguments(status),
     },
     'enable-authfile': {
       help: 'Enable authentication with the booth key.',
       options: FILE_OPTIONS,
-      run: switchAuthfile('yes'),
+      run: withoutArguments(switchAuthfile('yes')),
     },
     'clean-enable-authfile': {
       help: 'Remove the option enable-authfile, which some versions of booth do not support.',
       options: FILE_OPTIONS,
-      run: switchAuthfile(''),
+      run: withoutArguments(switchAuthfile('')),
     },
   },
 };

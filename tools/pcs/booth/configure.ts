@@ -1,19 +1,18 @@
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { argsAfter, byUniqueKeyword, pairs } from '../cli/words.js';
 import { emptyValue, unknownOptions, wrongValue } from '../output/messages.js';
-import { byCharacters, listed } from '../output/text.js';
+import { listed, sortedPairs } from '../output/text.js';
 import { isSet } from '../system/settings.js';
+import { checkDistinct } from '../validation/checks.js';
+import { checkTicketName } from '../validation/ids.js';
 import { type BoothLine, hasTicket, isGlobal, TICKET_OPTIONS, withOption } from './config.js';
 import { boothFiles, createBooth, readBooth, saveBooth } from './files.js';
 
 /** `pcs booth setup` */
 export function setup(words: readonly string[], context: PcsContext): void {
-  const found = byKeyword(words, ['sites', 'arbitrators'], false);
-  for (const [keyword, groups] of found) {
-    if (groups.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
-  }
-  const [sites, arbitrators] = [found.get('sites')?.flat() ?? [], found.get('arbitrators')?.flat() ?? []];
+  const found = byUniqueKeyword(words, ['sites', 'arbitrators'], false);
+  const [sites, arbitrators] = [argsAfter(found, 'sites'), argsAfter(found, 'arbitrators')];
   if (sites.length === 0) throw new CommandLineError();
   const files = boothFiles(context);
   const { reports } = context;
@@ -22,8 +21,7 @@ export function setup(words: readonly string[], context: PcsContext): void {
     reports.error(`lack of sites for booth configuration (need 2 at least): sites ${listed(sites)}`);
   }
   if (peers.length % 2 === 0) reports.error(`odd number of peers is required (entered ${peers.length} peers)`);
-  const duplicates = new Set(peers.filter((peer, at) => peers.indexOf(peer) !== at));
-  if (duplicates.size > 0) reports.error(`duplicate address for booth configuration: ${listed(duplicates)}`);
+  checkDistinct(reports, peers, 'duplicate address for booth configuration');
   reports.check();
   const lines: BoothLine[] = [
     ...sites.map((value) => ({ key: 'site', value })),
@@ -35,8 +33,6 @@ export function setup(words: readonly string[], context: PcsContext): void {
   createBooth(context, files, withOption(enabled, 'authfile', files.key));
 }
 
-const TICKET_NAME = /^[a-zA-Z0-9-]{1,63}$/;
-
 /** `pcs booth ticket add` */
 export function addTicket(words: readonly string[], context: PcsContext): void {
   const [name, ...rest] = words;
@@ -44,17 +40,16 @@ export function addTicket(words: readonly string[], context: PcsContext): void {
   const options = pairs(rest);
   const files = boothFiles(context);
   const lines = readBooth(files);
-  if (!TICKET_NAME.test(name)) {
-    context.reports.error(`booth ticket name '${name}' is not valid, use up to 63 alphanumeric characters or dash`);
-  }
+  checkTicketName(context.reports, name);
   if (hasTicket(lines, name)) {
     context.reports.error(`booth ticket name '${name}' already exists in configuration`);
   }
   checkTicketOptions(context, options);
   context.reports.check();
-  const values = [...options]
-    .sort(([a], [b]) => byCharacters(a, b))
-    .map(([key, value]) => ({ key, value: key === 'mode' ? value.toLowerCase() : value }));
+  const values = sortedPairs(options).map(([key, value]) => ({
+    key,
+    value: key === 'mode' ? value.toLowerCase() : value,
+  }));
   saveBooth(files, [...lines, { key: 'ticket', value: name, options: values }]);
 }
 
@@ -78,10 +73,7 @@ export function removeTicket(words: readonly string[], context: PcsContext): voi
   if (name === undefined || words.length > 1) throw new CommandLineError();
   const files = boothFiles(context);
   const lines = readBooth(files);
-  if (!hasTicket(lines, name)) {
-    context.reports.error(`booth ticket name '${name}' does not exist`);
-    context.reports.check();
-  }
+  if (!hasTicket(lines, name)) context.reports.fatal(`booth ticket name '${name}' does not exist`);
   saveBooth(
     files,
     lines.filter(({ key, value }) => key !== 'ticket' || value !== name),
@@ -91,8 +83,7 @@ export function removeTicket(words: readonly string[], context: PcsContext): voi
 /** `pcs booth enable-authfile` and `clean-enable-authfile` */
 export const switchAuthfile =
   (value: 'yes' | '') =>
-  (words: readonly string[], context: PcsContext): void => {
-    if (words.length > 0) throw new CommandLineError();
+  (context: PcsContext): void => {
     const files = boothFiles(context);
     saveBooth(files, withOption(readBooth(files), 'enable-authfile', value));
   };

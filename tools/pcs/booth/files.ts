@@ -1,13 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { readWhole } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { reasonOf } from '../corosync/file.js';
+import { accessing, readBytes } from '../corosync/file.js';
 import { plural } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
 import { type BoothLine, parseBooth, writeBooth } from './config.js';
@@ -48,17 +47,8 @@ function installedFiles(context: PcsContext, name: string): BoothFiles {
   return { name, config: `${stem}.conf`, key: `${stem}.key`, installed: true };
 }
 
-/** @param role the file's description in errors @throws Refused */
-export function read(path: string, role: string): Buffer {
-  try {
-    return readWhole(path);
-  } catch (error) {
-    throw new Refused(`Unable to read ${role} '${path}': ${reasonOf(error, path)}`);
-  }
-}
-
 /** @throws Refused */
-export const boothText = ({ config }: BoothFiles): string => read(config, 'Booth configuration').toString('utf8');
+export const boothText = ({ config }: BoothFiles): string => readBytes(config, 'Booth configuration').toString('utf8');
 
 /** @throws Refused */
 export function readBooth(files: BoothFiles): readonly BoothLine[] {
@@ -93,12 +83,10 @@ export function createBooth(context: PcsContext, files: BoothFiles, lines: reado
 
 /** @param role the file's description in errors @throws Refused */
 export function write(path: string, role: string, content: string | Uint8Array, mode: number): void {
-  try {
+  accessing(path, `Unable to write ${role} '${path}'`, () => {
     mkdirSync(dirname(path), { recursive: true });
     writeDurably(path, content, mode);
-  } catch (error) {
-    throw new Refused(`Unable to write ${role} '${path}': ${reasonOf(error, path)}`);
-  }
+  });
 }
 
 /** @throws Refused if the configuration cannot be read */

@@ -4,7 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
-import { runTool } from '../system/tool.js';
+import { runCrmResource, runTool } from '../system/tool.js';
 import { requireBoothResources, siteAddress } from './cluster.js';
 import { hasTicket } from './config.js';
 import { installedName } from './configure.js';
@@ -15,8 +15,7 @@ import { boothFiles, readBooth } from './files.js';
 /** `pcs booth start`, `stop`, `enable` and `disable` */
 export const service =
   (verb: 'start' | 'stop' | 'enable' | 'disable') =>
-  async (words: readonly string[], context: PcsContext): Promise<void> => {
-    if (words.length > 0) throw new CommandLineError();
+  async (context: PcsContext): Promise<void> => {
     const unit = `booth@${installedName(context)}`;
     await localServices(context)[verb](undefined, unit);
     const done = { start: 'started', stop: 'stopped', enable: 'enabled', disable: 'disabled' }[verb];
@@ -27,8 +26,7 @@ export const service =
 const NOT_RUNNING = 7;
 
 /** `pcs booth status` */
-export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function status(context: PcsContext): Promise<Answer> {
   const name = installedName(context);
   const runner = localRunner(context);
   const querySection = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {
@@ -76,8 +74,7 @@ async function ticketStates(context: PcsContext): Promise<readonly Element[]> {
 
 async function checkTicketExists(context: PcsContext, ticket: string): Promise<void> {
   if ((await ticketStates(context)).some(({ id }) => id === ticket)) return;
-  context.reports.error(`Unable to find ticket '${ticket}' in CIB`);
-  context.reports.check();
+  context.reports.fatal(`Unable to find ticket '${ticket}' in CIB`);
 }
 
 async function changeState(context: PcsContext, ticket: string, operation: 'standby' | 'unstandby'): Promise<void> {
@@ -112,16 +109,10 @@ async function removedTickets(context: PcsContext): Promise<string[]> {
 }
 
 /** `pcs booth restart` */
-export async function restart(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function restart(context: PcsContext): Promise<void> {
   installedName(context);
   const { cib } = await context.workspace();
   for (const { id = '' } of requireBoothResources(context, cib)) {
-    const {
-      status: code,
-      errorOutput,
-      output,
-    } = await runTool(context, 'crm_resource', ['--restart', '--resource', id]);
-    if (code !== 0) throw new Refused(`Unable to restart resource '${id}':\n${joinOutputs(errorOutput, output)}`);
+    await runCrmResource(context, ['--restart', '--resource', id], `Unable to restart resource '${id}':`);
   }
 }

@@ -4,18 +4,17 @@ import { isFileName } from '../../../lib/pcsd/files.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { readCorosync } from '../corosync/file.js';
+import { readBytes, readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { requestOrReport } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
 import { installedName } from './configure.js';
-import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory, read, write } from './files.js';
+import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory, write } from './files.js';
 
 /** Copies booth configurations and keys between hosts. */
 
 /** `pcs booth sync` */
-export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function sync(context: PcsContext): Promise<void> {
   await send(context, boothFiles(context), nodeNames(readCorosync(context)));
 }
 
@@ -24,7 +23,7 @@ async function send(context: PcsContext, files: BoothFiles, nodes: readonly stri
   const config = { type: 'booth_config', name: `${files.name}.conf`, data: boothText(files), rewrite_existing: true };
   // Send the key first, because the configuration depends on it.
   if (key !== undefined && (!files.installed || checkKeyDirectory(context, files, key))) {
-    const data = read(files.installed ? key : files.key, 'Booth key').toString('base64');
+    const data = readBytes(files.installed ? key : files.key, 'Booth key').toString('base64');
     const file = { type: 'booth_authfile', name: basename(key), data, rewrite_existing: true };
     await sendFiles(context, nodes, { 'booth authfile': file });
   }

@@ -1,7 +1,8 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
-import { findElement, notFound, RESOURCES, typeName, typeWithArticle } from '../editing/elements.js';
+import { findElement, notFound, typeName, typeWithArticle } from '../editing/elements.js';
 
 /** Elements that can have a description. */
 const DESCRIBABLE = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];

@@ -1,4 +1,5 @@
 import type { PcsContext } from './context.js';
+import { CommandLineError } from './errors.js';
 import type { OptionName } from './options.js';
 
 export type OutputFormat = 'text' | 'json' | 'cmd' | 'xml';
@@ -67,3 +68,11 @@ export interface NounEntry {
   readonly placeholder?: string;
   load(): Promise<Noun>;
 }
+
+/** The `run` of a command that takes only options. */
+export const withoutArguments =
+  <Result>(run: (context: PcsContext) => Result) =>
+  (words: readonly string[], context: PcsContext): Result => {
+    if (words.length > 0) throw new CommandLineError();
+    return run(context);
+  };

@@ -9,6 +9,7 @@ import { newCycles } from '../../../lib/editing/checks/cycles.js';
 import { newHeuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
 import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
 import { watchingTrials } from '../../../lib/editing/trial/watch.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { commit } from '../../../lib/editing/workspace/write.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -94,6 +95,13 @@ export class PcsContext {
   /** Open the configuration for reading and editing; `commit` writes it. */
   async workspace(): Promise<Workspace> {
     return Workspace.open(await this.cib());
+  }
+
+  /** Open the configuration, edit and commit it. @param change may return the ids of the objects that it changed */
+  async edit(change: (editor: ConfigurationEditor) => Iterable<string> | undefined): Promise<void> {
+    const workspace = await this.workspace();
+    workspace.edit((editor) => change(editor) ?? []);
+    await this.commit(workspace);
   }
 
   /**

@@ -44,6 +44,13 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
   };
 }
 
+/** `prepareWait` with its check, for a command that has nothing to validate in between. */
+export function checkedWait(context: PcsContext, isDeprecated = true): Wait {
+  const checked = prepareWait(context, isDeprecated);
+  checked.check();
+  return checked;
+}
+
 /** The timeout of `--wait=n`; 0 without one. @throws Refused if it is invalid */
 export const waitSeconds = (context: PcsContext): number => parseTimeout(context.value('wait'));
 

@@ -1,4 +1,4 @@
-import { repeated } from '../../../lib/editing/lists.js';
+import { addTo, repeated } from '../../../lib/editing/lists.js';
 import { listed, plural } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 
@@ -48,7 +48,7 @@ export function byKeyword(
   let current: string[] | undefined;
   const startGroup = (keyword: string): void => {
     current = [];
-    found.set(keyword, [...(found.get(keyword) ?? []), current]);
+    addTo(found, keyword, current);
   };
   for (const word of words) {
     if (keywords.includes(word)) startGroup(word);
@@ -59,6 +59,27 @@ export function byKeyword(
     }
   }
   return found;
+}
+
+/** The result of `byKeyword`. */
+export type Groups = ReadonlyMap<string, string[][]>;
+
+/** The arguments after all occurrences of a keyword. */
+export const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
+
+/** Like `byKeyword`. @throws CommandLineError for a repeated keyword */
+export function byUniqueKeyword(words: readonly string[], keywords: readonly string[], allowLeading = true): Groups {
+  const groups = byKeyword(words, keywords, allowLeading);
+  for (const [keyword, lists] of groups) {
+    if (lists.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
+  }
+  return groups;
+}
+
+/** Parse `[<id>] [<name>=<value>]…`. @throws CommandLineError for an unknown name */
+export function idAndPairs(words: readonly string[], known: readonly string[]) {
+  const id = words[0]?.includes('=') ? undefined : words[0];
+  return { id, options: pairsOf(id === undefined ? words : words.slice(1), known) };
 }
 
 /** Like `pairs`. @throws CommandLineError for an unknown name */

@@ -1,12 +1,14 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
+import { groupBy } from '../../../cib/order/group.js';
 import { isLoopback } from '../../../lib/hosts/corosync/loopback.js';
 import type { PcsContext } from '../cli/context.js';
 import { checkGroup, checkText, KNET_LINK, TOTEM, UDP_LINK } from '../corosync/options.js';
-import { emptyValue, wrongValue } from '../output/messages.js';
+import { emptyValue, largestFirst, wrongValue } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { checkQuorumOptions } from '../quorum/quorum.js';
 import type { Options } from '../validation/checks.js';
+import { checkDistinct } from '../validation/checks.js';
 import type { NewCluster, NewNode } from './new.js';
 import { checkTransport } from './update.js';
 
@@ -106,8 +108,7 @@ export async function checkNodes(
     reports,
     all.filter((address) => !unknown.has(address)),
   );
-  const duplicates = new Set(all.filter((address, at) => all.indexOf(address) !== at));
-  if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
+  checkDistinct(reports, all, 'Node addresses must be unique, duplicate addresses');
   checkAddressCounts(reports, type, nodes);
   const mixed = Array.from({ length: maxLinks }, (_, link) => link).filter((link) => {
     const linkTypes = new Set(types.map((each) => each[link]));
@@ -142,18 +143,10 @@ async function warnOfLoopback(reports: PcsContext['reports'], addresses: readonl
 }
 
 function checkAddressCounts(reports: PcsContext['reports'], type: string, nodes: readonly NewNode[]): void {
-  const byCount = new Map<number, string[]>();
-  for (const { name, addresses } of nodes) {
-    byCount.set(addresses.length, [...(byCount.get(addresses.length) ?? []), name]);
-  }
+  const byCount = groupBy(nodes, ({ addresses }) => addresses.length);
   if (type !== 'knet' || byCount.size < 2) return;
-  const parts = [...byCount]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(
-      ([count, names]) =>
-        `${plural(names, 'node')} ${listed(names)} ${plural(names, 'has')} ${count} ${plural(count, 'address')}`,
-    );
-  reports.error(['All nodes must have the same number of addresses', ...parts].join('; '));
+  const parts = largestFirst(byCount, 'node', (count) => `${count} ${plural(count, 'address')}`);
+  reports.error(`All nodes must have the same number of addresses; ${parts}`);
 }
 
 function checkKnetLinks({ reports }: PcsContext, links: readonly Options[], count: number): void {
@@ -166,8 +159,7 @@ function checkKnetLinks({ reports }: PcsContext, links: readonly Options[], coun
     }
     checkKnetLink(reports, link);
   }
-  const duplicates = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
-  if (duplicates.size > 0) reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(duplicates)}`);
+  checkDistinct(reports, numbers, 'Link numbers must be unique, duplicate link numbers');
 }
 
 /** A link's options after an update, in which an empty value removes an option. */

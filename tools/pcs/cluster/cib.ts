@@ -13,7 +13,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
 import { pushInOrder } from '../resource/stop-before-removal.js';
 import { verification } from '../status/cluster.js';
@@ -77,8 +77,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
   const { file, scope, 'diff-against': base } = parseTarget(words, context, ['scope', 'diff-against']);
   if (base !== undefined && scope !== undefined) throw new Refused('Cannot use both scope and diff-against');
   if (file === undefined) throw new CommandLineError();
-  const wait = prepareWait(context, false);
-  wait.check();
+  const wait = checkedWait(context, false);
   const cib = readCib(file);
   if (scope !== undefined && cib.name !== scope && ![...cib.walk()].some(({ name }) => name === scope)) {
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
@@ -99,7 +98,7 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   if (file !== undefined || words.length > 1) throw new CommandLineError();
   const editor = context.world.env['EDITOR'];
   if (!editor) throw new Refused('$EDITOR environment variable is not set');
-  prepareWait(context, false).check();
+  checkedWait(context, false);
   const directory = mkdtempSync(join(tmpdir(), 'pcs-'));
   const path = join(directory, 'cib.xml');
   const scopeWords = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];
@@ -180,8 +179,7 @@ async function patch(context: PcsContext, inputs: readonly string[]): Promise<bo
 }
 
 /** `pcs cluster cib-upgrade` */
-export async function upgradeCib(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function upgradeCib(context: PcsContext): Promise<void> {
   if (context.isLive) requireCapability(await context.cib(), 'schemaUpgrade');
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
   if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${errorOutput}${output}`.trim()}`);
@@ -189,14 +187,12 @@ export async function upgradeCib(words: readonly string[], context: PcsContext):
 }
 
 /** `pcs cluster verify` */
-export async function verify(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function verify(context: PcsContext): Promise<void> {
   const verbose = context.has('full') ? ['-V', '-V'] : [];
   const { status, errorOutput } = await runTool(context, 'crm_verify', ['--live-check', ...verbose]);
   if (status === 0) return verifyLevels(context);
   const isHint = (line: string): boolean => /-V( -V)* .*more detail/.test(line);
   const lines = errorOutput.trimEnd().split('\n');
   const hint = lines.some(isHint) && verbose.length === 0 ? '\n\nUse --full for more details.' : '';
-  context.reports.error(`invalid cib:\n${lines.filter((line) => !isHint(line)).join('\n')}${hint}`);
-  context.reports.check();
+  context.reports.fatal(`invalid cib:\n${lines.filter((line) => !isHint(line)).join('\n')}${hint}`);
 }

@@ -1,4 +1,5 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { authMembers } from '../pcsd/auth.js';
 import { runLocalRoute } from '../pcsd/local.js';
@@ -76,7 +77,7 @@ export const CLUSTER: Noun = {
           help: 'Show the Corosync configuration, or the command that recreates the cluster.',
           options: ['corosync_conf'],
           formats: ['json', 'cmd'],
-          run: showConfiguration,
+          run: withoutArguments(showConfiguration),
         },
         update: {
           syntax: '[transport <options>] [compression <options>] [crypto <options>] [totem <options>]',
@@ -90,7 +91,7 @@ export const CLUSTER: Noun = {
               syntax: '[--force]',
               help: 'Generate a cluster UUID.',
               options: ['force', 'corosync_conf', 'dry-run'],
-              run: generateUuid,
+              run: withoutArguments(generateUuid),
             },
           },
         },
@@ -100,7 +101,7 @@ export const CLUSTER: Noun = {
       actsLive: false,
       help: 'Show the summary of the cluster.',
       options: ['f', 'request-timeout'],
-      run: summary,
+      run: withoutArguments(summary),
     },
     cib: {
       actsLive: false,
@@ -123,13 +124,18 @@ export const CLUSTER: Noun = {
       options: ['config', 'wait', 'f'],
       run: editCib,
     },
-    'cib-upgrade': { actsLive: false, help: 'Upgrade the CIB to the latest schema.', options: ['f'], run: upgradeCib },
+    'cib-upgrade': {
+      actsLive: false,
+      help: 'Upgrade the CIB to the latest schema.',
+      options: ['f'],
+      run: withoutArguments(upgradeCib),
+    },
     verify: {
       actsLive: false,
       syntax: '[--full]',
       help: 'Check the configuration, as crm_verify does.',
       options: ['f', 'full'],
-      run: verify,
+      run: withoutArguments(verify),
     },
     uidgid: {
       actsLive: false,
@@ -144,7 +150,7 @@ export const CLUSTER: Noun = {
         corosync: {
           help: 'Reload the Corosync configuration. A reload that would cost quorum needs --force.',
           options: ['force', 'dry-run'],
-          run: reloadCorosync,
+          run: withoutArguments(reloadCorosync),
         },
       },
     },
@@ -223,11 +229,11 @@ export const CLUSTER: Noun = {
         'Stop the cluster, disable its services and sbd, and permanently delete its configuration on this node, or on ' +
         'all nodes with --all. On a terminal, it needs --yes.',
       options: ['all', 'force', 'request-timeout', 'yes', 'dry-run'],
-      run: destroy,
+      run: withoutArguments(destroy),
     },
     kill: {
       help: 'Kill all cluster daemons on this host. The other nodes will fence it.',
-      run: killCluster,
+      run: withoutArguments(killCluster),
     },
     certkey: {
       actsLive: false,
@@ -256,7 +262,7 @@ export const CLUSTER: Noun = {
         corosync: {
           help: 'Copy the local corosync.conf to all nodes. A file that would leave the cluster unsafe needs --force.',
           options: ['force', 'request-timeout', 'dry-run'],
-          run: sync,
+          run: withoutArguments(sync),
         },
       },
     },

@@ -1,5 +1,7 @@
+import { groupBy } from '../../../cib/order/group.js';
 import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import type { PcsContext } from '../cli/context.js';
+import { largestFirst } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { requestHosts, requestOrReport } from '../pcsd/client.js';
 
@@ -64,17 +66,10 @@ async function hasSampleCluster(context: PcsContext, name: string, info: HostInf
 
 function checkVersions({ reports }: PcsContext, infos: readonly (readonly [string, HostInfo])[]): void {
   for (const service of [...CLUSTER_SERVICES, 'pcsd']) {
-    const hosts = new Map<string, string[]>();
-    for (const [name, { services }] of infos) {
-      const version = services[service]?.version ?? 'None';
-      hosts.set(version, [...(hosts.get(version) ?? []), name]);
-    }
+    const named = infos.map(([name, { services }]) => ({ name, version: services[service]?.version ?? 'None' }));
+    const hosts = groupBy(named, ({ version }) => version);
     if (hosts.size < 2) continue;
-    const parts = [...hosts]
-      .sort(([, a], [, b]) => b.length - a.length)
-      .map(
-        ([version, names]) => `${plural(names, 'host')} ${listed(names)} ${plural(names, 'has')} version ${version}`,
-      );
-    reports.error([`Hosts do not have the same version of '${service}'`, ...parts].join('; '));
+    const parts = largestFirst(hosts, 'host', (version) => `version ${version}`);
+    reports.error(`Hosts do not have the same version of '${service}'; ${parts}`);
   }
 }

@@ -4,16 +4,17 @@ import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../../l
 import { isLinkHalfApplied } from '../../../lib/hosts/steps/links.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { byKeyword, pairs } from '../cli/words.js';
-import { prune, sorted } from '../corosync/edit.js';
+import { argsAfter, byUniqueKeyword, pairs } from '../cli/words.js';
+import { prune } from '../corosync/edit.js';
 import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { checkText } from '../corosync/options.js';
 import { knownNodes as knownMembers } from '../corosync/save.js';
-import { listed, plural } from '../output/text.js';
+import { listed, plural, sortedPairs } from '../output/text.js';
 import { pcsdEngine } from '../pcsd/engine.js';
 import { knownNodes } from '../resource/remote.js';
 import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
+import { checkDistinct } from '../validation/checks.js';
 import { addressType, checkKnetLink, checkUdpLink, emptyAddress, wrongFamily } from './check.js';
 import { knetLinkValues, udpLinkValues } from './new.js';
 import { editCorosync } from './update.js';
@@ -22,11 +23,8 @@ import { editCorosync } from './update.js';
 
 /** `n1=10.0.0.1 n2=10.0.0.2 options link_priority=5` */
 function parseLink(words: readonly string[]): { readonly addresses: Options; readonly options: Options } {
-  const at = words.indexOf('options');
-  const addresses = at < 0 ? words : words.slice(0, at);
-  const options = at < 0 ? [] : (byKeyword(words.slice(at), ['options'], false).get('options') ?? []);
-  if (options.length > 1) throw new CommandLineError("'options' cannot be used more than once");
-  return { addresses: pairs(addresses), options: pairs(options.flat()) };
+  const groups = byUniqueKeyword(words, ['options']);
+  return { addresses: pairs(argsAfter(groups, '')), options: pairs(argsAfter(groups, 'options')) };
 }
 
 const linkNumbers = (root: Section): string[] =>
@@ -39,7 +37,7 @@ function setLink(root: Section, number: string, addresses: Options, options: Opt
   }
   const values = new Map(transportOf(root) === 'knet' ? knetLinkValues(options) : udpLinkValues(options));
   if (interfacesOf(root, number).length === 0) values.set('linknumber', number);
-  setLinkOptions(root, number, sorted(values));
+  setLinkOptions(root, number, sortedPairs(values));
   prune(root);
 }
 
@@ -98,9 +96,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
     checkTransport(context, root, 'removing');
     reports.check();
     const existing = linkNumbers(root);
-    const duplicates = new Set(numbers.filter((number, at) => numbers.indexOf(number) !== at));
-    if (duplicates.size > 0)
-      reports.error(`Link numbers must be unique, duplicate link numbers: ${listed(duplicates)}`);
+    checkDistinct(reports, numbers, 'Link numbers must be unique, duplicate link numbers');
     const remaining = existing.filter((number) => !numbers.includes(number));
     if (remaining.length === 0) {
       const count = existing.length;
@@ -129,10 +125,8 @@ export async function updateLink([number, ...words]: readonly string[], context:
   const { reports } = context;
   await editCorosync(context, async (root) => {
     const existing = linkNumbers(root);
-    if (!existing.includes(number)) {
-      reports.error(`Cannot set options for non-existent link '${number}', existing links: ${listed(existing)}`);
-      reports.check();
-    }
+    if (!existing.includes(number))
+      reports.fatal(`Cannot set options for non-existent link '${number}', existing links: ${listed(existing)}`);
     const current = linkOptions(root).get(number) ?? new Map();
     if (options.size > 0 && transportOf(root) === 'knet') checkKnetLink(reports, options, current);
     else if (options.size > 0) checkUdpLink(reports, options, current);
@@ -206,6 +200,5 @@ async function checkAddresses(
       `Node ${noun} ${listed(taken)} ${plural(taken.size, 'is')} already used by existing nodes; please, use other ${noun}`,
     );
   }
-  const duplicates = new Set(added.filter((address, at) => added.indexOf(address) !== at));
-  if (duplicates.size > 0) reports.error(`Node addresses must be unique, duplicate addresses: ${listed(duplicates)}`);
+  checkDistinct(reports, added, 'Node addresses must be unique, duplicate addresses');
 }

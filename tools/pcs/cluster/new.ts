@@ -2,7 +2,7 @@ import { addSection, parseDocument, type Section, setValue } from '../../../lib/
 import { ensureSections, insertNode } from '../../../lib/hosts/corosync/edit.js';
 import { updateTwoNode } from '../../../lib/hosts/corosync/voters.js';
 import { CommandLineError } from '../cli/errors.js';
-import { byKeyword, pair, pairs } from '../cli/words.js';
+import { argsAfter, byKeyword, byUniqueKeyword, pair, pairs } from '../cli/words.js';
 import { prune, setOptions, setQuorumOptions } from '../corosync/edit.js';
 import { LINK_NAMES } from '../corosync/options.js';
 import { byCharacters, listed } from '../output/text.js';
@@ -28,19 +28,16 @@ export interface NewCluster extends TransportOptions {
 /** @throws CommandLineError */
 export function parseNewCluster([name, ...words]: readonly string[]): NewCluster {
   if (name === undefined || words.length === 0) throw new CommandLineError();
-  const found = byKeyword(words, ['transport', 'totem', 'quorum']);
-  for (const [keyword, groups] of found) {
-    if (keyword !== '' && groups.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
-  }
+  const found = byUniqueKeyword(words, ['transport', 'totem', 'quorum']);
   const transport = found.get('transport')?.flat();
   if (transport?.length === 0) throw new CommandLineError('Transport type not defined');
   const [type = 'knet', ...rest] = transport ?? [];
   const options = byKeyword(rest, ['compression', 'crypto', 'link']);
-  const group = (keyword: string): Options => pairs(options.get(keyword)?.flat() ?? []);
+  const group = (keyword: string): Options => pairs(argsAfter(options, keyword));
   const crypto = group('crypto');
   return {
     name,
-    nodes: parseNodes(found.get('')?.flat() ?? []),
+    nodes: parseNodes(argsAfter(found, '')),
     type,
     transport: group(''),
     compression: group('compression'),
@@ -52,8 +49,8 @@ export function parseNewCluster([name, ...words]: readonly string[]): NewCluster
           ])
         : crypto,
     links: (options.get('link') ?? []).map(pairs),
-    totem: pairs(found.get('totem')?.flat() ?? []),
-    quorum: pairs(found.get('quorum')?.flat() ?? []),
+    totem: pairs(argsAfter(found, 'totem')),
+    quorum: pairs(argsAfter(found, 'quorum')),
   };
 }
 

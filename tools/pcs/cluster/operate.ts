@@ -191,8 +191,7 @@ export const enable = (verb: 'enable' | 'disable') => async (words: readonly str
 };
 
 /** `pcs cluster destroy` */
-export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function destroy(context: PcsContext): Promise<void> {
   // As in pcs, scripts need no confirmation
   if (context.world.terminal && !context.has('yes') && !context.has('force')) {
     throw new Refused(
@@ -233,8 +232,7 @@ const DAEMONS = [
 ];
 
 /** `pcs cluster kill`. A daemon that is not running is not an error. */
-export async function killCluster(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function killCluster(context: PcsContext): Promise<void> {
   // Lab nodes share a host, so killall would hit the other nodes too.
   const lab = labOf(context);
   if (lab) return killPrograms(lab.nodeDirectory(ownName(context)), DAEMONS);
@@ -254,8 +252,7 @@ export async function showCorosync(words: readonly string[], context: PcsContext
 }
 
 /** `pcs cluster sync`: copies the local corosync.conf to all nodes. */
-export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function sync(context: PcsContext): Promise<void> {
   const nodes = nodeNames(readCorosync(context));
   await changeHosts(context, 'sync', { nodes }, async (engine) => {
     await checkEditedFile(engine, nodes, textOf(context));
@@ -312,8 +309,7 @@ export async function pcsdStatus(context: PcsContext): Promise<string[]> {
 }
 
 /** `pcs cluster reload corosync`: reloads corosync.conf on all nodes. */
-export async function reloadCorosync(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function reloadCorosync(context: PcsContext): Promise<void> {
   const run = async (): Promise<void> => {
     const { status, output, errorOutput } = await runTool(context, 'corosync-cfgtool', ['-R']);
     if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${errorOutput}${output}`.trim()}`);

@@ -1,11 +1,12 @@
-import { guestSettings, resourceView } from '../../../cib/view/resource.js';
+import { sectionOf } from '../../../cib/view/cluster.js';
+import { configuredPrimitives, guestSettings, resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { searchProblem } from '../editing/elements.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
@@ -29,8 +30,7 @@ export async function addRemote([name, ...words]: readonly string[], context: Pc
   if (name === undefined) throw new CommandLineError();
   const hasAddress = words[0] !== undefined && !words[0].includes('=') && !['op', 'meta'].includes(words[0]);
   const settings = parsePrimitive(hasAddress ? words.slice(1) : words);
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const { reports } = context;
   const workspace = await context.workspace();
   reportSkippedConflictCheck(context);
@@ -63,15 +63,14 @@ const GUEST_OPTIONS = ['remote-addr', 'remote-connect-timeout', 'remote-port'];
 export async function addGuest([name, id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (name === undefined || id === undefined) throw new CommandLineError();
   const options = pairs(words);
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const { reports } = context;
   const workspace = await context.workspace();
   reportSkippedConflictCheck(context);
   if (!options.has('remote-addr')) options.set('remote-addr', addressOf(context, name));
   const { cib } = workspace;
   await checkGuest(context, cib, name, options);
-  const resources = cib.child('configuration')?.child('resources');
+  const resources = sectionOf(cib, 'resources');
   const found = primitives(cib).find((primitive) => primitive.id === id);
   if (!found) reports.error(searchProblem(cib, id, resources as Element, 'primitive'));
   else if (resourceView(found).guestNode !== undefined) {
@@ -97,8 +96,7 @@ async function checkGuest(context: PcsContext, cib: Element, name: string, optio
   checkGuestConflicts(context, cib, await knownNodes(context, cib), name, options.get('remote-addr'));
 }
 
-const primitives = (cib: Element): Element[] =>
-  [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(({ name }) => name === 'primitive');
+const primitives = (cib: Element): Element[] => configuredPrimitives(cib).map(({ element }) => element);
 
 /** Report that there is no such node, or that there are several. */
 function checkFound({ reports }: PcsContext, found: readonly Element[], type: string, identifier: string): void {
@@ -154,8 +152,7 @@ export async function removeRemote(words: readonly string[], context: PcsContext
 export async function removeGuest(words: readonly string[], context: PcsContext): Promise<void> {
   const [identifier = ''] = words;
   if (words.length !== 1) throw new CommandLineError();
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const workspace = await context.workspace();
   const isGuest = (primitive: Element): boolean => {
     const [node, address] = [resourceView(primitive).guestNode, guestSettings(primitive).get('remote-addr')];

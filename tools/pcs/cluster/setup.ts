@@ -6,7 +6,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
-import { layout, pathOf, reasonOf } from '../corosync/file.js';
+import { accessing, layout, pathOf } from '../corosync/file.js';
 import { quoted } from '../output/text.js';
 import { labOf } from '../pcsd/lab.js';
 import { checkNewCluster } from './check.js';
@@ -66,9 +66,5 @@ function writeNew(context: PcsContext, text: string): void {
       `Corosync configuration file '${path}' already exists, use --overwrite to overwrite existing file(s)`,
     );
   }
-  try {
-    writeDurably(path, text, 0o644);
-  } catch (error) {
-    throw new Refused(`Unable to write Corosync configuration '${path}': ${reasonOf(error, path)}`);
-  }
+  accessing(path, `Unable to write Corosync configuration '${path}'`, () => writeDurably(path, text, 0o644));
 }

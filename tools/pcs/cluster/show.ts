@@ -2,8 +2,7 @@ import { isIP } from 'node:net';
 import type { Section } from '../../../lib/corosync/document.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
-import { sorted } from '../corosync/edit.js';
+import { Refused } from '../cli/errors.js';
 import {
   compressionOptions,
   cryptoOptions,
@@ -18,12 +17,11 @@ import {
   transportOptions,
 } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { byCharacters, indented, shellWord } from '../output/text.js';
+import { byCharacters, indented, shellWord, sortedPairs } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 
 /** `pcs cluster config`: as text, as JSON, or as the command that recreates the cluster. */
-export function showConfiguration(words: readonly string[], context: PcsContext): Answer {
-  if (words.length > 0) throw new CommandLineError();
+export function showConfiguration(context: PcsContext): Answer {
   const root = readCorosync(context);
   const transport = transportOf(root);
   if (!['knet', 'udp', 'udpu'].includes(transport)) {
@@ -45,7 +43,7 @@ export function showConfiguration(words: readonly string[], context: PcsContext)
 
 const section = (title: string, options: Options | undefined): string[] =>
   options && options.size > 0
-    ? [`${title}:`, ...indented(sorted(options).map(([name, value]) => `${name}: ${value}`))]
+    ? [`${title}:`, ...indented(sortedPairs(options).map(([name, value]) => `${name}: ${value}`))]
     : [];
 
 /** Files written for Corosync 2 may lack `name`. The node's first address then serves as its name. */
@@ -124,7 +122,7 @@ const group = (options: Options, keyword?: string): string[] =>
     ? []
     : indented([
         ...(keyword ? [keyword] : []),
-        ...indented(sorted(options).map(([name, value]) => shellWord(`${name}=${value}`))),
+        ...indented(sortedPairs(options).map(([name, value]) => shellWord(`${name}=${value}`))),
       ]);
 
 /** The lines of the setup command, without continuation backslashes. */

@@ -2,8 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Section } from '../../../lib/corosync/document.js';
 import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError } from '../cli/errors.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { argsAfter, byKeyword, pairs } from '../cli/words.js';
 import { prune, setOptions } from '../corosync/edit.js';
 import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
@@ -71,7 +70,7 @@ export async function editCorosync(
 /** `pcs cluster config update` */
 export async function updateConfiguration(words: readonly string[], context: PcsContext): Promise<void> {
   const found = byKeyword(words, ['transport', 'compression', 'crypto', 'totem'], false);
-  const options = (keyword: string): Options => pairs(found.get(keyword)?.flat() ?? []);
+  const options = (keyword: string): Options => pairs(argsAfter(found, keyword));
   const totem = options('totem');
   const groups = { transport: options('transport'), compression: options('compression'), crypto: options('crypto') };
   await editCorosync(context, (root) => {
@@ -91,8 +90,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
 }
 
 /** `pcs cluster config uuid generate` */
-export async function generateUuid(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function generateUuid(context: PcsContext): Promise<void> {
   const hasUuid = (root: Section): boolean => Boolean(optionOf(root, 'totem', 'cluster_uuid'));
   await editCorosync(context, async (root) => {
     if (hasUuid(root) && !context.has('force') && (await isAnyNodeBehind(context, root, (other) => !hasUuid(other))))

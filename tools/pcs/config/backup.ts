@@ -10,7 +10,7 @@ import { PATHS } from '../../../lib/pcsd/host.js';
 import { readStoredCib } from '../../../lib/store/stored.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { pathOf, reasonOf } from '../corosync/file.js';
+import { accessing, pathOf, reasonOf } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 
 /** The content of an archive's `version.txt`. */
@@ -92,9 +92,5 @@ export async function backup([name, ...others]: readonly string[], context: PcsC
     writeAll(1, archive);
     return;
   }
-  try {
-    writeDurably(path, archive, 0o600);
-  } catch (error) {
-    throw new Refused(`unable to write to '${path}': ${reasonOf(error, path)}`);
-  }
+  accessing(path, `unable to write to '${path}'`, () => writeDurably(path, archive, 0o600));
 }

@@ -7,7 +7,7 @@ import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { replace } from '../cluster/cib.js';
-import { reasonOf } from '../corosync/file.js';
+import { accessing } from '../corosync/file.js';
 import { placeOf } from '../system/settings.js';
 import { cibLines } from './show.js';
 
@@ -28,15 +28,9 @@ function localTime(time: Date): string {
 }
 
 /** `pcs config checkpoint` */
-export function listCheckpoints(words: readonly string[], context: PcsContext): Answer | undefined {
-  if (words.length > 0) throw new CommandLineError();
+export function listCheckpoints(context: PcsContext): Answer | undefined {
   const directory = directoryOf(context);
-  let names: string[];
-  try {
-    names = readdirSync(directory);
-  } catch (error) {
-    throw new Refused(`unable to list checkpoints: ${reasonOf(error, directory)}`);
-  }
+  const names = accessing(directory, 'unable to list checkpoints', () => readdirSync(directory));
   const found = names
     .flatMap((name) => /^cib-(\d+)\.raw$/.exec(name)?.[1] ?? [])
     .map((number) => ({ number, time: statSync(join(directory, `cib-${number}.raw`)).mtimeMs }))

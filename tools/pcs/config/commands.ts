@@ -1,4 +1,5 @@
 import type { Noun } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { backup } from './backup.js';
 import { diffCheckpoints, listCheckpoints, restoreCheckpoint, viewCheckpoint } from './checkpoints.js';
 import { restore } from './restore.js';
@@ -10,7 +11,7 @@ export const CONFIG: Noun = {
     show: {
       help: 'Show the full cluster configuration.',
       options: ['f', 'corosync_conf', 'show-secrets'],
-      run: show,
+      run: withoutArguments(show),
     },
     backup: {
       syntax: '[<file>]',
@@ -30,7 +31,7 @@ export const CONFIG: Noun = {
     checkpoint: {
       otherwise: 'list',
       commands: {
-        list: { help: 'List the configuration checkpoints.', hidden: true, run: listCheckpoints },
+        list: { help: 'List the configuration checkpoints.', hidden: true, run: withoutArguments(listCheckpoints) },
         view: { syntax: '<checkpoint number>', help: 'Show the configuration at a checkpoint.', run: viewCheckpoint },
         diff: {
           syntax: '<checkpoint number> <checkpoint number>',

@@ -12,7 +12,7 @@ import { PATHS } from '../../../lib/pcsd/host.js';
 import { detachCibFile } from '../../../lib/store/stored.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { pathOf, reasonOf } from '../corosync/file.js';
+import { accessing, pathOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { requestOrReport } from '../pcsd/client.js';
@@ -23,14 +23,6 @@ import { type BackupPart, partsOf, VERSION } from './backup.js';
 
 const SERVICES = ['corosync', 'pacemaker', 'pacemaker_remote'];
 const STOP_ADVICE = 'You need to stop the cluster in order to restore the configuration.';
-
-async function readArchive(path: string | undefined): Promise<Buffer> {
-  try {
-    return readWhole(path ?? 0);
-  } catch (error) {
-    throw new Refused(`unable to read the tarball: ${reasonOf(error, path ?? 'standard input')}`);
-  }
-}
 
 /** @throws Refused if the archive is not a backup, or its version is unsupported */
 async function extractBackup(context: PcsContext, archive: Buffer): Promise<Files> {
@@ -58,7 +50,7 @@ async function extractBackup(context: PcsContext, archive: Buffer): Promise<File
 /** `pcs config restore`: on all nodes in the backup, or with --local only on this host. */
 export async function restore([path, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
-  const archive = await readArchive(path);
+  const archive = accessing(path ?? 'standard input', 'unable to read the tarball', () => readWhole(path ?? 0));
   const files = await extractBackup(context, archive);
   return context.has('local') ? restoreLocal(context, files) : restoreAll(context, files, archive);
 }

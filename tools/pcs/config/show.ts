@@ -1,7 +1,7 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError } from '../cli/errors.js';
 import { constraintsIn } from '../constraint/data.js';
 import { constraintLines } from '../constraint/show.js';
 import { optionOf } from '../corosync/facts.js';
@@ -19,7 +19,7 @@ const configOutput = async (noun: Noun, context: PcsContext): Promise<readonly s
   ((await (noun.commands['config'] as PcsCommand).run([], context)) as Answer).text();
 
 const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): string[] =>
-  (cib.child('configuration')?.child(section)?.elements('meta_attributes') ?? []).flatMap((set) =>
+  sectionEntries(cib, section, 'meta_attributes').flatMap((set) =>
     setLines(setData(set, skipEvaluation), 'Meta Attrs', true),
   );
 
@@ -55,12 +55,11 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
 const CLUSTER_NAME_PREFIX = '  cluster-name=';
 
 /** `pcs config` */
-export async function show(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function show(context: PcsContext): Promise<Answer> {
   const root = hasConfiguration(context) ? readCorosync(context) : undefined;
   const lines = await cibLines(context);
   const nodes = await nodeStatus(['config'], context);
-  const quorumLines = joinSections([['Quorum:', root ? indented(quorum([], context).text()) : []]]);
+  const quorumLines = joinSections([['Quorum:', root ? indented(quorum(context).text()) : []]]);
   const nameInCib = lines.find((line) => line.startsWith(CLUSTER_NAME_PREFIX))?.slice(CLUSTER_NAME_PREFIX.length);
   const name = (root && optionOf(root, 'totem', 'cluster_name')) || nameInCib || '';
   return { text: () => [`Cluster Name: ${name}`, ...nodes.text(), ...lines, ...quorumLines] };

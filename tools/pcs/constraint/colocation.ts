@@ -1,3 +1,4 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -7,6 +8,7 @@ import { capitalized, listed } from '../output/text.js';
 import { isScore } from '../validation/forms.js';
 import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
 import { CLUSTER_UPGRADED, currentRole, roleIn, withSchema } from '../validation/schema.js';
+import { duplicatesOf, refuseDuplicates } from './duplicates.js';
 import { checkResource } from './resources.js';
 
 export const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted'];
@@ -81,7 +83,7 @@ export const addColocation: PcsCommand = {
         created.set('id', freeId(editor, sanitizeId(`colocation-${first.resource}-${second.resource}-${score}`)));
       }
       const section = editor.section('constraints');
-      if (!context.has('force')) checkDuplicates(section, created);
+      refuseDuplicates(context, duplicatesOf(section, created, duplicateKey).map(colocationText));
       section.append(created);
       return [created.id ?? ''];
     });
@@ -95,19 +97,12 @@ const duplicateKey = (constraint: Element): string => {
   return JSON.stringify([constraint.get('rsc'), constraint.get('with-rsc'), ...roles]);
 };
 
-function checkDuplicates(section: Element, created: Element): void {
-  const duplicates = section
-    .elements('rsc_colocation')
-    .filter((other) => !other.child('resource_set') && duplicateKey(other) === duplicateKey(created));
-  if (duplicates.length === 0) return;
-  const lines = duplicates.map((constraint) => {
-    const mainAttributes = ['rsc', 'with-rsc', 'id', 'score'];
-    const more = constraint.attributes().filter(([name]) => !mainAttributes.includes(name));
-    const options = more.map(([name, value]) => `(${name}:${value})`).sort();
-    const what = `${constraint.get('rsc')} with ${constraint.get('with-rsc')} (score:${constraint.get('score') ?? ''})`;
-    return `  ${[what, ...options, `(id:${constraint.id})`].join(' ')}`;
-  });
-  throw new Refused(['duplicate constraint already exists, use --force to override', ...lines].join('\n'));
+function colocationText(constraint: Element): string {
+  const mainAttributes = ['rsc', 'with-rsc', 'id', 'score'];
+  const more = constraint.attributes().filter(([name]) => !mainAttributes.includes(name));
+  const options = more.map(([name, value]) => `(${name}:${value})`).sort();
+  const what = `${constraint.get('rsc')} with ${constraint.get('with-rsc')} (score:${constraint.get('score') ?? ''})`;
+  return [what, ...options, `(id:${constraint.id})`].join(' ');
 }
 
 export const removeColocation: PcsCommand = {
@@ -119,7 +114,7 @@ export const removeColocation: PcsCommand = {
     if (words.length < 2 || more.length > 0) throw new CommandLineError();
     const { reports } = context;
     const workspace = await context.workspace();
-    const all = workspace.cib.child('configuration')?.child('constraints')?.elements('rsc_colocation') ?? [];
+    const all = sectionEntries(workspace.cib, 'constraints', 'rsc_colocation');
     const ids = all.flatMap((constraint) => {
       const pair = [constraint.get('rsc'), constraint.get('with-rsc')];
       if (pair[0] === source && pair[1] === target) return constraint.id ?? [];

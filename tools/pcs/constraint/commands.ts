@@ -1,4 +1,5 @@
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
+import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -24,7 +25,7 @@ async function removeByIds(
   if (ids.length === 0) throw new CommandLineError();
   rejectDuplicates(ids);
   const workspace = await context.workspace();
-  const section = workspace.cib.child('configuration')?.child('constraints');
+  const section = sectionOf(workspace.cib, 'constraints');
   const known = (section?.elements() ?? []).flatMap((constraint) => [
     ...(isConstraint(constraint) ? [constraint] : []),
     ...(constraint.name === 'rsc_location' ? constraint.elements('rule') : []),
@@ -79,7 +80,7 @@ const ref: PcsCommand = {
   async run(words, context): Promise<Answer> {
     if (words.length === 0) throw new CommandLineError();
     const { cib } = await context.workspace();
-    const constraints = cib.child('configuration')?.child('constraints')?.elements().filter(isConstraint) ?? [];
+    const constraints = sectionEntries(cib, 'constraints').filter(isConstraint);
     const text = () =>
       [...new Set(words)].sort(byCharacters).flatMap((id) => {
         const parent = findElement(cib, id)?.parent;

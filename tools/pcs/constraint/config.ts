@@ -1,7 +1,8 @@
 import type { Answer, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { indented, listed } from '../output/text.js';
+import { listed, titled } from '../output/text.js';
 import { ruleEvaluator } from '../rules/data.js';
 import { type Constraints, constraintsIn, type Location, NONE } from './data.js';
 import { groupedByNode, groupedByResource } from './grouped.js';
@@ -41,12 +42,11 @@ export const configCommand = (help: string, kinds?: readonly (keyof Constraints)
   help,
   options: ['f', 'full', ...(kinds ? [] : (['all'] as const))],
   formats: ['cmd', 'json'],
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context) => {
     const found = await readConstraints(context);
     const chosen = kinds && Object.fromEntries(kinds.map((kind) => [kind, found[kind]]));
     return renderConstraints(chosen ? { ...NONE, ...chosen } : found, context);
-  },
+  }),
 });
 
 const KEYWORDS = ['resources', 'nodes'];
@@ -73,7 +73,7 @@ export const showLocations: PcsCommand = {
       keyword === 'nodes'
         ? groupedByNode(location.filter(matchesNodes(names)), full, context.reports)
         : groupedByResource(location.filter(matchesResources(names)), full);
-    return { text: () => (lines.length === 0 ? [] : ['Location Constraints:', ...indented(lines)]) };
+    return { text: () => titled('Location Constraints:', lines) };
   },
 };
 

@@ -1,7 +1,7 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { boolean, number, role, text } from '../output/fields.js';
 import { type RuleData, type RuleEvaluator, ruleData } from '../rules/data.js';
-import { currentRole } from '../validation/schema.js';
-import { isSchemaTrue } from '../validation/values.js';
 
 /** Constraints as in the JSON output. Unset attributes are null. */
 
@@ -19,7 +19,7 @@ export interface SetOfResources {
   readonly resources_ids: readonly string[];
 }
 
-interface Identified {
+export interface Identified {
   readonly constraint_id: string;
 }
 
@@ -105,20 +105,6 @@ export const NONE: Constraints = {
   ...{ order: [], order_set: [], ticket: [], ticket_set: [] },
 };
 
-const text = (element: Element, name: string): Text => element.get(name) ?? null;
-const role = (element: Element, name: string): Text => {
-  const value = element.get(name);
-  return value === undefined ? null : currentRole(value);
-};
-const number = (element: Element, name: string): number | null => {
-  const value = element.get(name);
-  return value === undefined ? null : Number(value);
-};
-const boolean = (element: Element, name: string): boolean | null => {
-  const value = element.get(name);
-  return value === undefined ? null : isSchemaTrue(value);
-};
-
 const setsIn = (constraint: Element): SetOfResources[] =>
   constraint.elements('resource_set').map((set) => ({
     set_id: set.id ?? '',
@@ -199,41 +185,25 @@ const ticket = (element: Element): Ticket => ({
   attributes: ticketAttributes(element),
 });
 
-/** Split the constraints of one kind into plain and set constraints. */
-function splitBySets<Plain, Attributes extends Identified>(
-  elements: readonly Element[],
-  plain: (element: Element, evaluate: RuleEvaluator) => Plain,
-  attributes: (element: Element, evaluate: RuleEvaluator) => Attributes,
-  evaluate: RuleEvaluator,
-): [Plain[], WithSets<Attributes>[]] {
-  const withSets = elements.filter((element) => element.child('resource_set'));
-  return [
-    elements.filter((element) => !withSets.includes(element)).map((element) => plain(element, evaluate)),
-    withSets.map((element) => ({ resource_sets: setsIn(element), attributes: attributes(element, evaluate) })),
-  ];
-}
-
 /** All constraints of a CIB. */
 export function constraintsIn(cib: Element, evaluate: RuleEvaluator): Constraints {
-  const elementsNamed = (name: string): Element[] =>
-    cib.child('configuration')?.child('constraints')?.elements(name) ?? [];
-  const [locations, locationSets] = splitBySets(elementsNamed('rsc_location'), location, locationAttributes, evaluate);
-  const [colocations, colocationSets] = splitBySets(
-    elementsNamed('rsc_colocation'),
-    colocation,
-    colocationAttributes,
-    evaluate,
-  );
-  const [orders, orderSets] = splitBySets(elementsNamed('rsc_order'), order, orderAttributes, evaluate);
-  const [tickets, ticketSets] = splitBySets(elementsNamed('rsc_ticket'), ticket, ticketAttributes, evaluate);
+  type Reader<T> = (element: Element, evaluate: RuleEvaluator) => T;
+  const plain = <T>(name: string, read: Reader<T>): T[] =>
+    sectionEntries(cib, 'constraints', name).flatMap((each) =>
+      each.child('resource_set') ? [] : [read(each, evaluate)],
+    );
+  const withSets = <T extends Identified>(name: string, read: Reader<T>): WithSets<T>[] =>
+    sectionEntries(cib, 'constraints', name)
+      .filter((each) => each.child('resource_set'))
+      .map((each) => ({ resource_sets: setsIn(each), attributes: read(each, evaluate) }));
   return {
-    location: locations,
-    location_set: locationSets,
-    colocation: colocations,
-    colocation_set: colocationSets,
-    order: orders,
-    order_set: orderSets,
-    ticket: tickets,
-    ticket_set: ticketSets,
+    location: plain('rsc_location', location),
+    location_set: withSets('rsc_location', locationAttributes),
+    colocation: plain('rsc_colocation', colocation),
+    colocation_set: withSets('rsc_colocation', colocationAttributes),
+    order: plain('rsc_order', order),
+    order_set: withSets('rsc_order', orderAttributes),
+    ticket: plain('rsc_ticket', ticket),
+    ticket_set: withSets('rsc_ticket', ticketAttributes),
   };
 }

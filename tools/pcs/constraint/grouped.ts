@@ -1,24 +1,14 @@
+import { groupBy } from '../../../cib/order/group.js';
 import type { Reports } from '../output/reports.js';
-import { indented } from '../output/text.js';
+import { indented, titled } from '../output/text.js';
 import { ruleLines } from '../rules/data.js';
 import type { Location } from './data.js';
-import { isNegative, withoutSign } from './show.js';
+import { idOf, isNegative, withoutSign } from './show.js';
 
 /** Formats location constraints grouped by resource or by node. */
 
-const idOf = ({ attributes }: Location, showIds: boolean): string =>
-  showIds ? ` (id: ${attributes.constraint_id})` : '';
 const scoreOf = ({ attributes }: Location): string => withoutSign(attributes.score || '0');
 const hasRules = ({ attributes }: Location): boolean => attributes.rules.length > 0;
-
-function groupBy(locations: readonly Location[], nameOf: (location: Location) => string): Map<string, Location[]> {
-  const found = new Map<string, Location[]>();
-  for (const location of locations) {
-    const name = nameOf(location);
-    found.set(name, [...(found.get(name) ?? []), location]);
-  }
-  return found;
-}
 
 /** List positive and negative scores under separate titles. */
 function linesBySign(
@@ -26,32 +16,20 @@ function linesBySign(
   titles: readonly [string, string],
   line: (location: Location) => string,
 ): string[] {
-  const section = (title: string, members: readonly Location[]): string[] =>
-    members.length === 0 ? [] : [title, ...indented(members.map(line))];
-  const isAvoided = ({ attributes }: Location): boolean => isNegative(attributes.score);
-  return [
-    ...section(
-      titles[0],
-      locations.filter((location) => !isAvoided(location)),
-    ),
-    ...section(titles[1], locations.filter(isAvoided)),
-  ];
+  const preferred = locations.filter(({ attributes }) => !isNegative(attributes.score));
+  const avoided = locations.filter(({ attributes }) => isNegative(attributes.score));
+  return [...titled(titles[0], preferred.map(line)), ...titled(titles[1], avoided.map(line))];
 }
 
 export function groupedByResource(locations: readonly Location[], showIds: boolean): string[] {
-  const resources = groupBy(
-    locations.filter((each) => !each.resource_pattern),
-    (each) => `Resource: ${each.resource_id}`,
-  );
-  const patterns = groupBy(
-    locations.filter((each) => each.resource_pattern),
-    (each) => `Resource pattern: ${each.resource_pattern}`,
-  );
+  const resources = groupBy(locations, (each) => (each.resource_pattern ? undefined : `Resource: ${each.resource_id}`));
+  const patterns = groupBy(locations, ({ resource_pattern: text }) => (text ? `Resource pattern: ${text}` : undefined));
   return [...resources, ...patterns].flatMap(([title, members]) => {
     const plain = linesBySign(
       members.filter((location) => !hasRules(location)),
       ['Prefers:', 'Avoids:'],
-      (location) => `node '${location.attributes.node}' with score ${scoreOf(location)}${idOf(location, showIds)}`,
+      (location) =>
+        `node '${location.attributes.node}' with score ${scoreOf(location)}${idOf(location.attributes, showIds)}`,
     );
     const byRule = members.filter(hasRules).flatMap(({ attributes }) => {
       const rules = attributes.rules.flatMap((rule) => ruleLines(rule, showIds));
@@ -73,7 +51,7 @@ export function groupedByNode(locations: readonly Location[], showIds: boolean, 
       linesBySign(members, ['Preferred by:', 'Avoided by:'], (location) => {
         const { resource_id, resource_pattern } = location;
         const what = resource_pattern ? `resource pattern '${resource_pattern}'` : `resource '${resource_id}'`;
-        return `${what} with score ${scoreOf(location)}${idOf(location, showIds)}`;
+        return `${what} with score ${scoreOf(location)}${idOf(location.attributes, showIds)}`;
       }),
     ),
   ]);

@@ -1,3 +1,4 @@
+import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { PcsCommand } from '../cli/command.js';
@@ -13,7 +14,7 @@ import { type CompoundCondition, parseRule } from '../rules/parse.js';
 import { ruleText } from '../rules/text.js';
 import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
-import { isScore } from '../validation/forms.js';
+import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
@@ -45,10 +46,7 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
     reports.error(exclusiveOptions(['score', 'score-attribute'], 'rule'));
   }
   checkNewId(reports, cib, options.get('id'), 'rule id');
-  const score = options.get('score');
-  if (score !== undefined && !isScore(score)) {
-    reports.error(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
-  }
+  checkScore(reports, options.get('score'));
   const role = options.get('role');
   const roles = new Map(role === undefined ? [] : [['role', capitalized(role)]]);
   checkValue(reports, roles, 'role', oneOf(['Promoted', 'Unpromoted']), { typed: role });
@@ -114,8 +112,7 @@ export const addRule: PcsCommand = {
     const { options, rest } = splitOptions(words, RULE_OPTIONS);
     const text = ruleIn(rest, context);
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
-    const find = (cib: Element): Element | undefined =>
-      cib.child('configuration')?.child('constraints')?.child('rsc_location', id);
+    const find = (cib: Element): Element | undefined => sectionOf(cib, 'constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);
     const rule = checkedRule(context, workspace.cib, options, text);
     workspace.edit((editor) => {
@@ -129,11 +126,10 @@ export const addRule: PcsCommand = {
 };
 
 /** Other constraints on the same resource with an equivalent rule. */
-function findDuplicates(cib: Element, created: Element, { attribute, value }: Target): string[] {
+function findDuplicates(cib: Element, created: Element, { attribute, value }: Target): Element[] {
   const wanted = ruleText(created.child('rule') as Element, true);
-  const others = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+  const others = sectionEntries(cib, 'constraints', 'rsc_location');
   return others
     .filter((other) => other !== created && !other.child('resource_set') && other.get(attribute) === value)
-    .filter((other) => other.elements('rule').some((rule) => ruleText(rule, true) === wanted))
-    .map(({ id = '' }) => id);
+    .filter((other) => other.elements('rule').some((rule) => ruleText(rule, true) === wanted));
 }

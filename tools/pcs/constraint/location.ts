@@ -7,7 +7,7 @@ import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
-import { isScore } from '../validation/forms.js';
+import { invalidScore, isScore } from '../validation/forms.js';
 import { fullPair, STANDALONE_SCORE } from '../validation/ids.js';
 import { checkResource, parseTarget, type Target } from './resources.js';
 
@@ -35,7 +35,7 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
     reports.check('');
   }
   for (const { id, score } of preferences) {
-    if (!isScore(score)) throw new Refused(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
+    if (!isScore(score)) throw new Refused(invalidScore(score));
     const [problem] = id === undefined ? [] : idProblems(id, 'constraint id');
     if (problem !== undefined) throw new Refused(problem);
   }

@@ -8,6 +8,7 @@ import { freeId, sanitizeId } from '../editing/nvset.js';
 import { deprecatedOption } from '../output/messages.js';
 import { fullPair, requireNewId } from '../validation/ids.js';
 import { BOOLEANS } from '../validation/values.js';
+import { duplicatesOf, refuseDuplicates } from './duplicates.js';
 import { checkResource } from './resources.js';
 
 export const ACTIONS = ['start', 'stop', 'promote', 'demote'];
@@ -67,7 +68,7 @@ export const addOrder: PcsCommand = {
       for (const [name, value] of options) created.set(name, value);
       if (!created.id) created.set('id', freeId(editor, sanitizeId(`order-${first}-${then}-${label}`)));
       const section = editor.section('constraints');
-      if (!context.has('force')) checkDuplicates(section, created);
+      refuseDuplicates(context, duplicatesOf(section, created, duplicateKey).map(orderText));
       section.append(created);
       return [created.id ?? ''];
     });
@@ -95,15 +96,6 @@ export function actionsOf(order: Element): [first: string, then: string] {
 const duplicateKey = (constraint: Element): string =>
   JSON.stringify([constraint.get('first'), constraint.get('then'), ...actionsOf(constraint)]);
 
-function checkDuplicates(section: Element, created: Element): void {
-  const duplicates = section
-    .elements('rsc_order')
-    .filter((other) => !other.child('resource_set') && duplicateKey(other) === duplicateKey(created));
-  if (duplicates.length === 0) return;
-  const lines = duplicates.map((constraint) => `  ${orderText(constraint)}`);
-  throw new Refused(['duplicate constraint already exists, use --force to override', ...lines].join('\n'));
-}
-
 const MAIN_ATTRIBUTES = ['first', 'then', 'first-action', 'then-action', 'id', 'score', 'kind', 'symmetrical'];
 
 function orderText(constraint: Element): string {
@@ -127,8 +119,7 @@ export const removeOrder: PcsCommand = {
   options: ['f'],
   async run(words, context: PcsContext) {
     if (words.length === 0) throw new CommandLineError();
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.edit((editor) => {
       const section = editor.section('constraints');
       let isFound = false;
       for (const constraint of section.elements('rsc_order')) {
@@ -139,9 +130,7 @@ export const removeOrder: PcsCommand = {
         if (removeFromSets(constraint, words)) isFound = true;
       }
       if (!isFound) throw new Refused('No matching resources found in ordering list');
-      return [];
     });
-    await context.commit(workspace);
   },
 };
 

@@ -1,46 +1,40 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { type Finder, findElement, notFound, notOfType, RESOURCES, typeName } from '../editing/elements.js';
+import { type Finder, findElement, notFound, notOfType, typeName } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';
+import { cloneOrBundleOf } from '../resource/find.js';
 
 /** Resolves the resources that constraints refer to. */
 
 const CONSTRAINABLE = [...RESOURCES, 'tag'];
-/** Multi-instance resources. Constraints should refer to them rather than to their members. */
-const MULTI_INSTANCE = ['clone', 'master', 'bundle'];
 
-function multiInstanceAncestor(element: Element): Element | undefined {
-  let at = element.parent;
-  while (at && !MULTI_INSTANCE.includes(at.name)) at = at.parent;
-  return at ?? undefined;
+/** Constraints should refer to a clone or bundle rather than to its members. */
+function memberProblem(element: Element): string | undefined {
+  const outer = cloneOrBundleOf(element);
+  if (!outer) return undefined;
+  const kind = typeName(outer.name);
+  return `${element.id} is a ${kind} resource, you should use the ${kind} id: ${outer.id} when adding constraints`;
 }
 
 /** Find an element, and report an error if a constraint cannot refer to it. */
-export function findConstrainable(reports: Reports, find: Finder, id: string): Element | undefined {
+export function findConstrainable(reports: Reports, find: Finder, id: string): void {
   const element = find(id);
   if (element?.id !== id) reports.error(notFound(id));
   else if (!CONSTRAINABLE.includes(element.name)) reports.error(notOfType(id, ...CONSTRAINABLE));
-  else if (!MULTI_INSTANCE.includes(element.name)) {
-    const outer = multiInstanceAncestor(element);
-    if (outer) {
-      const kind = typeName(outer.name);
-      const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;
-      reports.forceableError(`${id} is a ${kind} resource, ${advice}`);
-    }
+  else {
+    const problem = memberProblem(element);
+    if (problem !== undefined) reports.forceableError(problem);
   }
-  return element;
 }
 
 /** Like `findConstrainable`, but with the messages of pcs's older commands. @throws Refused */
 export function checkResource(context: PcsContext, cib: Element, id: string): void {
   const element = findElement(cib, id);
   if (element?.id !== id || !CONSTRAINABLE.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);
-  const outer = MULTI_INSTANCE.includes(element.name) ? undefined : multiInstanceAncestor(element);
-  if (!outer || context.has('force')) return;
-  const kind = typeName(outer.name);
-  const advice = `you should use the ${kind} id: ${outer.id} when adding constraints`;
-  throw new Refused(`${id} is a ${kind} resource, ${advice}. Use --force to override.`);
+  const problem = memberProblem(element);
+  if (problem !== undefined && !context.has('force')) throw new Refused(`${problem}. Use --force to override.`);
 }
 
 /** `resource%id`, `regexp%pattern`, or an id alone. */

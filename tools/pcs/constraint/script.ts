@@ -2,7 +2,15 @@ import { isExportable, warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
-import { colocationOptions, locationOptions, orderOptions, type Pair, setOptions, ticketOptions } from './show.js';
+import {
+  colocationOptions,
+  locationOptions,
+  optionalWord,
+  orderOptions,
+  type Pair,
+  setOptions,
+  ticketOptions,
+} from './show.js';
 
 /** The options of `set`, and of an order's `setoptions`. */
 const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
@@ -35,8 +43,6 @@ export function constraintCommands(constraints: Constraints, reports: Reports): 
   ];
   return commands.filter((lines) => lines !== undefined);
 }
-
-const optionalWord = (text: string | null): string => (text ? `${text} ` : '');
 
 class Script {
   constructor(private readonly reports: Reports) {}

@@ -8,11 +8,11 @@ import { freeId, sanitizeId } from '../editing/nvset.js';
 import { alreadyExists, idProblems } from '../output/messages.js';
 import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
-import { isScore } from '../validation/forms.js';
+import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
-import { reportDuplicates } from './duplicates.js';
+import { duplicatesOf, reportDuplicates } from './duplicates.js';
 import { ACTIONS, inSameGroup } from './order.js';
 import { findConstrainable } from './resources.js';
 import { checkTicket, LOSS_POLICIES } from './ticket.js';
@@ -50,7 +50,7 @@ const COLOCATION: Kind = {
   options: ['score', 'influence'],
   complete({ reports }, options) {
     const score = options.get('score') ?? 'INFINITY';
-    if (!isScore(score)) reports.error(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
+    checkScore(reports, score);
     return new Map([...options, ['score', score]]);
   },
 };
@@ -191,14 +191,7 @@ const createCommand = (kind: Kind): PcsCommand => ({
         }
         for (const resource of set.ids) element.append(new Element('resource_ref', { id: resource }));
       }
-      const duplicates = section
-        .elements(kind.element)
-        .filter((other) => duplicateKey(other) === duplicateKey(created));
-      reportDuplicates(
-        context,
-        workspace.cib,
-        duplicates.map((other) => other.id ?? ''),
-      );
+      reportDuplicates(context, workspace.cib, duplicatesOf(section, created, duplicateKey));
       context.reports.check();
       section.append(created);
       return [id];

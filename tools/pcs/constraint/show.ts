@@ -1,9 +1,10 @@
-import { capitalized, indented, pairText, quoted } from '../output/text.js';
+import { capitalized, indented, pairText, quoted, titled } from '../output/text.js';
 import { type RuleData, ruleLines } from '../rules/data.js';
 import type {
   Colocation,
   ColocationAttributes,
   Constraints,
+  Identified,
   Location,
   LocationAttributes,
   Order,
@@ -63,10 +64,9 @@ const ruleSection = (title: string, rules: readonly RuleData[], ids: boolean): s
 export const isNegative = (score: string | null): boolean => score?.startsWith('-') === true;
 export const withoutSign = (score: string): string => score.replace(/^-/, '');
 
-const optionalWord = (text: string | null): string => (text ? `${text} ` : '');
+export const optionalWord = (text: string | null): string => (text ? `${text} ` : '');
 
-const idOf = ({ constraint_id }: { readonly constraint_id: string }, ids: boolean): string =>
-  ids ? ` (id: ${constraint_id})` : '';
+export const idOf = ({ constraint_id }: Identified, ids: boolean): string => (ids ? ` (id: ${constraint_id})` : '');
 
 const locationDetails = (attributes: LocationAttributes, ids: boolean): string[] => [
   ...inOneLine(locationOptions(attributes)),
@@ -121,56 +121,39 @@ function setLines({ resource_sets, attributes }: WithSets, details: readonly str
   return [`Set Constraint:${ids ? ` ${attributes.constraint_id}` : ''}`, ...indented([...details, ...sets])];
 }
 
-/** The title and formatter of each kind of constraint. */
-const SECTIONS: readonly {
-  readonly title: string;
-  lines(constraints: Constraints, ids: boolean): string[][];
-}[] = [
-  { title: 'Location Constraints:', lines: ({ location }, ids) => location.map((each) => locationLines(each, ids)) },
-  {
-    title: 'Location Set Constraints:',
-    lines: ({ location_set }, ids) =>
-      location_set.map((each) => setLines(each, locationDetails(each.attributes, ids), ids)),
-  },
-  {
-    title: 'Colocation Constraints:',
-    lines: ({ colocation }, ids) => colocation.map((each) => colocationLines(each, ids)),
-  },
-  {
-    title: 'Colocation Set Constraints:',
-    lines: ({ colocation_set }, ids) =>
-      colocation_set.map((each) => setLines(each, colocationDetails(each.attributes, ids), ids)),
-  },
-  { title: 'Order Constraints:', lines: ({ order }, ids) => order.map((each) => orderLines(each, ids)) },
-  {
-    title: 'Order Set Constraints:',
-    lines: ({ order_set }, ids) =>
-      order_set.map((each) => setLines(each, inOneLine(orderOptions(each.attributes)), ids)),
-  },
-  { title: 'Ticket Constraints:', lines: ({ ticket }, ids) => ticket.map((each) => ticketLines(each, ids)) },
-  {
-    title: 'Ticket Set Constraints:',
-    lines: ({ ticket_set }, ids) =>
-      ticket_set.map(({ attributes, ...each }) => {
-        const options: Pair[] = [['ticket', attributes.ticket], ...ticketOptions(attributes)];
-        return setLines({ ...each, attributes }, inOneLine(options), ids);
-      }),
-  },
-];
+/** Each kind's title, and the lines of its constraints by id. */
+function sectionsOf(all: Constraints, ids: boolean) {
+  const section = <T extends { readonly attributes: Identified }>(
+    kind: string,
+    constraints: readonly T[],
+    linesOf: (constraint: T, ids: boolean) => string[],
+  ) => ({
+    title: `${kind} Constraints:`,
+    entries: constraints.map((each) => [each.attributes.constraint_id, linesOf(each, ids)] as const),
+  });
+  return [
+    section('Location', all.location, locationLines),
+    section('Location Set', all.location_set, (each) => setLines(each, locationDetails(each.attributes, ids), ids)),
+    section('Colocation', all.colocation, colocationLines),
+    section('Colocation Set', all.colocation_set, (each) =>
+      setLines(each, colocationDetails(each.attributes, ids), ids),
+    ),
+    section('Order', all.order, orderLines),
+    section('Order Set', all.order_set, (each) => setLines(each, inOneLine(orderOptions(each.attributes)), ids)),
+    section('Ticket', all.ticket, ticketLines),
+    section('Ticket Set', all.ticket_set, (each) =>
+      setLines(each, inOneLine([['ticket', each.attributes.ticket], ...ticketOptions(each.attributes)]), ids),
+    ),
+  ];
+}
 
 /** Format constraints as text. @param ids whether ids are shown */
 export const constraintLines = (constraints: Constraints, ids: boolean): string[] =>
-  SECTIONS.flatMap(({ title, lines }) => {
-    const found = lines(constraints, ids).flat();
-    return found.length === 0 ? [] : [title, ...indented(found)];
+  sectionsOf(constraints, ids).flatMap(({ title, entries }) => {
+    const lines = entries.flatMap(([, own]) => own);
+    return titled(title, lines);
   });
 
 /** The text of each constraint by its id, ordered by kind. */
-export const linesById = (constraints: Constraints): Map<string, string[]> => {
-  const ids = [
-    ...[constraints.location, constraints.location_set, constraints.colocation, constraints.colocation_set],
-    ...[constraints.order, constraints.order_set, constraints.ticket, constraints.ticket_set],
-  ].flatMap((each) => each.map(({ attributes }) => attributes.constraint_id));
-  const lines = SECTIONS.flatMap((section) => section.lines(constraints, true));
-  return new Map(ids.map((id, at) => [id, lines[at] as string[]]));
-};
+export const linesById = (constraints: Constraints): Map<string, string[]> =>
+  new Map(sectionsOf(constraints, true).flatMap(({ entries }) => entries));

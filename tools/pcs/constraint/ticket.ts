@@ -8,10 +8,10 @@ import { missingOptions } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, oneOf } from '../validation/checks.js';
-import { checkNewId } from '../validation/ids.js';
+import { checkNewId, checkTicketName } from '../validation/ids.js';
 import { currentRole, roleIn } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
-import { reportDuplicates } from './duplicates.js';
+import { duplicatesOf, reportDuplicates } from './duplicates.js';
 import { removeFromSets } from './order.js';
 import { findConstrainable } from './resources.js';
 
@@ -19,9 +19,7 @@ export const LOSS_POLICIES = oneOf(['fence', 'stop', 'freeze', 'demote']);
 
 export function checkTicket(reports: Reports, ticket: string | undefined): void {
   if (!ticket) reports.error(missingOptions(['ticket']));
-  else if (!/^[A-Za-z0-9-]{1,63}$/.test(ticket)) {
-    reports.error(`booth ticket name '${ticket}' is not valid, use up to 63 alphanumeric characters or dash`);
-  }
+  else checkTicketName(reports, ticket);
 }
 
 export const addTicket: PcsCommand = {
@@ -63,14 +61,7 @@ export const addTicket: PcsCommand = {
         rsc: resource,
       });
       const section = editor.section('constraints');
-      const duplicates = section
-        .elements('rsc_ticket')
-        .filter((other) => duplicateKey(other) === duplicateKey(created));
-      reportDuplicates(
-        context,
-        workspace.cib,
-        duplicates.map(({ id = '' }) => id),
-      );
+      reportDuplicates(context, workspace.cib, duplicatesOf(section, created, duplicateKey));
       reports.check();
       section.append(created);
       return [created.id ?? ''];
@@ -92,8 +83,7 @@ export const removeTicket: PcsCommand = {
   options: ['f'],
   async run([ticket, resource, ...more], context) {
     if (resource === undefined || more.length > 0) throw new CommandLineError();
-    const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.edit((editor) => {
       const constraints = editor.section('constraints').elements('rsc_ticket');
       let isFound = false;
       for (const constraint of constraints.filter((each) => each.get('ticket') === ticket)) {
@@ -102,8 +92,6 @@ export const removeTicket: PcsCommand = {
         isFound = true;
       }
       if (!isFound) throw new Refused('no matching ticket constraint found');
-      return [];
     });
-    await context.commit(workspace);
   },
 };

@@ -9,16 +9,13 @@ import {
 } from '../../../lib/corosync/document.js';
 import { deleteDevice, ensureSections, replaceDevice, setValues } from '../../../lib/hosts/corosync/edit.js';
 import { updateTwoNode, updateVotes } from '../../../lib/hosts/corosync/voters.js';
-import { byCharacters } from '../output/text.js';
+import { sortedPairs } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 import { deviceModel } from './facts.js';
 
-/** Sorts options by name, the order in which pcs writes them. */
-export const sorted = (options: Options): [string, string][] => [...options].sort(([a], [b]) => byCharacters(a, b));
-
 /** Set options; an empty value removes one. */
 export const setOptions = (sections: readonly Section[], options: Options): void =>
-  setValues(sections, sorted(options));
+  setValues(sections, sortedPairs(options));
 
 /** Removes empty sections, and interfaces that have only a link number. */
 export function prune(parent: Section): void {
@@ -55,9 +52,9 @@ export function addDevice(root: Section, model: string, options: DeviceOptions):
   );
   setOptions(quorums, new Map([...INCOMPATIBLE_WITH_DEVICE, 'allow_downscale', 'two_node'].map((name) => [name, ''])));
   for (const node of sectionsAt(root, ['nodelist', 'node'])) setValue(node, 'quorum_votes', undefined);
-  replaceDevice(root, [...sorted(options.generic), ['model', model]], {
-    [model]: sorted(options.model),
-    heuristics: sorted(options.heuristics),
+  replaceDevice(root, [...sortedPairs(options.generic), ['model', model]], {
+    [model]: sortedPairs(options.model),
+    heuristics: sortedPairs(options.heuristics),
   });
   updateDeviceVotes(root);
   return needsStop;

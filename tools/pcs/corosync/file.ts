@@ -35,12 +35,7 @@ export function baselineOf(context: PcsContext): Baseline | undefined {
 /** @throws Refused if it cannot be read */
 export function textOf(context: PcsContext): string {
   baselineOf(context);
-  const path = pathOf(context);
-  try {
-    return readWhole(path).toString();
-  } catch (error) {
-    throw new Refused(`Unable to read Corosync configuration '${path}': ${reasonOf(error, path)}`);
-  }
+  return readBytes(pathOf(context), 'Corosync configuration').toString();
 }
 
 /**
@@ -59,8 +54,7 @@ export async function editFile(context: PcsContext, edit: (root: Section) => unk
   const root = parseCorosync(
     accessFile('read', () => readFileSync(path, 'utf8')),
     (problem) => {
-      context.reports.error(problem);
-      context.reports.check();
+      context.reports.fatal(problem);
     },
   );
   await edit(root);
@@ -83,14 +77,18 @@ export function reasonOf(error: unknown, path: string): string {
   return `${REASONS[code] ?? message}: '${path}'`;
 }
 
-/** Reads a key, certificate or token file. @throws Refused */
-export function readBytes(path: string): Buffer {
+/** @param problem the start of the error @throws Refused if the access fails */
+export function accessing<T>(path: string, problem: string, access: () => T): T {
   try {
-    return readWhole(path);
+    return access();
   } catch (error) {
-    throw new Refused(`Unable to read file '${path}': ${reasonOf(error, path)}`);
+    throw new Refused(`${problem}: ${reasonOf(error, path)}`);
   }
 }
+
+/** @param role the file's description in errors @throws Refused */
+export const readBytes = (path: string, role = 'file'): Buffer =>
+  accessing(path, `Unable to read ${role} '${path}'`, () => readWhole(path));
 
 function parseCorosync(text: string, onError?: (problem: string) => void): Section {
   try {

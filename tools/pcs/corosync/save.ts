@@ -13,7 +13,7 @@ import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
 import { checkSkipped } from '../quorum/skipped.js';
 import { membersOf } from './facts.js';
-import { layout, pathOf, reasonOf } from './file.js';
+import { accessing, layout, pathOf } from './file.js';
 
 /** The requirements of a change to corosync.conf. */
 export interface ChangeRequirements {
@@ -36,11 +36,7 @@ export async function saveCorosync(
   context.reports.check();
   if (!context.has('corosync_conf')) return update(context, root, requirements);
   const path = pathOf(context);
-  try {
-    writeDurably(path, layout(root), 0o644);
-  } catch (error) {
-    throw new Refused(`Unable to write ${path}: ${reasonOf(error, path)}`);
-  }
+  accessing(path, `Unable to write ${path}`, () => writeDurably(path, layout(root), 0o644));
 }
 
 /** The cluster's node names. @throws Refused if a node has no name, which pcs needs to reach it */

@@ -1,9 +1,11 @@
+import { sectionOf } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { argsAfter, byUniqueKeyword, pairs } from '../cli/words.js';
 import { isExportable, ownPairs, warnOmitted } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import type { Reports } from '../output/reports.js';
@@ -16,8 +18,7 @@ const config = (defaults: Defaults): PcsCommand => ({
   help: `Show defaults for ${defaults.subject}. --all includes expired sets; --full shows IDs.`,
   options: ['f', 'all', 'full', 'no-expire-check'],
   formats: ['cmd', 'json'],
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context): Promise<Answer> => {
     exclusive(context.given, 'all', 'no-expire-check');
     const format = context.value('output-format') ?? 'text';
     const full = context.has('full');
@@ -26,7 +27,7 @@ const config = (defaults: Defaults): PcsCommand => ({
     }
     const { cib } = await context.workspace();
     const evaluate = context.has('no-expire-check') ? skipEvaluation : ruleEvaluator(context);
-    const section = cib.child('configuration')?.child(defaults.section);
+    const section = sectionOf(cib, defaults.section);
     const all = (name: string): SetData[] =>
       (section?.elements(name) ?? [])
         .map((set: Element) => setData(set, evaluate))
@@ -37,7 +38,7 @@ const config = (defaults: Defaults): PcsCommand => ({
       cmd: () => meta.flatMap((set) => commandsFor(defaults, set, context.reports)),
       json: () => ({ instance_attributes: all('instance_attributes'), meta_attributes: meta }),
     };
-  },
+  }),
 });
 
 function commandsFor({ command }: Defaults, set: SetData, reports: Reports): string[] {
@@ -59,19 +60,6 @@ function commandsFor({ command }: Defaults, set: SetData, reports: Reports): str
   return [lines.join(' \\\n')];
 }
 
-/** Group arguments by keyword. @throws CommandLineError for a repeated keyword */
-function byUniqueKeyword(
-  words: readonly string[],
-  keywords: readonly string[],
-  allowLeading: boolean,
-): (keyword: string) => string[] {
-  const groups = byKeyword(words, keywords, allowLeading);
-  for (const [keyword, lists] of groups) {
-    if (lists.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
-  }
-  return (keyword) => groups.get(keyword)?.[0] ?? [];
-}
-
 const create = (defaults: Defaults): PcsCommand => ({
   syntax: '[<set options>] [meta [<name>=<value>]...] [rule [<expression>]]',
   help:
@@ -79,11 +67,11 @@ const create = (defaults: Defaults): PcsCommand => ({
     'score.',
   options: ['f', 'force'],
   async run(words, context) {
-    const argumentsOf = byUniqueKeyword(words, ['meta', 'rule'], true);
+    const groups = byUniqueKeyword(words, ['meta', 'rule']);
     await createSet(context, defaults, {
-      values: pairs(argumentsOf('meta')),
-      options: pairs(argumentsOf('')),
-      rule: argumentsOf('rule'),
+      values: pairs(argsAfter(groups, 'meta')),
+      options: pairs(argsAfter(groups, '')),
+      rule: argsAfter(groups, 'rule'),
     });
   },
 });
@@ -94,7 +82,7 @@ const updateOne = (defaults: Defaults): PcsCommand => ({
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
-    await updateSet(context, defaults, id, pairs(byUniqueKeyword(words, ['meta'], false)('meta')));
+    await updateSet(context, defaults, id, pairs(argsAfter(byUniqueKeyword(words, ['meta'], false), 'meta')));
   },
 });
 

@@ -1,3 +1,4 @@
+import { sectionOf } from '../../../cib/view/cluster.js';
 import { overridesOfSet } from '../../../cib/view/overrides.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
@@ -10,7 +11,7 @@ import { appendRule } from '../rules/make.js';
 import { type CompoundCondition, parseRule } from '../rules/parse.js';
 import { ruleIn } from '../rules/words.js';
 import { checkNames } from '../validation/checks.js';
-import { isScore } from '../validation/forms.js';
+import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
 import { withSchema } from '../validation/schema.js';
 
@@ -76,10 +77,7 @@ export async function createSet(
   const workspace = text === '' ? opened : await withSchema(opened, '3.9', reports);
   checkNames(reports, options, ['id', 'score'], { forceable: true });
   checkNewId(reports, workspace.cib, options.get('id'), 'id');
-  const score = options.get('score');
-  if (score !== undefined && !isScore(score)) {
-    reports.error(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
-  }
+  checkScore(reports, options.get('score'));
   const rule = text === '' ? undefined : parseRule(text, reports);
   if (rule) checkRule(reports, rule, defaults.allowed);
   checkValues(context, defaults, values, rule !== undefined && conditionSelectsAgents(rule));
@@ -105,7 +103,7 @@ const SETS = ['instance_attributes', 'meta_attributes'];
 
 /** Find a set by id, or report an error. */
 function findSet({ reports }: PcsContext, cib: Element, { section }: Defaults, id: string): Element | undefined {
-  const parent = cib.child('configuration')?.child(section);
+  const parent = sectionOf(cib, section);
   const set = SETS.map((name) => parent?.child(name, id)).find(Boolean);
   if (set) return set;
   const found = findElement(cib, id);
@@ -121,14 +119,11 @@ function findSet({ reports }: PcsContext, cib: Element, { section }: Defaults, i
 
 export async function removeSets(context: PcsContext, defaults: Defaults, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
-  const workspace = await context.workspace();
-  workspace.edit((editor) => {
+  await context.edit((editor) => {
     const sets = ids.map((id) => findSet(context, editor.cib, defaults, id));
     context.reports.check();
     for (const set of sets) set?.remove();
-    return [];
   });
-  await context.commit(workspace);
 }
 
 export async function updateSet(context: PcsContext, defaults: Defaults, id: string, values: Values): Promise<void> {
@@ -154,12 +149,11 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   if (values.size === 0) return;
   const { reports } = context;
   const workspace = await context.workspace();
-  const sets = ownSets(workspace.cib.child('configuration')?.child(defaults.section));
+  const sets = ownSets(sectionOf(workspace.cib, defaults.section));
   if (sets.length > 1) {
-    reports.error(
+    reports.fatal(
       `Several options sets exist, please use the 'pcs ${defaults.command} set update' command and specify an option set ID`,
     );
-    reports.check();
   }
   warnOfPrecedence(context);
   if (sets.length === 0 && [...values.values()].every((value) => value === '')) return;
@@ -171,6 +165,6 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
     return [set.id ?? ''];
   });
   await context.commit(workspace);
-  const element = workspace.cib.child('configuration')?.child(defaults.section);
+  const element = sectionOf(workspace.cib, defaults.section);
   await warnOfOverrides(context, [{ element }], 'meta_attributes', values);
 }

@@ -1,9 +1,10 @@
 import type { Noun } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { destroy, setRecoverySite, showSites, siteStatus } from './sites.js';
 
 export const DR: Noun = {
   commands: {
-    config: { help: 'Show the disaster recovery configuration.', run: showSites },
+    config: { help: 'Show the disaster recovery configuration.', run: withoutArguments(showSites) },
     'set-recovery-site': {
       syntax: '<recovery site node>',
       help: "Make this cluster the primary site, and the given node's cluster the recovery site.",
@@ -14,12 +15,12 @@ export const DR: Noun = {
       syntax: '[--full] [--hide-inactive]',
       help: 'Show the status of both clusters.',
       options: ['full', 'hide-inactive', 'request-timeout'],
-      run: siteStatus,
+      run: withoutArguments(siteStatus),
     },
     destroy: {
       help: 'Remove the disaster recovery configuration from both sites.',
       options: ['skip-offline', 'request-timeout'],
-      run: destroy,
+      run: withoutArguments(destroy),
     },
   },
 };

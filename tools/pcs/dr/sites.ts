@@ -38,8 +38,7 @@ function readSites(context: PcsContext): Sites {
 const roleLabel = (role: Role): string => (role.toUpperCase() === 'PRIMARY' ? 'Primary' : 'Recovery');
 
 /** `pcs dr config` */
-export function showSites(words: readonly string[], context: PcsContext): Answer {
-  if (words.length > 0) throw new CommandLineError();
+export function showSites(context: PcsContext): Answer {
   const { local, remote_sites: others } = readSites(context);
   const site = (role: Role, names: readonly string[]): string[] =>
     indented([`Role: ${roleLabel(role)}`, ...(names.length > 0 ? ['Nodes:', ...indented([...names].sort())] : [])]);
@@ -75,8 +74,7 @@ export async function setRecoverySite([node, ...others]: readonly string[], cont
 }
 
 /** `pcs dr destroy` */
-export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function destroy(context: PcsContext): Promise<void> {
   const { reports } = context;
   const remote = readSites(context).remote_sites.flatMap(({ nodes }) => nodes.map(({ name }) => name));
   const title = 'pcs disaster-recovery config';
@@ -93,8 +91,7 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
 }
 
 /** `pcs dr status`: each site's status comes from its first responding node. */
-export async function siteStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function siteStatus(context: PcsContext): Promise<Answer> {
   const { local, remote_sites: others } = readSites(context);
   const options = { hide_inactive_resources: context.has('hide-inactive'), verbose: context.has('full') };
   const lines: string[] = [];

@@ -41,8 +41,6 @@ function namesOf(element: Element): string[] {
   return guest === undefined ? names : [...names, guest];
 }
 
-export const RESOURCES = ['bundle', 'clone', 'group', 'master', 'primitive'];
-
 const NAMES: Readonly<Record<string, string>> = {
   acl_group: 'ACL group',
   acl_permission: 'ACL permission',

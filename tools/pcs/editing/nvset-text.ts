@@ -1,7 +1,7 @@
 import { nameOfPair, resolved } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, indented, pairText, sortedPairs } from '../output/text.js';
-import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
+import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines, skipEvaluation } from '../rules/data.js';
 
 interface PairData {
   readonly id: string;
@@ -63,3 +63,11 @@ export function setLines(
     ...indented(rule ? ruleLines(rule, ids) : []),
   ];
 }
+
+/** An element's sets of one kind, without evaluating their rules. */
+export const setsOf = (owner: Element, kind: string): SetData[] =>
+  owner.elements(kind).map((set) => setData(set, skipEvaluation));
+
+/** Resources and alerts show only their first set, and only if it has values. */
+export const firstSetLines = ([first]: readonly SetData[], label: string, secrets?: Secrets): string[] =>
+  first?.nvpairs.length ? setLines(first, label, false, secrets) : [];

@@ -3,7 +3,7 @@ import { type SetKind, settingsOf } from '../../../cib/view/settings.js';
 import { assign, firstPlainSet, type Maker, nameOfPair } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { byCharacters } from '../output/text.js';
+import { byCharacters, sortedPairs } from '../output/text.js';
 
 /** Edits attribute sets, and generates ids as pcs does. */
 
@@ -27,7 +27,7 @@ export function newSet(
 ): void {
   if (values.size === 0) return;
   const set = owner.append(new Element(name, { id: freeId(editor, sanitizeId(`${owner.id}-${name}`)) }));
-  for (const [key, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) {
+  for (const [key, value] of sortedPairs(values)) {
     set.append(new Element('nvpair', { id: freeId(editor, sanitizeId(`${set.id}-${key}`)), name: key, value }));
   }
 }

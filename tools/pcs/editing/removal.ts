@@ -1,3 +1,4 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { isConstraint } from '../../../cib/references/constraints.js';
 import { type Deletion, deleteWithDependants } from '../../../cib/references/dependants.js';
 import { plainTree, referrersIn } from '../../../cib/references/tree.js';
@@ -6,7 +7,7 @@ import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
-import { finderIn, notFound, notOfType, RESOURCES, typeName } from './elements.js';
+import { finderIn, notFound, notOfType, typeName } from './elements.js';
 
 export interface Removal extends Deletion {
   /** The ids that the user named. */
@@ -15,7 +16,7 @@ export interface Removal extends Deletion {
 
 const isRemovable = (element: Element): boolean =>
   isConstraint(element) ||
-  RESOURCES.includes(element.name) ||
+  RESOURCES.has(element.name) ||
   (element.name === 'rule' && element.parent?.name === 'rsc_location');
 
 /** Remove resources, constraints and location rules with their dependants. Reports unknown ids and other types. */

@@ -1,3 +1,4 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
@@ -5,12 +6,10 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { exportedValues } from '../editing/export.js';
-import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { type SetData, setLines, setsOf } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
-import { warnIfUnused } from '../resource/utilization.js';
-import { skipEvaluation } from '../rules/data.js';
-import { isInteger } from '../validation/values.js';
+import { checkUtilization, warnIfUnused } from '../resource/utilization.js';
 import { nodeIn, setAttributes, setUtilization } from './edit.js';
 
 /** A node as in the JSON output. */
@@ -30,8 +29,8 @@ const nodeData = (node: Element): NodeData => ({
   description: node.get('description') ?? null,
   score: node.get('score') ?? null,
   type: node.get('type') ?? null,
-  instance_attributes: node.elements('instance_attributes').map((set) => setData(set, skipEvaluation)),
-  utilization: node.elements('utilization').map((set) => setData(set, skipEvaluation)),
+  instance_attributes: setsOf(node, 'instance_attributes'),
+  utilization: setsOf(node, 'utilization'),
 });
 
 /** Describes node attributes or node utilization. */
@@ -55,7 +54,7 @@ async function show(
     throw new CommandLineError('filtering is not supported with --output-format=cmd|json');
   }
   const { cib } = await context.workspace();
-  const all = (cib.child('configuration')?.child('nodes')?.elements('node') ?? []).map(nodeData);
+  const all = sectionEntries(cib, 'nodes', 'node').map(nodeData);
   const nodes = all.filter(({ uname }) => words.length === 0 || words[0] === uname);
   if (words.length > 0 && nodes.length === 0) throw new CommandLineError(`Unable to find a node: ${words[0]}`);
   if (isText && set === 'utilization') warnIfUnused(context, cib);
@@ -126,10 +125,7 @@ export const utilization: PcsCommand = {
     const values = pairs(options);
     workspace.edit((editor) => {
       const element = nodeIn(editor, node, `Unable to find a node: ${node}`);
-      for (const [name, value] of [...values].sort()) {
-        if (value === '' || isInteger(value)) continue;
-        throw new Refused(`Value of utilization attribute must be integer: '${name}=${value}'`);
-      }
+      checkUtilization(values);
       setUtilization(editor, element, values);
       return [element.id ?? ''];
     });

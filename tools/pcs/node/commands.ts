@@ -1,9 +1,10 @@
 import { offValue } from '../../../cib/view/write.js';
 import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
@@ -36,8 +37,7 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
     if (words.length === 0 && !context.has('all') && !context.isAboutCluster) {
       throw new Refused('Node(s) must be specified if -f is used');
     }
-    const wait = prepareWait(context, false);
-    wait.check();
+    const wait = checkedWait(context, false);
     const workspace = await context.workspace();
     const nodes = await selectedNodes(context, words, nodeNamesIn(workspace.cib));
     const values = new Map([[name, on ? 'on' : '']]);
@@ -63,11 +63,10 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
 const pacemakerStatus: PcsCommand = {
   help: 'Show the Pacemaker status of the local node as JSON.',
   hidden: true,
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context) => {
     const text = await runLocalRoute(context, 'pacemaker_node_status', {});
     return { text: () => [text] };
-  },
+  }),
 };
 
 export const NODE: Noun = {

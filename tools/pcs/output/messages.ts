@@ -57,3 +57,16 @@ export const alreadyExists = (id: string): string => `'${id}' already exists`;
 
 export const WAIT_DEPRECATED =
   "Using '--wait' is deprecated. Instead, use the 'pcs status wait' command to wait for the cluster to settle into stable state. Use the 'pcs status query resource' commands to verify that the resource is in the expected state after the wait.";
+
+/** `hosts 'a', 'b' have version 2; host 'c' has version 1` */
+export function largestFirst<Key>(
+  groups: ReadonlyMap<Key, readonly { readonly name: string }[]>,
+  noun: string,
+  textOf: (key: Key) => string,
+): string {
+  const parts = [...groups].map(([key, members]) => ({ key, names: members.map(({ name }) => name) }));
+  return parts
+    .sort((a, b) => b.names.length - a.names.length)
+    .map(({ key, names }) => `${plural(names, noun)} ${listed(names)} ${plural(names, 'has')} ${textOf(key)}`)
+    .join('; ');
+}

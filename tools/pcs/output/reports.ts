@@ -34,6 +34,12 @@ export class Reports {
     this.emit({ severity: 'error', text });
   }
 
+  /** Report an error, and abort the command. */
+  fatal(text: string): never {
+    this.error(text);
+    throw new Refused();
+  }
+
   /** An error that --force, or another option, turns into a warning. */
   forceableError(text: string, option = 'force', given = this.forced): void {
     if (given) this.warning(text);

@@ -23,6 +23,10 @@ export function plural(count: number | { readonly length: number }, word: string
 export const indented = (lines: Iterable<string>, by = 2): string[] =>
   [...lines].map((line) => (line === '' ? line : ' '.repeat(by) + line));
 
+/** A title with its lines indented; nothing if there are none. */
+export const titled = (title: string, lines: readonly string[]): string[] =>
+  lines.length === 0 ? [] : [title, ...indented(lines)];
+
 /** A program's outputs as one message, without the empty ones. */
 export const joinOutputs = (...texts: readonly string[]): string =>
   texts

@@ -1,7 +1,6 @@
 import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { errorMessageOf, type Form, type Reply, requestPcsd } from '../../../lib/clients/pcsd/request.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
-import type { LabLayout } from '../../../lib/lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { checkKnown } from './known.js';
@@ -37,9 +36,9 @@ export async function requestHosts(
   const seconds = requestTimeoutOf(context, defaultSeconds);
   checkKnown(context, names);
   const lab = labOf(context);
-  if (lab) return requestLab(context, lab, names, action, form, seconds);
-  const { known_hosts: known } = readKnownHosts(context);
+  const known = lab ? {} : readKnownHosts(context).known_hosts;
   const replies = names.map(async (name) => {
+    if (lab) return [name, await requestLabNode(context, lab, name, action, form, seconds)] as const;
     const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
     let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
     for (const destination of destinations) {
@@ -52,20 +51,6 @@ export async function requestHosts(
     }
     return [name, reply] as const;
   });
-  return new Map(await Promise.all(replies));
-}
-
-async function requestLab(
-  context: PcsContext,
-  lab: LabLayout,
-  names: readonly string[],
-  action: string,
-  form: Form,
-  seconds: number,
-): Promise<ReadonlyMap<string, Reply>> {
-  const replies = names.map(
-    async (name) => [name, await requestLabNode(context, lab, name, action, form, seconds)] as const,
-  );
   return new Map(await Promise.all(replies));
 }
 

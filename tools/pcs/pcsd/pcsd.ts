@@ -11,7 +11,7 @@ import { keyPairProblem, selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { readBytes, readCorosync, reasonOf } from '../corosync/file.js';
+import { accessing, readBytes, readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
@@ -27,12 +27,10 @@ const filesOf = ({ env }: PcsContext) => ({
 });
 
 function write(path: string, content: string | Uint8Array): void {
-  try {
+  accessing(path, `Unable to write file '${path}'`, () => {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeDurably(path, content, 0o600);
-  } catch (error) {
-    throw new Refused(`Unable to write file '${path}': ${reasonOf(error, path)}`);
-  }
+  });
 }
 
 const DEPRECATED = 'This command is deprecated and might be removed in a future release';

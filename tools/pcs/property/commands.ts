@@ -4,6 +4,7 @@ import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
 import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -192,10 +193,9 @@ export const PROPERTY: Noun = {
     get_cluster_properties_definition: {
       help: 'Describe properties as JSON, in the legacy format.',
       hidden: true,
-      run(words): Answer {
-        if (words.length > 0) throw new CommandLineError();
+      run: withoutArguments((): Answer => {
         return { text: () => [jsonText(definition())] };
-      },
+      }),
     },
   },
 };

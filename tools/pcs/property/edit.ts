@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions, sectionEntries } from '../../../cib/view/cluster.js';
 import { isPlainSet } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
@@ -9,8 +9,7 @@ import { setValue, shortLabel } from '../editing/nvset.js';
 /** The property set with the highest precedence. */
 export const OPTIONS = 'cib-bootstrap-options';
 
-export const propertySets = (cib: Element): Element[] =>
-  cib.child('configuration')?.child('crm_config')?.elements('cluster_property_set') ?? [];
+export const propertySets = (cib: Element): Element[] => sectionEntries(cib, 'crm_config', 'cluster_property_set');
 
 /** The property set that commands edit, which is the set with the highest precedence. */
 export const propertySet = (cib: Element): Element | undefined =>

@@ -1,5 +1,5 @@
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
-import { CommandLineError } from '../cli/errors.js';
+import { withoutArguments } from '../cli/command.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
@@ -11,12 +11,11 @@ const certificateCommand = (route: string, help: string, field?: string): PcsCom
   help,
   hidden: true,
   options: field === 'certificate_request' ? ['name'] : [],
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context): Promise<Answer> => {
     const form = field === undefined ? {} : { [field]: await context.world.stdin() };
     const text = await runLocalRoute(context, route, { ...form, cluster_name: context.value('name') ?? '' });
     return { text: () => [text] };
-  },
+  }),
 });
 
 export const QDEVICE: Noun = {

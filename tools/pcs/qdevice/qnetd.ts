@@ -4,7 +4,7 @@ import { NODE_PATHS } from '../../../lib/clients/node/access.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { reasonOf } from '../corosync/file.js';
+import { accessing } from '../corosync/file.js';
 import { wrongValue } from '../output/messages.js';
 import { joinOutputs, listed } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
@@ -79,11 +79,7 @@ export async function destroy([model, ...others]: readonly string[], context: Pc
   await controlService(context, 'stop');
   await controlService(context, 'disable');
   const path = certificateDirectory(context);
-  try {
-    rmSync(path, { recursive: true, force: true });
-  } catch (error) {
-    throw new Refused(`Unable to destroy quorum device 'net': ${reasonOf(error, path)}`);
-  }
+  accessing(path, `Unable to destroy quorum device 'net'`, () => rmSync(path, { recursive: true, force: true }));
   context.reports.info("Quorum device 'net' configuration files removed");
 }
 

@@ -1,4 +1,5 @@
 import type { Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { checkLocalCertificates, setUpLocalCertificates } from './certificates.js';
 import {
   addDeviceCommand,
@@ -13,12 +14,12 @@ import { unblock } from './unblock.js';
 const remove: PcsCommand = {
   help: 'Remove the quorum device.',
   options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
-  run: removeDeviceCommand,
+  run: withoutArguments(removeDeviceCommand),
 };
 const removeHeuristics: PcsCommand = {
   help: 'Remove the heuristics of the quorum device.',
   options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
-  run: removeHeuristicsCommand,
+  run: withoutArguments(removeHeuristicsCommand),
 };
 
 export const QUORUM: Noun = {
@@ -28,9 +29,9 @@ export const QUORUM: Noun = {
       actsLive: false,
       help: 'Show the quorum configuration.',
       options: ['corosync_conf'],
-      run: showConfiguration,
+      run: withoutArguments(showConfiguration),
     },
-    status: { actsLive: false, help: 'Show the quorum status, votes and members.', run: status },
+    status: { actsLive: false, help: 'Show the quorum status, votes and members.', run: withoutArguments(status) },
     device: {
       commands: {
         check_local_qnetd_certs: checkLocalCertificates,
@@ -53,7 +54,7 @@ export const QUORUM: Noun = {
           actsLive: false,
           help: 'Show the quorum device status; --full adds details.',
           options: ['full'],
-          run: deviceStatus,
+          run: withoutArguments(deviceStatus),
         },
         update: {
           syntax: '[<generic options>] [model <model options>] [heuristics <heuristics options>]',
@@ -72,7 +73,7 @@ export const QUORUM: Noun = {
       syntax: '[--yes]',
       help: 'Stop waiting for missing nodes at startup. Make sure that they are powered off, or data can be lost.',
       options: ['force', 'yes'],
-      run: unblock,
+      run: withoutArguments(unblock),
     },
     update: {
       syntax:

@@ -4,7 +4,7 @@ import { deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../../lib/
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { argsAfter, byKeyword, pairs } from '../cli/words.js';
 import { addDevice, type DeviceOptions, removeDevice, removeHeuristics, updateDevice } from '../corosync/edit.js';
 import { deviceModel, deviceOf, membersOf, optionOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
@@ -28,7 +28,7 @@ function groupArguments(words: readonly string[]): (keyword: string) => readonly
     if (groups && groups.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
     if (groups?.[0]?.length === 0) throw new CommandLineError(`No ${keyword} options specified`);
   }
-  return (keyword) => found.get(keyword)?.flat() ?? [];
+  return (keyword) => argsAfter(found, keyword);
 }
 
 function parseDeviceOptions(
@@ -102,8 +102,7 @@ export async function updateDeviceCommand(words: readonly string[], context: Pcs
 }
 
 /** `pcs quorum device remove` */
-export async function removeDeviceCommand(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function removeDeviceCommand(context: PcsContext): Promise<void> {
   const root = readCorosync(context);
   const isResumed =
     deviceModel(root) === undefined &&
@@ -124,8 +123,7 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
 }
 
 /** `pcs quorum device heuristics remove` */
-export async function removeHeuristicsCommand(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function removeHeuristicsCommand(context: PcsContext): Promise<void> {
   const root = readCorosync(context);
   requireModel(root);
   removeHeuristics(root);
@@ -133,8 +131,7 @@ export async function removeHeuristicsCommand(words: readonly string[], context:
 }
 
 /** `pcs quorum device status` */
-export async function deviceStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function deviceStatus(context: PcsContext): Promise<Answer> {
   const args = ['-s', ...(context.has('full') ? ['-v'] : [])];
   const { status, output, errorOutput } = await runTool(context, 'corosync-qdevice-tool', args);
   if (status !== 0) throw new Refused(`Unable to get quorum status: ${`${errorOutput}\n${output}`.trim()}`);

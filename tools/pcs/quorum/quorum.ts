@@ -20,8 +20,7 @@ const optionLines = (options: Options): string[] =>
   [...options].sort(([a], [b]) => byCharacters(a, b)).map(([name, value]) => `${name}: ${value}`);
 
 /** `pcs quorum config` */
-export function showConfiguration(words: readonly string[], context: PcsContext): Answer {
-  if (words.length > 0) throw new CommandLineError();
+export function showConfiguration(context: PcsContext): Answer {
   const root = readCorosync(context);
   const options = optionLines(quorumOptions(root));
   const device = deviceOf(root);
@@ -81,8 +80,7 @@ export function checkQuorumOptions(
 }
 
 /** `pcs quorum status` */
-export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function status(context: PcsContext): Promise<Answer> {
   const { status: code, output, errorOutput } = await runTool(context, 'corosync-quorumtool', ['-p']);
   // Exit status 2 only reports the quorum state, and is not an error.
   if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(errorOutput, output)}`);

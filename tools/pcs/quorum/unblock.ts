@@ -3,7 +3,7 @@ import { forced } from '../../../lib/clients/cib/forced.js';
 import { commit } from '../../../lib/editing/workspace/write.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
+import { Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
@@ -14,8 +14,7 @@ import { runTool } from '../system/tool.js';
  * `pcs quorum unblock`: cancels wait_for_all. The missing nodes are confirmed as fenced, so the operator must have
  * checked that they are powered off.
  */
-export async function unblock(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+export async function unblock(context: PcsContext): Promise<void> {
   const { reports } = context;
   const waitStatus = await runTool(context, 'corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
   const isUnknown =

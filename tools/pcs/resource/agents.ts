@@ -1,10 +1,11 @@
-import { agentText } from '../../../cib/view/agent.js';
+import { type AgentName, agentText } from '../../../cib/view/agent.js';
 import { type Agent, isStonith, readAgent } from '../agents/agent.js';
 import { parameterData } from '../agents/data.js';
 import { parameterLines } from '../agents/describe.js';
-import { agentTypes, providers, standards, standardsAndProviders } from '../agents/list.js';
+import { type AgentOrigin, agentTypes, providers, standards, standardsAndProviders } from '../agents/list.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
+import { type Answer, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { indented } from '../output/text.js';
@@ -14,12 +15,11 @@ import { advisedOperations, type Operation } from './operations.js';
 
 const listing = (help: string, missing: string, find: (context: PcsContext) => Promise<string[]>): PcsCommand => ({
   help,
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context) => {
     const found = await find(context);
     if (found.length === 0) throw new Refused(missing);
     return { text: () => found };
-  },
+  }),
 });
 
 export const standardsCommand = listing('List the agent standards on this host.', 'No standards found', standards);
@@ -50,28 +50,42 @@ export const listCommand: PcsCommand = {
   options: ['nodesc'],
   async run([filter = '', ...more], context) {
     if (more.length > 0) throw new CommandLineError();
-    const lines: string[] = [];
-    for (const origin of await standardsAndProviders(context)) {
-      if (isStonith(origin)) continue;
-      for (const type of await agentTypes(context, origin)) {
-        const name = { ...origin, type };
-        const text = agentText(name);
-        if (!text.toLowerCase().includes(filter.toLowerCase())) continue;
-        const short = context.has('nodesc') ? '' : (await readAgent(context, name)).short;
-        lines.push(short === '' ? text : `${text} - ${short.split(/\s+/).join(' ')}`);
-      }
-    }
-    if (lines.length > 0) return { text: () => lines };
-    throw new Refused(
-      filter === ''
-        ? 'No resource agents available. Do you have resource agents installed?'
-        : 'No resource agents matching the filter.',
-    );
+    const origins = (await standardsAndProviders(context)).filter((origin) => !isStonith(origin));
+    return listAgents(context, 'resource', origins, filter);
   },
 };
 
-/** The output of `describe`. */
-export function agentLines(agent: Agent, full: boolean): string[] {
+/** @throws Refused if no agent's name contains the filter */
+export async function listAgents(
+  context: PcsContext,
+  kind: 'resource' | 'stonith',
+  origins: readonly AgentOrigin[],
+  filter: string,
+): Promise<Answer> {
+  const lines: string[] = [];
+  for (const origin of origins) {
+    for (const type of await agentTypes(context, origin)) {
+      const name = { ...origin, type };
+      const text = isStonith(name) ? type : agentText(name);
+      if (!text.toLowerCase().includes(filter.toLowerCase())) continue;
+      const short = context.has('nodesc') ? '' : (await readAgent(context, name)).short;
+      lines.push(short === '' ? text : `${text} - ${short.split(/\s+/).join(' ')}`);
+    }
+  }
+  if (lines.length > 0) return { text: () => lines };
+  if (filter !== '') throw new Refused(`No ${kind} agents matching the filter.`);
+  throw new Refused(
+    `No ${kind} agents available. Do you have ${kind === 'stonith' ? 'fence' : kind} agents installed?`,
+  );
+}
+
+export async function describeAgent(context: PcsContext, name: AgentName): Promise<Answer> {
+  const agent = await readAgent(context, name);
+  if (agent.problem !== undefined) context.reports.fatal(agent.problem);
+  return { text: () => agentLines(agent, context.has('full')) };
+}
+
+function agentLines(agent: Agent, full: boolean): string[] {
   const name = isStonith(agent.name) ? agent.name.type : agent.fullName;
   const visible = agent.parameters.filter(({ advanced, deprecated }) => full || !(advanced || deprecated));
   const parameters = visible.flatMap((parameter) => parameterLines(parameterData(agent, parameter)));
@@ -102,9 +116,6 @@ export const describeCommand: PcsCommand = {
         "This command does not accept stonith / fence agents. Please use 'pcs stonith describe' instead.",
       );
     }
-    const agent = await readAgent(context, name);
-    if (agent.problem !== undefined) context.reports.error(agent.problem);
-    context.reports.check();
-    return { text: () => agentLines(agent, context.has('full')) };
+    return describeAgent(context, name);
   },
 };

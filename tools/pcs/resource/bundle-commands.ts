@@ -1,9 +1,10 @@
+import { sectionOf } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { checkedWait } from '../cli/wait.js';
+import { argsAfter, byKeyword, type Groups, pairs } from '../cli/words.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { newSet, setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
@@ -20,9 +21,8 @@ import {
   unsupportedContainer,
 } from './bundle.js';
 import { warnUnchecked } from './meta.js';
-import { setDisabled } from './primitive.js';
+import { setDisabled, startsDisabled } from './primitive.js';
 
-type Groups = ReadonlyMap<string, string[][]>;
 type Pairs = ReadonlyMap<string, string>;
 
 const KEYWORDS = ['meta', 'container', 'network', 'port-map', 'storage-map'];
@@ -38,7 +38,6 @@ function groupArguments(words: readonly string[]): Groups {
   return groups;
 }
 
-const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 const each = (groups: Groups, keyword: string): Pairs[] => (groups.get(keyword) ?? []).map(pairs);
 
 /** Parse the arguments of `bundle create` and `bundle reset`. */
@@ -57,14 +56,10 @@ function parseBundle(words: readonly string[]) {
   };
 }
 
-const isStopped = (context: PcsContext, meta: Pairs): boolean =>
-  context.has('disabled') || meta.get('target-role')?.toLowerCase() === 'stopped';
-
 async function create([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
   const { type = '', ...definition } = parseBundle(words);
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   let workspace = await context.workspace();
   if (type === 'podman') workspace = await withSchema(workspace, '3.2', context.reports);
   const mappings = new MappingCheck(context, workspace.cib);
@@ -83,12 +78,12 @@ async function create([id, ...words]: readonly string[], context: PcsContext): P
     return [id];
   });
   await context.commit(workspace);
-  await wait.done([id], !isStopped(context, definition.meta));
+  await wait.done([id], !startsDisabled(context, definition.meta));
 }
 
 function requireBundle(cib: Element, id: string): Element {
   const found = findElement(cib, id);
-  const resources = cib.child('configuration')?.child('resources') as Element;
+  const resources = sectionOf(cib, 'resources') as Element;
   if (found?.name !== 'bundle') throw new Refused(searchProblem(cib, id, resources, 'bundle'));
   return found;
 }
@@ -97,8 +92,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
   if (id === undefined) throw new CommandLineError();
   const definition = parseBundle(words);
   if (definition.type !== undefined) throw new CommandLineError(`missing value of '${definition.type}' option`);
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const workspace = await context.workspace();
   const { reports } = context;
   workspace.edit((editor) => {
@@ -121,7 +115,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
     return [id];
   });
   await context.commit(workspace);
-  await wait.done([id], !isStopped(context, definition.meta));
+  await wait.done([id], !startsDisabled(context, definition.meta));
 }
 
 /** Reduce a bundle to its image and its resource. */
@@ -162,8 +156,7 @@ async function update([id, ...words]: readonly string[], context: PcsContext): P
   const container = pairs(argsAfter(groups, 'container'));
   const network = pairs(argsAfter(groups, 'network'));
   const meta = pairs(argsAfter(groups, 'meta'));
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const workspace = await context.workspace();
   const { cib } = workspace;
   const bundle = requireBundle(cib, id);

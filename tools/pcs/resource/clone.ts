@@ -7,20 +7,21 @@ import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { checkedWait, prepareWait } from '../cli/wait.js';
+import { argsAfter, byKeyword, pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, setValues } from '../editing/nvset.js';
 import { removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
-import { containerOf, isClone, primitivesIn, rejectFenceDevices } from './find.js';
+import { withPromotable } from './create-words.js';
+import { cloneOrBundleOf, isClone, primitivesIn, rejectFenceDevices } from './find.js';
 import { checkEmptiedGroups } from './group.js';
 import { warnUnchecked } from './meta.js';
 
 interface CloneArguments {
   readonly id: string | undefined;
-  readonly meta: Map<string, string>;
+  readonly meta: ReadonlyMap<string, string>;
 }
 
 /** `[<clone id>] [meta] [<option>=<value>]...` */
@@ -38,14 +39,8 @@ export function parseCloneArguments(
       "configuring meta attributes without specifying the 'meta' keyword is deprecated and will be removed in a future release",
     );
   }
-  const meta = pairs(['', 'meta'].flatMap((keyword) => groups.get(keyword)?.flat() ?? []));
-  if (promotable) {
-    if (meta.has('promotable')) {
-      throw new CommandLineError('you cannot specify both promotable option and promotable keyword');
-    }
-    meta.set('promotable', 'true');
-  }
-  return { id, meta };
+  const meta = pairs(['', 'meta'].flatMap((keyword) => argsAfter(groups, keyword)));
+  return { id, meta: promotable ? withPromotable(meta) : meta };
 }
 
 /** `pcs resource clone` and `promotable` */
@@ -59,8 +54,7 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
     if (id === undefined) throw new CommandLineError();
     const workspace = await context.workspace();
     rejectFenceDevices(workspace.cib, [id]);
-    const wait = prepareWait(context);
-    wait.check();
+    const wait = checkedWait(context);
     const resource = requireCloneable(workspace.cib, id);
     const wanted = parseCloneArguments(words, context, promotable);
     await checkAgents(context, resource, wanted.meta);
@@ -87,18 +81,14 @@ function requireCloneable(cib: Element, id: string): Element {
   if (resource?.id !== id || (resource.name !== 'primitive' && resource.name !== 'group')) {
     throw new Refused(`unable to find group or resource: ${id}`);
   }
-  const container = containerOf(resource);
-  if (container?.name === 'bundle') throw new Refused('cannot clone bundle resource');
-  if (container && isClone(container)) {
-    throw new Refused(
-      resource.name === 'group'
-        ? 'cannot clone a group that has already been cloned'
-        : `${id} is already a clone resource`,
-    );
-  }
-  const outer = container && containerOf(container);
-  if (outer && isClone(outer)) throw new Refused(`${id} is already a clone resource`);
-  return resource;
+  const outer = cloneOrBundleOf(resource);
+  if (!outer) return resource;
+  if (outer.name === 'bundle') throw new Refused('cannot clone bundle resource');
+  throw new Refused(
+    resource.name === 'group'
+      ? 'cannot clone a group that has already been cloned'
+      : `${id} is already a clone resource`,
+  );
 }
 
 /** Check that the agents support the clone options. @param which problems to report for each primitive */

@@ -1,6 +1,6 @@
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { byKeyword, pairs } from '../cli/words.js';
+import { argsAfter, byKeyword, byUniqueKeyword, type Groups, pairs } from '../cli/words.js';
 import type { Operation } from './operations.js';
 
 /** The arguments of `resource create` after the id and the agent. */
@@ -12,9 +12,6 @@ export interface Creation {
   readonly clone?: { readonly id: string | undefined; readonly meta: ReadonlyMap<string, string> };
   readonly bundle?: string;
 }
-
-type Groups = ReadonlyMap<string, string[][]>;
-const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 
 const CLONES = ['clone', 'promotable'] as const;
 const FUTURE = 'Specify --future to switch to the future behavior.';
@@ -55,11 +52,7 @@ export function parseOperations(groups: readonly (readonly string[])[]): Operati
 /** @throws CommandLineError for conflicting arguments */
 export function parseCreation(words: readonly string[], context: PcsContext): Creation {
   const future = context.has('future');
-  const top = byKeyword(words, [...CLONES, 'bundle', ...(future ? ['group'] : [])]);
-  if (future) {
-    const repeatedKeyword = [...top].find(([, groups]) => groups.length > 1)?.[0];
-    if (repeatedKeyword !== undefined) throw new CommandLineError(`'${repeatedKeyword}' cannot be used more than once`);
-  }
+  const top = future ? byUniqueKeyword(words, [...CLONES, 'bundle', 'group']) : byKeyword(words, [...CLONES, 'bundle']);
   const creation = future ? parseFutureSyntax(top) : parseDefaultSyntax(top, context);
   const { group, clone, bundle } = creation;
   if ([group, top.get('clone'), top.get('promotable'), bundle].filter((each) => each !== undefined).length > 1) {
@@ -70,10 +63,13 @@ export function parseCreation(words: readonly string[], context: PcsContext): Cr
     throw new CommandLineError(`you cannot specify both ${names}`);
   }
   if (!clone || !top.has('promotable')) return creation;
-  if (clone.meta.has('promotable')) {
-    throw new CommandLineError('you cannot specify both promotable option and promotable keyword');
-  }
-  return { ...creation, clone: { ...clone, meta: new Map([...clone.meta, ['promotable', 'true']]) } };
+  return { ...creation, clone: { ...clone, meta: withPromotable(clone.meta) } };
+}
+
+/** The meta-attributes of a clone that the `promotable` keyword creates. @throws CommandLineError */
+export function withPromotable(meta: ReadonlyMap<string, string>): Map<string, string> {
+  if (!meta.has('promotable')) return new Map([...meta, ['promotable', 'true']]);
+  throw new CommandLineError('you cannot specify both promotable option and promotable keyword');
 }
 
 /** The syntax of --future: each keyword has its own options. */

@@ -6,14 +6,14 @@ import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { findElement, searchProblem } from '../editing/elements.js';
+import { searchProblem } from '../editing/elements.js';
 import { freeId, newSet } from '../editing/nvset.js';
-import { alreadyExists, idProblems } from '../output/messages.js';
+import { checkIdFully } from '../validation/ids.js';
 import { withSchema } from '../validation/schema.js';
 import { type Creation, parseCreation } from './create-words.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 import { warnUnchecked } from './meta.js';
-import { checkedPrimitive, type NewPrimitive, primitiveElement, setDisabled } from './primitive.js';
+import { checkedPrimitive, type NewPrimitive, primitiveElement, setDisabled, startsDisabled } from './primitive.js';
 import { checkRemote } from './remote.js';
 
 /** `pcs resource create` */
@@ -27,10 +27,8 @@ export async function create([id, type, ...words]: readonly string[], context: P
     reports.check();
     throw error;
   });
-  if (isStonith(name)) {
-    reports.error("This command does not accept stonith resource. Use 'pcs stonith create' command instead.");
-    reports.check();
-  }
+  if (isStonith(name))
+    reports.fatal("This command does not accept stonith resource. Use 'pcs stonith create' command instead.");
   const agent = await readAgent(context, name);
   if (agent.problem !== undefined) reports.forceableError(agent.problem);
   reports.check();
@@ -63,7 +61,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   });
   await context.commit(workspace);
   const isStopped =
-    context.has('disabled') || isDisabled(creation.meta) || (creation.clone && isCloneDisabled(creation.clone.meta));
+    startsDisabled(context, creation.meta) || (creation.clone && isCloneDisabled(context, creation.clone.meta));
   await wait.done([id], !isStopped);
 }
 
@@ -73,9 +71,9 @@ async function openWithRequiredSchema(context: PcsContext, { operations }: Creat
   return demotes ? withSchema(workspace, '3.4', context.reports) : workspace;
 }
 
-const isDisabled = (meta: ReadonlyMap<string, string>): boolean => meta.get('target-role')?.toLowerCase() === 'stopped';
-const isCloneDisabled = (meta: ReadonlyMap<string, string>): boolean =>
-  isDisabled(meta) || ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
+const isCloneDisabled = (context: PcsContext, meta: ReadonlyMap<string, string>): boolean =>
+  startsDisabled(context, meta) ||
+  ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
 
 /** Errors for clone options that the agent does not support. @param place a suffix that names the resource */
 export function cloneProblems(
@@ -100,10 +98,7 @@ function checkCloneable({ reports }: PcsContext, agent: Agent, meta: ReadonlyMap
 }
 
 function checkCloneId({ reports }: PcsContext, cib: Element, { id, meta }: NonNullable<Creation['clone']>): void {
-  if (id !== undefined) {
-    for (const problem of idProblems(id)) reports.error(problem);
-    if (findElement(cib, id)) reports.error(alreadyExists(id));
-  }
+  if (id !== undefined) checkIdFully(reports, cib, id);
   warnUnchecked(reports, meta, 'clone');
   reports.check();
 }

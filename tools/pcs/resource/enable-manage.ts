@@ -1,4 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import { offValue } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -9,7 +10,7 @@ import { ownOperations } from '../../../lib/editing/workspace/operations.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { notFound } from '../editing/elements.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
@@ -20,8 +21,6 @@ import { setDisabled, setMeta } from './primitive.js';
 import { checkFencingRemains } from './removal.js';
 
 /** Enables, disables, manages and unmanages resources. */
-
-const KINDS = ['bundle', 'clone', 'group', 'master', 'primitive'];
 
 function requireIds(ids: readonly string[], action: string): void {
   if (ids.length === 0) throw new CommandLineError(`You must specify resource(s) to ${action}`);
@@ -43,8 +42,7 @@ export async function disable(ids: readonly string[], context: PcsContext): Prom
 
 /** Enable or disable resources or fence devices. */
 export async function setEnabled(context: PcsContext, ids: readonly string[], on: boolean): Promise<void> {
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const workspace = await context.workspace();
   if (!on) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   const named = await edit(context, workspace, ids, on);
@@ -67,7 +65,7 @@ async function edit(context: PcsContext, workspace: Workspace, ids: readonly str
     const all = on ? new Set(named.flatMap(elementsToEnable)) : named;
     for (const resource of all) {
       const instances = status.get(resource.id ?? '') ?? [];
-      if (instances.length === 0) reports.error(notFound(resource.id ?? '', ...KINDS));
+      if (instances.length === 0) reports.error(notFound(resource.id ?? '', ...RESOURCES));
       else {
         if (instances.some((each) => each.get('managed') === 'false')) reports.warning(`'${resource.id}' is unmanaged`);
         setDisabled(editor, resource, !on);

@@ -1,8 +1,9 @@
+import { groupBy } from '../../../cib/order/group.js';
 import { transientAttributes } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { Refused } from '../cli/errors.js';
-import { pairsOf } from '../cli/words.js';
+import { idAndPairs } from '../cli/words.js';
 import { byCharacters } from '../output/text.js';
 import { secondsIn, TIMES } from '../validation/values.js';
 
@@ -33,11 +34,8 @@ function readFailCounts(status: Element | undefined): Failure[] {
 }
 
 /** Group by key, sorted by key. */
-function groupBy<T>(items: readonly T[], key: (item: T) => string): [string, T[]][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(key(item), [...(groups.get(key(item)) ?? []), item]);
-  return [...groups].sort(([a], [b]) => byCharacters(a, b));
-}
+const sortedGroups = (failures: readonly Failure[], keyOf: (failure: Failure) => string): [string, Failure[]][] =>
+  [...groupBy(failures, keyOf)].sort(([a], [b]) => byCharacters(a, b));
 
 const total = (failures: readonly Failure[]): string => {
   const sum = failures.reduce((count, failure) => count + failure.count, 0);
@@ -49,9 +47,7 @@ export const failcount: PcsCommand = {
   help: 'Show fail counts by resource and node; --full lists each operation.',
   options: ['f', 'full'],
   async run(words, context) {
-    const [first] = words;
-    const id = first !== undefined && !first.includes('=') ? first : undefined;
-    const filter = pairsOf(id === undefined ? words : words.slice(1), ['node', 'operation', 'interval']);
+    const { id, options: filter } = idAndPairs(words, ['node', 'operation', 'interval']);
     const [node, operation, interval] = ['node', 'operation', 'interval'].map((name) => filter.get(name));
     if (interval !== undefined && operation === undefined) {
       throw new Refused("If option 'interval' is specified, option 'operation' must be specified as well");
@@ -79,14 +75,14 @@ export const failcount: PcsCommand = {
     if (found.length === 0) return { text: () => [headline('No failcounts', id)] };
     const nodeLines = ([name, failures]: [string, Failure[]]): string[] => {
       if (!context.has('full')) return [`  ${name}: ${total(failures)}`];
-      const each = groupBy(failures, (failure) => `${failure.operation} ${failure.interval}ms`);
+      const each = sortedGroups(failures, (failure) => `${failure.operation} ${failure.interval}ms`);
       return [`  ${name}:`, ...each.map(([label, entries]) => `    ${label}: ${total(entries)}`)];
     };
     return {
       text: () =>
-        groupBy(found, ({ resource }) => resource).flatMap(([resource, failures]) => [
+        sortedGroups(found, ({ resource }) => resource).flatMap(([resource, failures]) => [
           headline('Failcounts', resource),
-          ...groupBy(failures, (failure) => failure.node).flatMap(nodeLines),
+          ...sortedGroups(failures, (failure) => failure.node).flatMap(nodeLines),
         ]),
     };
   },

@@ -7,8 +7,6 @@ import { type Finder, finderIn, notFound, notOfType } from '../editing/elements.
 
 /** Finds resources by their ids or tags. */
 
-const KINDS = [...RESOURCES];
-
 /** Resolve resource and tag ids to resources, ignoring other ids. */
 export const findResources = (cib: Element, ids: readonly string[]): Element[] => resourcesBy(finderIn(cib), ids);
 
@@ -29,8 +27,8 @@ export function namedResources({ reports }: PcsContext, cib: Element, ids: reado
   const find = finderIn(cib);
   for (const id of ids) {
     const element = find(id);
-    if (!element) reports.error(notFound(id, ...KINDS, 'tag'));
-    else if (!RESOURCES.has(element.name) && element.name !== 'tag') reports.error(notOfType(id, ...KINDS, 'tag'));
+    if (!element) reports.error(notFound(id, ...RESOURCES, 'tag'));
+    else if (!RESOURCES.has(element.name) && element.name !== 'tag') reports.error(notOfType(id, ...RESOURCES, 'tag'));
   }
   return resourcesBy(find, ids);
 }
@@ -42,6 +40,12 @@ export const primitivesIn = (resource: Element): Element[] =>
 /** The parent group, clone or bundle. */
 export const containerOf = ({ parent }: Element): Element | undefined =>
   parent && CONTAINERS.has(parent.name) ? parent : undefined;
+
+/** The clone or bundle that a resource is in, directly or through its group. */
+export function cloneOrBundleOf(resource: Element): Element | undefined {
+  const { element } = resourceView(resource).top;
+  return element === resource || element.name === 'group' ? undefined : element;
+}
 
 export const isClone = ({ name }: Element): boolean => name === 'clone' || name === 'master';
 

@@ -1,7 +1,9 @@
+import { resourcesIn } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { findElement, finderIn, notFound } from '../editing/elements.js';
 import { removeReferences } from '../editing/removal.js';
 import { isClone } from './find.js';
@@ -18,8 +20,7 @@ const add: PcsCommand = {
       throw new CommandLineError('you cannot specify both --before and --after');
     }
     const { reports } = context;
-    const wait = prepareWait(context);
-    wait.check();
+    const wait = checkedWait(context);
     const workspace = await context.workspace();
     checkGroupPlace(reports, workspace.cib, place);
     workspace.edit((editor) => {
@@ -48,8 +49,7 @@ export const ungroup: PcsCommand = {
   async run([id, ...ids], context) {
     if (id === undefined) throw new CommandLineError();
     const workspace = await context.workspace();
-    const wait = prepareWait(context);
-    wait.check();
+    const wait = checkedWait(context);
     workspace.edit((editor) => {
       const group = findElement(editor.cib, id);
       if (group?.name !== 'group') throw new Refused(`Group '${id}' does not exist`);
@@ -86,15 +86,11 @@ function memberOf(group: Element, id: string): Element {
 const list: PcsCommand = {
   help: 'Show groups and their members.',
   options: ['f'],
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context) => {
     const { cib } = await context.workspace();
-    const groups = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(
-      ({ name }) => name === 'group',
-    );
-    const lines = groups.map((group) => [`${group.id}:`, ...group.elements('primitive').map(({ id }) => id)].join(' '));
-    return { text: () => lines };
-  },
+    const groups = resourcesIn(cib).filter(({ element }) => element.name === 'group');
+    return { text: () => groups.map(({ id, members }) => [`${id}:`, ...members.map((member) => member.id)].join(' ')) };
+  }),
 };
 
 export const GROUP: Noun = { commands: { add, delete: ungroup, remove: ungroup, list } };

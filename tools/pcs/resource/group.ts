@@ -19,10 +19,7 @@ export interface GroupPlace {
 /** Report a missing adjacent resource or an invalid group id. */
 export function checkGroupPlace(reports: Reports, cib: Element, { id, after, before }: GroupPlace): void {
   const adjacent = after ?? before;
-  if (adjacent !== undefined && !findElement(cib, adjacent)) {
-    reports.error(notFound(adjacent));
-    reports.check();
-  }
+  if (adjacent !== undefined && !findElement(cib, adjacent)) reports.fatal(notFound(adjacent));
   if (!findElement(cib, id)) for (const problem of idProblems(id, 'group name')) reports.error(problem);
 }
 

@@ -6,7 +6,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace/configu
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { exclusive } from '../cli/parse.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { setValues } from '../editing/nvset.js';
@@ -70,8 +70,7 @@ export async function updateMeta([id, ...words]: readonly string[], context: Pcs
 /** Change meta-attributes of any resource or fence device. */
 export async function changeMeta(context: PcsContext, id: string, meta: ReadonlyMap<string, string>): Promise<void> {
   const { reports } = context;
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const workspace = await context.workspace();
   const { cib } = workspace;
   const resource = findElement(cib, id);

@@ -1,3 +1,5 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Placement } from '../../../lib/editing/live/goals.js';
@@ -5,9 +7,9 @@ import { banLines, lifetimeLines } from '../../../lib/editing/locations/text.js'
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
-import { findElement, notFound, notOfType, RESOURCES } from '../editing/elements.js';
-import { containerOf, isClone } from './find.js';
+import { checkedWait } from '../cli/wait.js';
+import { findElement, notFound, notOfType } from '../editing/elements.js';
+import { cloneOrBundleOf, isClone } from './find.js';
 import { constraintLeft, refuseRelocation } from './move-messages.js';
 import { knownNodes } from './remote.js';
 
@@ -37,10 +39,10 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
   const resource = findElement(cib, id);
   // A constraint cannot refer to a resource by the name of its guest node.
   if (!resource || (resource.id !== id && action !== 'clear')) reports.error(notFound(id, ...RESOURCES));
-  else if (!RESOURCES.includes(resource.name)) reports.error(notOfType(id, ...RESOURCES));
+  else if (!RESOURCES.has(resource.name)) reports.error(notOfType(id, ...RESOURCES));
   else for (const problem of problemsOf(resource, action, context.has('promoted'))) reports.error(problem);
   if (node !== undefined && action !== 'clear') {
-    const members = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
+    const members = sectionEntries(cib, 'nodes', 'node');
     const isMember = members.some((member) => member.get('uname') === node);
     if (!isMember && !(await knownNodes(context, cib)).names.has(node)) {
       reports.error(`Node '${node}' does not appear to exist in configuration`);
@@ -52,8 +54,7 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
 function problemsOf(resource: Element, action: Action, promoted: boolean): string[] {
   const problems: string[] = [];
   if (resourceView(resource).isFenceDevice) problems.push('This command does not accept stonith resource.');
-  const container = containerOf(resource);
-  const outer = container?.name === 'group' ? containerOf(container) : container;
+  const outer = cloneOrBundleOf(resource);
   const bundle = outer?.name === 'bundle' ? outer : undefined;
   const clone = outer && isClone(outer) ? outer : undefined;
   if (bundle && action === 'move') {
@@ -121,8 +122,7 @@ const constraintCommand = (action: Action, syntax: string, help: string): PcsCom
   async run(words, context) {
     const target = parseTarget(words, action);
     if (action === 'clear' && target.lifetime !== undefined) throw new CommandLineError();
-    const wait = prepareWait(context);
-    wait.check();
+    const wait = checkedWait(context);
     await check(context, target, action);
     const before = await applyRelocation(context, action, target);
     const { id, node } = target;

@@ -1,23 +1,15 @@
-import { resourceView } from '../../../cib/view/resource.js';
+import { RESOURCES } from '../../../cib/document/elements.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import type { PcsCommand } from '../cli/command.js';
-import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { pairsOf } from '../cli/words.js';
-import { findElement, notOfType, RESOURCES, typeWithArticle } from '../editing/elements.js';
-import { joinOutputs } from '../output/text.js';
-import { runTool } from '../system/tool.js';
+import { idAndPairs } from '../cli/words.js';
+import { findElement, notOfType, typeWithArticle } from '../editing/elements.js';
+import { runCrmResource, runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
-import { containerOf, isClone, rejectFenceDevices } from './find.js';
+import { cloneOrBundleOf, isClone, rejectFenceDevices } from './find.js';
 
 /** Commands that act on running resources through crm_resource. */
-
-/** @returns crm_resource's output @throws Refused with `problem` and that output if it fails */
-async function runCrmResource(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
-  const { status, output, errorOutput } = await runTool(context, 'crm_resource', args);
-  const text = status === 0 ? joinOutputs(output, errorOutput) : joinOutputs(errorOutput, output);
-  if (status !== 0) throw new Refused(`${problem}\n${text}`);
-  return text;
-}
 
 export const restart: PcsCommand = {
   syntax: '<resource id> [node] [--wait=n]',
@@ -29,12 +21,11 @@ export const restart: PcsCommand = {
     const { reports } = context;
     const { cib } = await context.workspace();
     let resource = findElement(cib, id);
-    if (resource && !RESOURCES.includes(resource.name)) reports.error(notOfType(id, 'resource'));
+    if (resource && !RESOURCES.has(resource.name)) reports.error(notOfType(id, 'resource'));
     if (resource && resourceView(resource).isFenceDevice)
       reports.error('This command does not accept stonith resource.');
     reports.check();
-    let outer = resource && containerOf(resource);
-    if (outer?.name === 'group') outer = containerOf(outer);
+    const outer = resource && cloneOrBundleOf(resource);
     if (outer) {
       reports.warning(
         `Restarting '${outer.id}' instead...\n(If a resource is a clone or bundle, you must use the clone or bundle instead)`,
@@ -65,9 +56,7 @@ export const restart: PcsCommand = {
 
 /** `[<resource id>] [node=<node>] …` */
 function parseFilter(words: readonly string[], names: readonly string[]) {
-  const [first] = words;
-  const id = first !== undefined && !first.includes('=') ? first : undefined;
-  const options = pairsOf(id === undefined ? words : words.slice(1), names);
+  const { id, options } = idAndPairs(words, names);
   return {
     id,
     args: [...(id ? ['--resource', id] : []), ...[...options].flatMap(([name, value]) => [`--${name}`, value])],
@@ -101,9 +90,8 @@ export const refresh: PcsCommand = {
     const { id, args } = parseFilter(words, ['node']);
     if (args.length === 0 && !context.has('force')) {
       const { cib } = await context.workspace();
-      const nodes = cib.child('configuration')?.child('nodes')?.elements('node').length ?? 0;
-      const all = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
-      if (nodes * all.filter(({ name }) => name === 'primitive').length > MAX_REFRESH_OPERATIONS) {
+      const nodes = sectionEntries(cib, 'nodes', 'node').length;
+      if (nodes * configuredPrimitives(cib).length > MAX_REFRESH_OPERATIONS) {
         throw new Refused(
           `Deleting history of all resources on all nodes will execute more than ${MAX_REFRESH_OPERATIONS} operations in the cluster, which may negatively impact the responsiveness of the cluster. Consider specifying resource and/or node, use --force to override`,
         );
@@ -138,11 +126,11 @@ const debugCommand = (action: string, operation: string): PcsCommand => ({
     const { cib } = await context.workspace();
     rejectFenceDevices(cib, [id]);
     const resource = findElement(cib, id);
-    if (!resource || !RESOURCES.includes(resource.name)) {
+    if (!resource || !RESOURCES.has(resource.name)) {
       throw new Refused(`unable to find a resource/clone/group/bundle: ${id}`);
     }
     if (resource.name !== 'primitive') {
-      const inside = resource.elements().filter(({ name }) => RESOURCES.includes(name));
+      const inside = resource.elements().filter(({ name }) => RESOURCES.has(name));
       const names = inside.map((member) => member.id).join(',');
       const type = isClone(resource) ? 'clone' : resource.name;
       const hint = type === 'group' ? `one of the group's resource(s) (${names})` : `the ${type}'s resource: ${names}`;

@@ -38,8 +38,8 @@ export async function checkedPrimitive(
   const [problem] = idProblems(primitive.id, `${kind} name`);
   if (problem !== undefined) throw new Refused(problem);
   const operations = completeOperations(reports, primitive.operations, primitive.agent, !context.has('no-default-ops'));
-  const resources = cib.child('configuration')?.child('resources') ?? new Element('resources');
-  await checkNewParameters(context, primitive.agent, primitive.parameters, resources, byAgent);
+
+  await checkNewParameters(context, primitive.agent, primitive.parameters, cib, byAgent);
   if ([...primitive.meta.values()].some((value) => value !== '')) checkMeta(reports, primitive.meta, kind);
   reports.check();
   return { ...primitive, operations };
@@ -69,3 +69,7 @@ export const setDisabled = (editor: ConfigurationEditor, resource: Element, disa
 /** Set meta-attributes. A new set is inserted as the first child. */
 export const setMeta = (editor: ConfigurationEditor, resource: Element, values: ReadonlyMap<string, string>): void =>
   setValues(editor, resource, 'meta_attributes', values, 'first');
+
+/** Whether a new resource with these meta-attributes is created disabled. */
+export const startsDisabled = (context: PcsContext, meta: ReadonlyMap<string, string>): boolean =>
+  context.has('disabled') || meta.get('target-role')?.toLowerCase() === 'stopped';

@@ -1,11 +1,13 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { agentText } from '../../../cib/view/agent.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { actionsOf } from '../constraint/order.js';
-import { findElement, notFound, notOfType, RESOURCES } from '../editing/elements.js';
+import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';
 
@@ -40,11 +42,8 @@ export const relations: PcsCommand = {
     const { cib } = await context.workspace();
     const resource = findElement(cib, id);
     if (!resource) throw new Refused(notFound(id, 'resource'));
-    if (!RESOURCES.includes(resource.name)) throw new Refused(notOfType(id, 'resource'));
-    if (resourceView(resource).isFenceDevice) {
-      context.reports.error('This command does not accept stonith resource.');
-      context.reports.check();
-    }
+    if (!RESOURCES.has(resource.name)) throw new Refused(notOfType(id, 'resource'));
+    if (resourceView(resource).isFenceDevice) context.reports.fatal('This command does not accept stonith resource.');
     return { text: () => lines(treeFrom(cib, resource), context.has('full')) };
   },
 };
@@ -88,13 +87,13 @@ function describe(element: Element): Omit<Entity, 'members'> {
 /** The ids of containment relations have a colon, so they cannot collide with CIB ids. */
 function relationsOf(cib: Element, resource: Element): Entity[] {
   const id = resource.id ?? '';
-  const orders = cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? [];
+  const orders = sectionEntries(cib, 'constraints', 'rsc_order');
   const plain = orders.filter((order) => !order.child('resource_set'));
   const found = [
     ...plain.filter((order) => order.get('first') === id || order.get('then') === id).map(orderEntity),
     ...orders.filter((order) => setMemberIds(order).includes(id)).map(setEntity),
   ];
-  const inside = resource.elements().filter(({ name }) => RESOURCES.includes(name));
+  const inside = resource.elements().filter(({ name }) => RESOURCES.has(name));
   const members = inside.map((member) => member.id ?? '');
   if (resource.name !== 'primitive') {
     const details = members.length > 1 ? [`members: ${members.join(' ')}`] : [];

@@ -1,9 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { Noun } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError } from '../cli/errors.js';
 import { waitUntilIdle } from '../cli/wait.js';
 import { freeId } from '../editing/nvset.js';
 import { roleIn } from '../validation/schema.js';
@@ -22,8 +21,7 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
     reports.info(`Creating location constraint: ${id} prefers ${node}=INFINITY${isPromoted ? ' role=Promoted' : ''}`);
   }
   if (dry || found.length === 0) return;
-  const workspace = await context.workspace();
-  workspace.edit((editor) => {
+  await context.edit((editor) => {
     for (const { id: rsc, node, isPromoted } of found) {
       const location = new Element('rsc_location', {
         id: freeId(editor, `${PREFIX}${rsc}`),
@@ -34,9 +32,7 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
       if (isPromoted) location.set('role', roleIn(editor.cib, 'Promoted'));
       editor.section('constraints').append(location);
     }
-    return [];
   });
-  await context.commit(workspace);
   reports.info('\nWaiting for resources to move...\n');
   await withSignalCleanup(
     () => waitUntilIdle(context),
@@ -50,16 +46,13 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
 }
 
 async function clear(context: PcsContext): Promise<void> {
-  const workspace: Workspace = await context.workspace();
-  workspace.edit((editor) => {
+  await context.edit((editor) => {
     for (const constraint of editor.section('constraints').elements('rsc_location')) {
       if (!constraint.id?.startsWith(PREFIX)) continue;
       context.reports.info(`Removing constraint ${constraint.id}`);
       constraint.remove();
     }
-    return [];
   });
-  await context.commit(workspace);
 }
 
 export const RELOCATE: Noun = {
@@ -67,10 +60,9 @@ export const RELOCATE: Noun = {
     clear: {
       help: 'Remove the constraints left by an interrupted relocation.',
       options: ['f'],
-      async run(words, context) {
-        if (words.length > 0) throw new CommandLineError();
+      run: withoutArguments(async (context) => {
         await clear(context);
-      },
+      }),
     },
     'dry-run': {
       syntax: '[<resource id>...]',
@@ -91,13 +83,12 @@ export const RELOCATE: Noun = {
     },
     show: {
       help: 'Show the placement that would result without stickiness.',
-      async run(words, context) {
-        if (words.length > 0) throw new CommandLineError();
+      run: withoutArguments(async (context) => {
         const { withoutStickiness } = await import('./relocation.js');
         const output = await simulation(context, await withoutStickiness(context, []));
         const [plan = ''] = output.split(/^(?:Executing Cluster Transition|Revised Cluster Status):/m);
         return { text: () => [plan.trim().replace(/Transition Summary:$/, '$&\n  * No resource would move')] };
-      },
+      }),
     },
   },
 };

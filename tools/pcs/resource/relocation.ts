@@ -1,14 +1,15 @@
 /** Finds where resources would go without stickiness. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { RESOURCES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../../../lib/editing/impact/edits.js';
 import { foresee } from '../../../lib/editing/live/foresee.js';
 import { placementOf } from '../../../lib/editing/live/goals.js';
 import { currentState } from '../../../lib/editing/state.js';
 import type { PcsContext } from '../cli/context.js';
-import { RESOURCES } from '../editing/elements.js';
 import { findResources } from './find.js';
 import { setMeta } from './primitive.js';
 
@@ -23,13 +24,13 @@ export interface Destination {
 export async function withoutStickiness(context: PcsContext, ids: readonly string[]): Promise<Element> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {
-    const all = [...editor.section('resources').walk()].filter(({ name }) => RESOURCES.includes(name));
+    const all = [...editor.section('resources').walk()].filter(({ name }) => RESOURCES.has(name));
     const unknown = ids.filter((id) => !all.some((resource) => resource.id === id));
     for (const id of unknown) context.reports.error(`unable to find a resource/clone/group: ${id}`);
     context.reports.check('');
     const chosen = ids.length === 0 ? all : findResources(editor.cib, ids).flatMap((each) => [...each.walk()]);
     for (const resource of chosen) {
-      if (RESOURCES.includes(resource.name)) setMeta(editor, resource, new Map([['resource-stickiness', '0']]));
+      if (RESOURCES.has(resource.name)) setMeta(editor, resource, new Map([['resource-stickiness', '0']]));
     }
     return [];
   });

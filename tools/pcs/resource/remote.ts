@@ -9,8 +9,6 @@ import { findElement } from '../editing/elements.js';
  * sets up the host.
  */
 
-export const isRemoteAgent = (fullName: string): boolean => fullName === 'ocf:pacemaker:remote';
-
 /** Names of nodes, and the addresses at which they are reached. */
 interface KnownNodes {
   readonly names: ReadonlySet<string>;
@@ -51,7 +49,7 @@ export async function checkRemote(
     meta,
   }: { readonly parameters: ReadonlyMap<string, string>; readonly meta: ReadonlyMap<string, string> },
 ): Promise<void> {
-  const isRemote = isRemoteAgent(agent.fullName);
+  const isRemote = agent.fullName === 'ocf:pacemaker:remote';
   if (!isRemote && !meta.has('remote-node')) return;
   const { reports } = context;
   const nodes = await knownNodes(context, cib);

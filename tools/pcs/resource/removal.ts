@@ -1,15 +1,15 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { clusterOptions } from '../../../cib/view/cluster.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
-import { finderIn, RESOURCES } from '../editing/elements.js';
+import { finderIn } from '../editing/elements.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { primitivesIn } from './find.js';
-import { isRemoteAgent } from './remote.js';
 import { removalPolicy } from './stop-before-removal.js';
 
 /**
@@ -31,7 +31,7 @@ export async function removeResources(
   });
   // Look up the removed resources in the original CIB, where their templates can still be resolved.
   const find = finderIn(before);
-  const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.includes(name) && find(id)) || []);
+  const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.has(name) && find(id)) || []);
   for (const resource of resources) checkNotRemoteNode(context, resource);
   checkFencingRemains(context, before, resources);
   const ordinaryResources = resources.filter((resource) => !isFenceDevice(resource));
@@ -43,13 +43,13 @@ export async function removeResources(
 
 function checkNotRemoteNode({ reports }: PcsContext, primitive: Element): void {
   if (primitive.name !== 'primitive') return;
-  const agent = agentText(agentNameOf(primitive));
+
   if (resourceView(primitive).guestNode !== undefined) {
     reports.error(
       `this command is not sufficient for removing a guest node: '${primitive.id}', use 'pcs cluster node remove-guest'`,
     );
   }
-  if (isRemoteAgent(agent)) {
+  if (agentText(agentNameOf(primitive)) === 'ocf:pacemaker:remote') {
     reports.error(
       `this command is not sufficient for removing a remote node: '${primitive.id}', use 'pcs cluster node remove-remote'`,
     );

@@ -2,7 +2,7 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { type OptionName, withDashes } from '../cli/options.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { disable, stageDisable } from './enable-manage.js';
 import { findResources, isImplicitIn, rejectFenceDevices } from './find.js';
@@ -44,8 +44,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   const { reports, world } = context;
   const workspace = await context.workspace();
   rejectFenceDevices(workspace.cib, ids, 'pcs stonith disable');
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   const disabled = await stageDisable(context, workspace, ids);
   const others = await affectedResources(context, workspace, ids);

@@ -7,7 +7,7 @@ import { agentNameOf } from '../agents/name.js';
 import { checkChangedParameters } from '../agents/parameters.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait } from '../cli/wait.js';
+import { checkedWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues } from '../editing/nvset.js';
@@ -59,8 +59,7 @@ export async function update(words: readonly string[], context: PcsContext): Pro
 export async function updateResource([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined || words.length === 0) throw new CommandLineError();
   const wanted = parseUpdate(words);
-  const wait = prepareWait(context);
-  wait.check();
+  const wait = checkedWait(context);
   const { reports } = context;
   let workspace = await context.workspace();
   if (wanted.operations.some((operation) => looseOptions(operation).get('on-fail') === 'demote')) {
@@ -74,7 +73,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
   }
   if (resource?.name !== 'primitive') throw new Refused(`Unable to find resource: ${id}`);
   const parameters = looseOptions(wanted.parameters);
-  const known = await checkParameters(context, cib, resource, parameters);
+  const known = await checkParameters(context, resource, parameters);
   const meta = pairs(wanted.meta.filter(isPair));
   await checkGuestNodeChange(context, cib, resource, meta);
   if ([...meta.values()].some((value) => value !== '')) {
@@ -105,16 +104,12 @@ export async function updateResource([id, ...words]: readonly string[], context:
 /** @returns the agent's action names, if its metadata is available */
 async function checkParameters(
   context: PcsContext,
-  cib: Element,
   resource: Element,
   parameters: ReadonlyMap<string, string>,
 ): Promise<string[] | undefined> {
   const agent = await readAgent(context, agentNameOf(resource));
   if (agent.problem !== undefined) context.reports.forceableError(agent.problem);
-  else {
-    const resources = cib.child('configuration')?.child('resources') as Element;
-    await checkChangedParameters(context, agent, parameters, resource, resources);
-  }
+  else await checkChangedParameters(context, agent, parameters, resource);
   context.reports.check('');
   return agent.problem === undefined ? agent.actions.map(({ name }) => name) : undefined;
 }

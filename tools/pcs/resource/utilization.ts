@@ -10,7 +10,7 @@ import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { byCharacters } from '../output/text.js';
+import { byCharacters, sortedPairs } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
 import { rejectFenceDevices } from './find.js';
 
@@ -25,20 +25,17 @@ export function warnIfUnused({ reports }: PcsContext, cib: Element): void {
 }
 
 /** @throws Refused if a value is not an integer */
-export function utilizationIn(words: readonly string[]): Map<string, string> {
-  const values = pairs(words);
-  for (const [name, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) {
+export function checkUtilization(values: ReadonlyMap<string, string>): void {
+  for (const [name, value] of sortedPairs(values)) {
     if (value !== '' && !isInteger(value)) {
       throw new Refused(`Value of utilization attribute must be integer: '${name}=${value}'`);
     }
   }
-  return values;
 }
 
 /** `<id>: cpu=1 memory=2` */
-export const utilizationLine = (id: string, owner: Element): string =>
-  ` ${id}: ${[...settingsOf(owner, 'utilization').values()]
-    .sort(([a], [b]) => byCharacters(a, b))
+const utilizationLine = (id: string, owner: Element): string =>
+  ` ${id}: ${sortedPairs(settingsOf(owner, 'utilization').values())
     .map((pair) => pair.join('='))
     .join(' ')}`;
 
@@ -60,7 +57,8 @@ export const utilization: PcsCommand = {
     }
     if (!one) throw new Refused(`Unable to find a resource: ${id}`);
     if (words.length === 0) return { text: () => ['Resource Utilization:', utilizationLine(id, one)] };
-    const values = utilizationIn(words);
+    const values = pairs(words);
+    checkUtilization(values);
     workspace.edit((editor) => {
       setValues(editor, findElement(editor.cib, id) as Element, 'utilization', values);
       return [id];

@@ -5,8 +5,7 @@ import { localFromEpoch } from '../../../cib/time/local.js';
 import { parseDate } from '../../../cib/time/parse.js';
 import { wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
-import { listed } from '../output/text.js';
-import { checkNames, checkValue, type Form, POSITIVE } from '../validation/checks.js';
+import { checkDistinct, checkNames, checkValue, type Form, POSITIVE } from '../validation/checks.js';
 import { isInteger } from '../validation/values.js';
 import type { Assignment, Condition } from './parse.js';
 
@@ -116,6 +115,5 @@ function numberOrRange(limits: readonly [number, number] | undefined): Form {
 
 function checkRepeated(reports: Reports, assignments: readonly Assignment[]): void {
   const names = assignments.map(([name]) => name);
-  const duplicates = new Set(names.filter((name, at) => names.indexOf(name) !== at));
-  if (duplicates.size > 0) reports.error(`Duplicate options in a single (sub)expression: ${listed(duplicates)}`);
+  checkDistinct(reports, names, 'Duplicate options in a single (sub)expression');
 }

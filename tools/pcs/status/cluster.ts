@@ -5,7 +5,7 @@ import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { heuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
+import { Refused } from '../cli/errors.js';
 import { pcsdStatus } from '../cluster/operate.js';
 import { optionOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
@@ -15,8 +15,7 @@ import { runTool } from '../system/tool.js';
 import { warningsOf } from './warnings.js';
 
 /** `pcs status`: the whole cluster. */
-export async function fullStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function fullStatus(context: PcsContext): Promise<Answer> {
   const isLive = context.isAboutCluster && !context.has('corosync_conf');
   if (!isLive && context.isAboutCluster)
     throw new Refused("When '--corosync_conf' is specified, '-f' must be specified as well");
@@ -110,8 +109,7 @@ async function daemonLines(context: PcsContext): Promise<string[]> {
 }
 
 /** `pcs status cluster`: the summary and each node's pcsd status. */
-export async function summary(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function summary(context: PcsContext): Promise<Answer> {
   const { status, output } = await runTool(context, 'crm_mon', ['-1', '-r']);
   if (status !== 0) throw new Refused('cluster is not currently running on this node');
   // Read as text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program.
@@ -124,8 +122,7 @@ export async function summary(words: readonly string[], context: PcsContext): Pr
 }
 
 /** `pcs status xml` */
-export async function statusXml(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function statusXml(context: PcsContext): Promise<Answer> {
   const { status, output } = await runTool(context, 'crm_mon', ['--one-shot', '--inactive', '--output-as', 'xml']);
   if (status !== 0) throw new Refused(output.trim());
   return { text: () => [output.trim()] };

@@ -1,5 +1,6 @@
 import { status as boothStatus } from '../booth/operate.js';
 import type { Noun } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { waitNow } from '../cli/wait.js';
 import { reachability } from '../cluster/operate.js';
 import { status as qdeviceStatus } from '../qdevice/qnetd.js';
@@ -16,7 +17,7 @@ export const STATUS: Noun = {
       syntax: '[--full] [--hide-inactive]',
       help: 'Show the status of nodes, resources and daemons, and any failures. --full adds details.',
       options: ['hide-inactive', 'full', 'f', 'corosync_conf', 'request-timeout'],
-      run: fullStatus,
+      run: withoutArguments(fullStatus),
     },
     resources: {
       syntax: '[<resource id | tag id>] [node=<node>] [--hide-inactive]',
@@ -27,17 +28,21 @@ export const STATUS: Noun = {
     cluster: {
       help: 'Show the summary of the cluster.',
       options: ['f', 'request-timeout'],
-      run: summary,
+      run: withoutArguments(summary),
     },
-    corosync: { help: 'Show the Corosync membership.', run: corosyncStatus },
-    quorum: { help: 'Show the quorum status, votes and members.', run: quorumStatus },
+    corosync: { help: 'Show the Corosync membership.', run: withoutArguments(corosyncStatus) },
+    quorum: { help: 'Show the quorum status, votes and members.', run: withoutArguments(quorumStatus) },
     nodes: {
       syntax: '[corosync | both | config]',
       help: 'Show nodes by their state in the cluster, in Corosync, or in both; or those that are configured.',
       options: ['f', 'corosync_conf'],
       run: nodeStatus,
     },
-    booth: { help: 'Show the status of booth, its peers and tickets.', options: ['name'], run: boothStatus },
+    booth: {
+      help: 'Show the status of booth, its peers and tickets.',
+      options: ['name'],
+      run: withoutArguments(boothStatus),
+    },
     qdevice: {
       syntax: '<device model> [<cluster name>] [--full]',
       help: 'Show the quorum device on this host, and the clusters that use it.',
@@ -56,6 +61,6 @@ export const STATUS: Noun = {
       help: 'Wait until the cluster is idle, or until the timeout (such as 90 or 2min) expires.',
       run: waitNow,
     },
-    xml: { help: 'Show the status as XML, as crm_mon does.', options: ['f'], run: statusXml },
+    xml: { help: 'Show the status as XML, as crm_mon does.', options: ['f'], run: withoutArguments(statusXml) },
   },
 };

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
+import { Refused } from '../cli/errors.js';
 import { localNodeNames } from '../corosync/file.js';
 import { byCharacters } from '../output/text.js';
 import { runTool } from '../system/tool.js';
@@ -82,8 +82,7 @@ function pacemakerLines(nodes: readonly Element[]): string[] {
 }
 
 /** `pcs status corosync` */
-export async function corosyncStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+export async function corosyncStatus(context: PcsContext): Promise<Answer> {
   const { status, output } = await runTool(context, 'corosync-quorumtool', ['-l']);
   if (status === 1 || status > 2) throw new Refused('corosync not running');
   return { text: () => [output.trimEnd()] };

@@ -5,6 +5,7 @@ import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { configuredPrimitives } from '../../../cib/view/resource.js';
 import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -48,7 +49,7 @@ function fencingWarnings(cib: Element): string[] {
 
 /** Warn of move and ban constraints that have not been cleared. */
 function movedWarnings(cib: Element, now: Date): string[] {
-  const constraints = cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+  const constraints = sectionEntries(cib, 'constraints', 'rsc_location');
   const moved = constraints.filter((constraint) => {
     const rules = constraint.elements('rule');
     const isOver = rules.length > 0 && rules.every((rule) => isExpired(rule, now));

@@ -3,7 +3,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { parsePrimitive } from '../resource/create-words.js';
-import { checkedPrimitive, primitiveElement, setDisabled } from '../resource/primitive.js';
+import { checkedPrimitive, primitiveElement, setDisabled, startsDisabled } from '../resource/primitive.js';
 
 /** `pcs stonith create` */
 export async function create([id, type, ...words]: readonly string[], context: PcsContext): Promise<void> {
@@ -12,10 +12,9 @@ export async function create([id, type, ...words]: readonly string[], context: P
   const { reports } = context;
   const wait = prepareWait(context);
   if (type.includes(':')) {
-    reports.error(
+    reports.fatal(
       `Invalid stonith agent name '${type}'. Agent name cannot contain the ':' character, do not use the 'stonith:' prefix. List of agents can be obtained by using command 'pcs stonith list'.`,
     );
-    reports.check();
   }
   const agent = await readAgent(context, { standard: 'stonith', type });
   if (agent.problem !== undefined) reports.forceableError(agent.problem);
@@ -34,5 +33,5 @@ export async function create([id, type, ...words]: readonly string[], context: P
     return [id];
   });
   await context.commit(workspace);
-  await wait.done([id], !context.has('disabled') && meta.get('target-role')?.toLowerCase() !== 'stopped');
+  await wait.done([id], !startsDisabled(context, meta));
 }

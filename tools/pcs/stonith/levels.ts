@@ -1,6 +1,8 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairsOf } from '../cli/words.js';
@@ -37,8 +39,7 @@ function parseTarget(word: string): Target {
   throw new CommandLineError(`'${type}' is not an allowed type for '${word}', use attrib, node, regexp`);
 }
 
-const fencingLevels = (cib: Element): Element[] =>
-  cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
+const fencingLevels = (cib: Element): Element[] => sectionEntries(cib, 'fencing-topology', 'fencing-level');
 
 interface LevelFilter {
   readonly index?: string | undefined;
@@ -187,10 +188,9 @@ export async function verifyLevels(context: PcsContext): Promise<void> {
 const verify: PcsCommand = {
   help: 'Check that all nodes and devices in fencing levels exist.',
   options: ['f'],
-  async run(words, context) {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context) => {
     await verifyLevels(context);
-  },
+  }),
 };
 
 const config: PcsCommand = {
@@ -198,11 +198,10 @@ const config: PcsCommand = {
   help: 'Show the fencing levels.',
   options: ['f'],
   formats: ['cmd', 'json'],
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context): Promise<Answer> => {
     const data = levelsData((await context.workspace()).cib);
     return { text: () => levelLines(data), cmd: () => levelCommands(data), json: () => data };
-  },
+  }),
 };
 
 export const LEVEL: Noun = { otherwise: 'config', commands: { add, clear, config, delete: remove, remove, verify } };

@@ -1,10 +1,9 @@
-import { readAgent } from '../agents/agent.js';
-import { agentTypes } from '../agents/list.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { agentLines } from '../resource/agents.js';
+import { joinOutputs } from '../output/text.js';
+import { describeAgent, listAgents } from '../resource/agents.js';
 import { runTool } from '../system/tool.js';
 
 /** Commands for fence agents, manual fencing and the fencing history. */
@@ -15,18 +14,7 @@ export const list: PcsCommand = {
   options: ['nodesc'],
   async run([filter = '', ...more], context): Promise<Answer> {
     if (more.length > 0) throw new CommandLineError();
-    const lines: string[] = [];
-    for (const type of await agentTypes(context, { standard: 'stonith' })) {
-      if (!type.toLowerCase().includes(filter.toLowerCase())) continue;
-      const short = context.has('nodesc') ? '' : (await readAgent(context, { standard: 'stonith', type })).short;
-      lines.push(short === '' ? type : `${type} - ${short.split(/\s+/).join(' ')}`);
-    }
-    if (lines.length > 0) return { text: () => lines };
-    throw new Refused(
-      filter === ''
-        ? 'No stonith agents available. Do you have fence agents installed?'
-        : 'No stonith agents matching the filter.',
-    );
+    return listAgents(context, 'stonith', [{ standard: 'stonith' }], filter);
   },
 };
 
@@ -36,21 +24,14 @@ export const describe: PcsCommand = {
   options: ['full'],
   async run([type, ...more], context): Promise<Answer> {
     if (type === undefined || more.length > 0) throw new CommandLineError();
-    const agent = await readAgent(context, { standard: 'stonith', type });
-    if (agent.problem !== undefined) context.reports.error(agent.problem);
-    context.reports.check();
-    return { text: () => agentLines(agent, context.has('full')) };
+    return describeAgent(context, { standard: 'stonith', type });
   },
 };
 
 /** @param problem the prefix of the error @returns the output @throws Refused on failure */
 async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, errorOutput } = await runTool(context, 'stonith_admin', args);
-  const text = [errorOutput, output]
-    .map((part) => part.trim())
-    .filter(Boolean)
-    .join('\n');
-  if (status !== 0) throw new Refused(`${problem}${text}`);
+  if (status !== 0) throw new Refused(`${problem}${joinOutputs(errorOutput, output)}`);
   return output.trim();
 }
 

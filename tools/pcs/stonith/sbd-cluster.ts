@@ -10,6 +10,7 @@ import { MAX_DISKS } from '../../../lib/hosts/sbd/disks.js';
 import { WATCHDOG } from '../../../lib/hosts/sbd/nodes.js';
 import { configurationStep } from '../../../lib/hosts/steps/configuration.js';
 import type { Answer, Noun } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
@@ -179,8 +180,7 @@ async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[
 }
 
 /** `pcs stonith sbd disable` */
-async function disable(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+async function disable(context: PcsContext): Promise<void> {
   const names = nodeNames(readCorosync(context));
   const online = await onlineNodes(context, names);
   const change: SbdChange = { service: 'disable', skipsNodes: online.length < names.length };
@@ -231,8 +231,7 @@ async function queryNodes(context: PcsContext, action: string, form: Form, what:
 }
 
 /** `pcs stonith sbd status` */
-async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+async function status(context: PcsContext): Promise<Answer> {
   const form = { watchdog: '', device_list: '[]' };
   const found = await queryNodes(context, 'check_sbd', form, 'status of SBD from');
   const word = (value: boolean | undefined): string => (value === undefined ? 'N/A' : value ? 'YES' : ' NO');
@@ -257,8 +256,7 @@ async function describeDisk(context: PcsContext, disk: string): Promise<string[]
 }
 
 /** `pcs stonith sbd config`: the shared settings, then each node's watchdog and devices. */
-async function config(words: readonly string[], context: PcsContext): Promise<Answer> {
-  if (words.length > 0) throw new CommandLineError();
+async function config(context: PcsContext): Promise<Answer> {
   const found = await queryNodes(context, 'get_sbd_config', {}, 'SBD configuration from');
   const first = found.find(([, body]) => body !== undefined)?.[1];
   if (first === undefined) throw new Refused('No config obtained.');
@@ -284,13 +282,17 @@ export const SBD_CLUSTER: Noun['commands'] = {
     actsLive: true,
     help: 'Disable SBD. Requires a cluster restart.',
     options: ['force', 'request-timeout', 'skip-offline', 'dry-run'],
-    run: disable,
+    run: withoutArguments(disable),
   },
   status: {
     syntax: '[--full]',
     help: 'Show on which nodes SBD is installed, enabled and running, and the messages on its disks; with --full their headers, too.',
     options: ['full', 'request-timeout'],
-    run: status,
+    run: withoutArguments(status),
   },
-  config: { help: 'Show the SBD configuration of all nodes.', options: ['request-timeout'], run: config },
+  config: {
+    help: 'Show the SBD configuration of all nodes.',
+    options: ['request-timeout'],
+    run: withoutArguments(config),
+  },
 };

@@ -6,6 +6,7 @@ import { identityOf, usesDisk } from '../../../lib/hosts/sbd/disks.js';
 import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { withoutArguments } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -165,14 +166,13 @@ const testWatchdog: PcsCommand = {
 const localConfig: PcsCommand = {
   help: 'Show the settings of SBD on this host as JSON.',
   hidden: true,
-  async run(words, context): Promise<Answer> {
-    if (words.length > 0) throw new CommandLineError();
+  run: withoutArguments(async (context): Promise<Answer> => {
     const settings = effectiveLines(await settingsOn(accessTo(await localHost(context)))).flatMap((line) => {
       const at = line.indexOf('=');
       return at < 0 ? [] : [[line.slice(0, at), line.slice(at + 1).replace(/^(["'])(.*)\1$/, '$2')] as const];
     });
     return { text: () => [jsonText(Object.fromEntries(settings))] };
-  },
+  }),
 };
 
 export const SBD: Noun = {

@@ -9,7 +9,7 @@ import { Interruption } from '../../../lib/hosts/interruption.js';
 import { UNFENCING_TASK } from '../../../lib/scheduler/actions/fence.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { byKeyword } from '../cli/words.js';
+import { argsAfter, byKeyword } from '../cli/words.js';
 import { patchCib, queryCib } from '../cluster/cib.js';
 import { readCorosync } from '../corosync/file.js';
 import { isRunning, nodeNames } from '../corosync/save.js';
@@ -29,7 +29,7 @@ const AGENTS = ['fence_mpath', 'fence_scsi'];
 /** `set DEV…`, or `add DEV…` and `remove DEV…` */
 function wantedDisks(words: readonly string[], current: readonly string[], id: string, context: PcsContext): string[] {
   const found = byKeyword(words, ['set', 'add', 'remove', 'delete'], false);
-  const disks = (keyword: string): readonly string[] => found.get(keyword)?.flat() ?? [];
+  const disks = (keyword: string): readonly string[] => argsAfter(found, keyword);
   const isMixed = found.has('set') && found.size > 1;
   if (isMixed || [...found.keys()].some((keyword) => disks(keyword).length === 0)) {
     throw new CommandLineError('', {

@@ -1,3 +1,4 @@
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, shellWord } from '../output/text.js';
 
@@ -29,7 +30,7 @@ export interface Topology {
 }
 
 export function levelsData(cib: Element): Topology {
-  const levels = cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
+  const levels = sectionEntries(cib, 'fencing-topology', 'fencing-level');
   const levelsWith = <T>(attribute: string, targetFields: (get: (name: string) => string) => T): (Level & T)[] =>
     levels
       .filter((level) => level.has(attribute))

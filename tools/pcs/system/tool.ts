@@ -3,6 +3,8 @@ import type { ToolRun } from '../../../lib/hosts/context.js';
 import { labRestriction } from '../../../lib/os/lab.js';
 import type { Embedder, ToolAnswer } from '../../embedded.js';
 import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { joinOutputs } from '../output/text.js';
 import { setting } from './settings.js';
 
 /** Applies to external programs only. */
@@ -46,4 +48,12 @@ async function runExternal(program: string, args: readonly string[], env: PcsCon
   const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;
   if (end.kind === 'refused') throw new CibError('ENOENT', `${program}: ${end.code}`);
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, errorOutput: end.stderr };
+}
+
+/** @returns crm_resource's output @throws Refused with `problem` and that output if it fails */
+export async function runCrmResource(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
+  const { status, output, errorOutput } = await runTool(context, 'crm_resource', args);
+  const text = status === 0 ? joinOutputs(output, errorOutput) : joinOutputs(errorOutput, output);
+  if (status !== 0) throw new Refused(`${problem}\n${text}`);
+  return text;
 }

@@ -1,10 +1,13 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { repeated } from '../../../lib/editing/lists.js';
-import { findElement, finderIn, notFound, notOfType, RESOURCES } from '../editing/elements.js';
-import { alreadyExists, idProblems } from '../output/messages.js';
+import { finderIn, notFound, notOfType } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
+import { checkDistinct } from '../validation/checks.js';
+import { checkIdFully } from '../validation/ids.js';
 
 /** A change to a tag's members. */
 export interface TagUpdate {
@@ -16,32 +19,26 @@ export interface TagUpdate {
   readonly isAfter: boolean;
 }
 
-function checkDistinct(reports: Reports, ids: readonly string[], what: 'add' | 'remove'): void {
-  const duplicates = new Set(repeated(ids));
-  if (duplicates.size > 0) reports.error(`Ids to ${what} must be unique, duplicate ids: ${listed(duplicates)}`);
-}
-
 /** Only resources can have tags. */
 function checkResources(reports: Reports, cib: Element, ids: Iterable<string>): void {
   const find = finderIn(cib);
   for (const id of ids) {
     const found = find(id);
     if (found?.id !== id) reports.error(notFound(id, ...RESOURCES));
-    else if (!RESOURCES.includes(found.name)) reports.error(notOfType(id, ...RESOURCES));
+    else if (!RESOURCES.has(found.name)) reports.error(notOfType(id, ...RESOURCES));
   }
 }
 
 export function checkNew(reports: Reports, cib: Element, id: string, members: readonly string[]): void {
-  for (const problem of idProblems(id)) reports.error(problem);
-  if (findElement(cib, id)) reports.error(alreadyExists(id));
+  checkIdFully(reports, cib, id);
   if (members.includes(id)) reports.error('Tag cannot contain itself');
   checkResources(reports, cib, members);
-  checkDistinct(reports, members, 'add');
+  checkDistinct(reports, members, 'Ids to add must be unique, duplicate ids');
 }
 
 /** A tag cannot be removed while constraints refer to it. */
 export function checkRemoval(reports: Reports, cib: Element, ids: readonly string[]): void {
-  const constraints = cib.child('configuration')?.child('constraints')?.elements().filter(isConstraint) ?? [];
+  const constraints = sectionEntries(cib, 'constraints').filter(isConstraint);
   for (const id of ids) {
     const users = constraints.filter((constraint) => resourcesOf(constraint).includes(id)).map((each) => each.id ?? '');
     if (users.length === 0) continue;
@@ -62,7 +59,7 @@ export function checkUpdate(
   }
   const both = new Set(add.filter((each) => remove.includes(each)));
   if (both.size > 0) reports.error(`Ids cannot be added and removed at the same time: ${listed(both)}`);
-  checkDistinct(reports, add, 'add');
+  checkDistinct(reports, add, 'Ids to add must be unique, duplicate ids');
   checkResources(reports, cib, new Set(add));
   if (!members) return;
   const known = new Set(add.filter((each) => members.includes(each)));
@@ -88,7 +85,7 @@ function checkRemoved(
   members: readonly string[],
 ): void {
   if (remove.length === 0) return;
-  checkDistinct(reports, remove, 'remove');
+  checkDistinct(reports, remove, 'Ids to remove must be unique, duplicate ids');
   const missing = new Set(remove.filter((each) => !members.includes(each)));
   if (missing.size > 0) {
     reports.error(`Tag '${id}' does not contain ${plural(missing.size, 'id')}: ${listed(missing)}`);

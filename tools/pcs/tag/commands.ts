@@ -1,10 +1,11 @@
+import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
-import { byKeyword } from '../cli/words.js';
+import { byUniqueKeyword } from '../cli/words.js';
 import { searchProblem } from '../editing/elements.js';
 import { indented, shellWord } from '../output/text.js';
 import { checkNew, checkRemoval, checkUpdate, type TagUpdate } from './check.js';
@@ -32,11 +33,9 @@ function updateTag(editor: ConfigurationEditor, { id, add, remove, adjacent, isA
   return [id];
 }
 
-const section = (cib: Element, name: string): Element | undefined => cib.child('configuration')?.child(name);
-
 /** Find tags by id, and report the missing ones. */
 function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
-  const tags = section(cib, 'tags');
+  const tags = sectionOf(cib, 'tags');
   return ids.flatMap((id) => {
     const found = tags?.child('tag', id);
     if (!found) reports.error(searchProblem(cib, id, tags, 'tag'));
@@ -51,7 +50,7 @@ const config: PcsCommand = {
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
     const { cib } = await context.workspace();
-    const found = words.length === 0 ? (section(cib, 'tags')?.elements('tag') ?? []) : tagsNamed(context, cib, words);
+    const found = words.length === 0 ? sectionEntries(cib, 'tags', 'tag') : tagsNamed(context, cib, words);
     context.reports.check();
     const tags = found.map((tag) => ({ id: tag.id ?? '', idref_list: membersOf(tag) }));
     return {
@@ -103,10 +102,7 @@ const update: PcsCommand = {
   async run(words, context) {
     const [id, ...rest] = words;
     if (id === undefined) throw new CommandLineError();
-    const groups = byKeyword(rest, ['add', 'remove'], false);
-    for (const [keyword, lists] of groups) {
-      if (lists.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
-    }
+    const groups = byUniqueKeyword(rest, ['add', 'remove'], false);
     if (groups.size === 0 || [...groups.values()].some(([list]) => list?.length === 0)) {
       throw new CommandLineError('', { usage: true, hint: "Specify at least one id for 'add' or 'remove' arguments." });
     }

@@ -1,6 +1,7 @@
+import { repeated } from '../../../lib/editing/lists.js';
 import { emptyValue, missingOptions, unknownOptions, wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
-import { quoted } from '../output/text.js';
+import { listed, quoted } from '../output/text.js';
 import { BOOLEANS, isInteger, isPort, PORTS, secondsIn, TIMES } from './values.js';
 
 /** Common validation of `name=value` options. */
@@ -77,4 +78,10 @@ export function checkValue(
 
 export function checkNotEmpty(reports: Reports, options: Options, name: string, hint?: string): void {
   if (options.get(name) === '') reports.error(emptyValue(name, hint));
+}
+
+/** @param problem the start of the error, which ends with the repeated values */
+export function checkDistinct(reports: Reports, values: readonly string[], problem: string): void {
+  const duplicates = new Set(repeated(values));
+  if (duplicates.size > 0) reports.error(`${problem}: ${listed(duplicates)}`);
 }

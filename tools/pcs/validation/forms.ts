@@ -1,6 +1,7 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { parseDuration } from '../../../cib/time/duration.js';
 import { TimeError } from '../../../cib/time/error.js';
+import type { Reports } from '../output/reports.js';
 import type { Form } from './checks.js';
 import { isInteger, secondsIn } from './values.js';
 
@@ -41,3 +42,9 @@ function isDuration(text: string): boolean {
     throw error;
   }
 }
+
+export function checkScore(reports: Reports, score: string | undefined): void {
+  if (score !== undefined && !isScore(score)) reports.error(invalidScore(score));
+}
+
+export const invalidScore = (score: string): string => `invalid score '${score}', use integer or INFINITY or -INFINITY`;

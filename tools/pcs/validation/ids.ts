@@ -29,3 +29,14 @@ export function fullPair(word: string): readonly [name: string, value: string] {
 
 export const STANDALONE_SCORE =
   'Specifying score as a standalone value is deprecated and might be removed in a future release, use score=value instead';
+
+export function checkTicketName(reports: Reports, name: string): void {
+  if (/^[A-Za-z0-9-]{1,63}$/.test(name)) return;
+  reports.error(`booth ticket name '${name}' is not valid, use up to 63 alphanumeric characters or dash`);
+}
+
+/** Report both an invalid id and one that is in use, which `checkNewId` does not. */
+export function checkIdFully(reports: Reports, cib: Element, id: string, what?: string): void {
+  for (const problem of idProblems(id, what)) reports.error(problem);
+  if (findElement(cib, id)) reports.error(alreadyExists(id));
+}

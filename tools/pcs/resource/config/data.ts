@@ -1,9 +1,8 @@
+import { resourcesIn } from '../../../../cib/view/resource.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { agentNameOf } from '../../agents/name.js';
-import { type SetData, setData } from '../../editing/nvset-text.js';
-import { skipEvaluation } from '../../rules/data.js';
-import { currentRole } from '../../validation/schema.js';
-import { isSchemaTrue } from '../../validation/values.js';
+import { type SetData, setsOf } from '../../editing/nvset-text.js';
+import { boolean, number, role, text } from '../../output/fields.js';
 
 /** The configured resources as in the JSON output, with pcs's field names and order. */
 export interface ResourcesData {
@@ -18,7 +17,7 @@ interface WithSets {
   readonly instance_attributes: readonly SetData[];
 }
 
-interface ResourceData extends WithSets {
+export interface ResourceData extends WithSets {
   readonly id: string;
   readonly description: string | null;
 }
@@ -87,12 +86,6 @@ export interface BundleData extends ResourceData {
 
 export const CONTAINER_TYPES = ['docker', 'podman'];
 
-const text = (element: Element, name: string): string | null => element.get(name) ?? null;
-const number = (value: string | undefined): number | null => (value === undefined ? null : Number(value));
-const flag = (value: string | undefined): boolean | null => (value === undefined ? null : isSchemaTrue(value));
-const setsOf = (owner: Element, name: string): SetData[] =>
-  owner.elements(name).map((set) => setData(set, skipEvaluation));
-
 const sets = (owner: Element): WithSets => ({
   meta_attributes: setsOf(owner, 'meta_attributes'),
   instance_attributes: setsOf(owner, 'instance_attributes'),
@@ -100,8 +93,7 @@ const sets = (owner: Element): WithSets => ({
 
 /** All configured resources, including fence devices. */
 export function resourcesData(cib: Element): ResourcesData {
-  const section = cib.child('configuration')?.child('resources');
-  const all = [...(section?.walk() ?? [])];
+  const all = resourcesIn(cib).map(({ element }) => element);
   const named = (name: string): Element[] => all.filter((element) => element.name === name);
   return {
     primitives: named('primitive').map(primitiveData),
@@ -125,23 +117,20 @@ const primitiveData = (element: Element): PrimitiveData => ({
   utilization: setsOf(element, 'utilization'),
 });
 
-function operationData(op: Element): OperationData {
-  const role = op.get('role');
-  return {
-    id: op.id ?? '',
-    name: op.get('name') ?? '',
-    interval: op.get('interval') ?? '',
-    description: text(op, 'description'),
-    start_delay: text(op, 'start-delay'),
-    interval_origin: text(op, 'interval-origin'),
-    timeout: text(op, 'timeout'),
-    enabled: flag(op.get('enabled')),
-    record_pending: flag(op.get('record-pending')),
-    role: role === undefined ? null : currentRole(role),
-    on_fail: text(op, 'on-fail'),
-    ...sets(op),
-  };
-}
+const operationData = (op: Element): OperationData => ({
+  id: op.id ?? '',
+  name: op.get('name') ?? '',
+  interval: op.get('interval') ?? '',
+  description: text(op, 'description'),
+  start_delay: text(op, 'start-delay'),
+  interval_origin: text(op, 'interval-origin'),
+  timeout: text(op, 'timeout'),
+  enabled: boolean(op, 'enabled'),
+  record_pending: boolean(op, 'record-pending'),
+  role: role(op, 'role'),
+  on_fail: text(op, 'on-fail'),
+  ...sets(op),
+});
 
 const groupData = (element: Element): GroupData => ({
   id: element.id ?? '',
@@ -176,9 +165,9 @@ function bundleData(element: Element): BundleData {
     container_options: container
       ? {
           image: container.get('image') ?? '',
-          replicas: number(container.get('replicas')),
-          replicas_per_host: number(container.get('replicas-per-host')),
-          promoted_max: number(container.get('promoted-max') ?? container.get('masters')),
+          replicas: number(container, 'replicas'),
+          replicas_per_host: number(container, 'replicas-per-host'),
+          promoted_max: number(container, 'promoted-max') ?? number(container, 'masters'),
           run_command: text(container, 'run-command'),
           network: text(container, 'network'),
           options: text(container, 'options'),
@@ -187,16 +176,16 @@ function bundleData(element: Element): BundleData {
     network: network
       ? {
           ip_range_start: text(network, 'ip-range-start'),
-          control_port: number(network.get('control-port')),
+          control_port: number(network, 'control-port'),
           host_interface: text(network, 'host-interface'),
-          host_netmask: number(network.get('host-netmask')),
-          add_host: flag(network.get('add-host')),
+          host_netmask: number(network, 'host-netmask'),
+          add_host: boolean(network, 'add-host'),
         }
       : null,
     port_mappings: (network?.elements('port-mapping') ?? []).map((mapping) => ({
       id: mapping.id ?? '',
-      port: number(mapping.get('port')),
-      internal_port: number(mapping.get('internal-port')),
+      port: number(mapping, 'port'),
+      internal_port: number(mapping, 'internal-port'),
       range: text(mapping, 'range'),
     })),
     storage_mappings: (element.child('storage')?.elements('storage-mapping') ?? []).map((mapping) => ({

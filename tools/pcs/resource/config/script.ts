@@ -2,7 +2,7 @@ import { exportedValues } from '../../editing/export.js';
 import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
-import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData } from './data.js';
+import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData, ResourceData } from './data.js';
 import {
   containerOptions,
   networkOptions,
@@ -89,13 +89,8 @@ const values = (title: string, sets: readonly SetData[], reports: Reports): stri
   options(title, exportedValues(sets, reports));
 const options = (title: string, pairs: Pairs): string[] => (pairs.length === 0 ? [] : [`${title}${shellPairs(pairs)}`]);
 
-const description = ({
-  id,
-  description: text,
-}: {
-  readonly id: string;
-  readonly description: string | null;
-}): string[] => (text ? [command(['pcs', 'cib', 'element', 'description', id, text])] : []);
+const description = ({ id, description: text }: ResourceData): string[] =>
+  text ? [command(['pcs', 'cib', 'element', 'description', id, text])] : [];
 
 function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: string): string[] {
   const { standard, provider, type } = primitive.agent_name;

@@ -2,7 +2,7 @@ import { isTrue } from '../../../../cib/options/boolean.js';
 import type { Answer, Noun, PcsCommand } from '../../cli/command.js';
 import type { PcsContext } from '../../cli/context.js';
 import { CommandLineError } from '../../cli/errors.js';
-import { byKeyword } from '../../cli/words.js';
+import { argsAfter, byUniqueKeyword } from '../../cli/words.js';
 import { wrongValue } from '../../output/messages.js';
 import { byCharacters, listed } from '../../output/text.js';
 import {
@@ -113,9 +113,8 @@ const hasFlag = ({ element }: ResourceStatus, flag: keyof typeof TYPES_BY_FLAG):
   isTrue(element.get(flag === 'unique' ? 'unique' : 'multi_state'));
 
 const isType: Run = (query, words, context) => {
-  const groups = byKeyword(words, Object.keys(TYPES_BY_FLAG));
-  rejectRepeatedKeywords(groups);
-  const [type, ...more] = groups.get('')?.flat() ?? [];
+  const groups = byUniqueKeyword(words, Object.keys(TYPES_BY_FLAG));
+  const [type, ...more] = argsAfter(groups, '');
   if (type === undefined || more.length > 0) throw new CommandLineError();
   const expected = TYPES.find((each) => each === type.toLowerCase());
   if (!expected) throw new CommandLineError(wrongValue('resource type', type, TYPES));
@@ -130,12 +129,6 @@ const isType: Run = (query, words, context) => {
   return answer(context, resource.type === expected && flags.every((flag) => hasFlag(resource, flag)));
 };
 
-function rejectRepeatedKeywords(groups: ReadonlyMap<string, readonly string[][]>): void {
-  for (const [keyword, given] of groups) {
-    if (given.length > 1) throw new CommandLineError(`'${keyword}' cannot be used more than once`);
-  }
-}
-
 const QUANTIFIERS: readonly Quantifier[] = ['all', 'any', 'none'];
 
 function parseQuantifier(groups: ReadonlyMap<string, readonly string[][]>, keyword: string): Quantifier | undefined {
@@ -149,9 +142,8 @@ function parseQuantifier(groups: ReadonlyMap<string, readonly string[][]>, keywo
 }
 
 const isState: Run = (query, words, context) => {
-  const groups = byKeyword(words, ['on-node', 'members', 'instances']);
-  rejectRepeatedKeywords(groups);
-  const [typed, value, ...more] = groups.get('')?.flat() ?? [];
+  const groups = byUniqueKeyword(words, ['on-node', 'members', 'instances']);
+  const [typed, value, ...more] = argsAfter(groups, '');
   if (typed === undefined || more.length > 0) throw new CommandLineError();
   const name = typed.toLowerCase();
   const state = Object.hasOwn(STATES, name) ? STATES[name] : undefined;
