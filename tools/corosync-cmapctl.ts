@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { CibError, fromFileError } from '../cib/result/error.js';
+import { CibError, onFile } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import {
   type Administration,
@@ -171,7 +171,9 @@ async function deleteAll(engine: Administration, prefix: string, map: MapName): 
 }
 
 async function load(engine: Administration, file: string, map: MapName, context: Context): Promise<void> {
-  const lines = readText(file).toString().split('\n');
+  const lines = onFile(file, () => readWhole(file))
+    .toString()
+    .split('\n');
   for (const [index, line] of lines.entries()) {
     const [name = '', type = '', value] = line.trim().split(/\s+/);
     if (name === '' || name.startsWith('#')) continue;
@@ -185,14 +187,6 @@ async function load(engine: Administration, file: string, map: MapName, context:
   }
 }
 
-function readText(file: string): Buffer {
-  try {
-    return readWhole(file);
-  } catch (error) {
-    throw fromFileError(error, file);
-  }
-}
-
 /** The bit width of each integer type. */
 const WIDTHS: Readonly<Partial<Record<MapType, number>>> = {
   ...{ i8: 8, i16: 16, i32: 32, i64: 64 },
@@ -203,7 +197,8 @@ const WIDTHS: Readonly<Partial<Record<MapType, number>>> = {
 function readValue(type: string, text: string): MapValue {
   if (!(MAP_TYPES as readonly string[]).includes(type)) throw new CibError('EINVAL', `Unknown type ${type}`);
   const kind = type as MapType;
-  if (kind === 'bin') return { type: kind, value: (text === '-' ? readWhole(0) : readText(text)).toString('hex') };
+  if (kind === 'bin')
+    return { type: kind, value: (text === '-' ? readWhole(0) : onFile(text, () => readWhole(text))).toString('hex') };
   const width = WIDTHS[kind];
   const isNumber = width === undefined ? /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i : /^[+-]?\d+$/;
   if (kind !== 'str' && !isNumber.test(text)) throw new CibError('EINVAL', `${text} is not valid ${type} type value`);

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync } from 'node:fs';
-import { fromFileError } from '../cib/result/error.js';
+import { onFile } from '../cib/result/error.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { writeDurably } from '../lib/os/fs/write.js';
@@ -39,14 +39,6 @@ export const corosyncKeygen = command({
   },
   render: { text: () => '', xml: () => [] },
 });
-
-function onFile<Result>(path: string, action: () => Result): Result {
-  try {
-    return action();
-  } catch (error) {
-    throw fromFileError(error, path);
-  }
-}
 
 /** Read exactly `size` bytes, since the file may be an endless device. */
 function readFrom(path: string, size: number): Buffer {

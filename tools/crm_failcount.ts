@@ -1,4 +1,4 @@
-import { CibError } from '../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import { attributeXml } from '../lib/attributes/attribute.js';
@@ -82,7 +82,7 @@ export const crmFailcount = command({
     const resource = args.value('resource');
     if (commands.length === 0) throw new UsageError('must specify a command');
     if (!resource) throw new UsageError('resource name required');
-    const interval = intervalOf(args.value('interval') ?? '0');
+    const interval = tryOrUndefined(() => parseInterval(args.value('interval') ?? '0'));
     if (interval === undefined) warn('Unrecognized interval, using 0');
     const target: Target = {
       resource,
@@ -136,14 +136,6 @@ async function show(target: Target, quiet: boolean, context: Context): Promise<C
     if (error instanceof Failure) return error.outcome;
     if (!(error instanceof CibError)) throw error;
     return { exit: error.rc.exit, errors: ['error: could not query CIB for fail counts'] };
-  }
-}
-
-function intervalOf(text: string): number | undefined {
-  try {
-    return parseInterval(text);
-  } catch {
-    return undefined;
   }
 }
 

@@ -22,6 +22,7 @@ import { type Shadow, ShadowStore } from '../lib/editing/shadow/store.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
+import { element } from '../lib/status/xml/make.js';
 
 /** The result of a query or command. */
 interface Value {
@@ -86,20 +87,6 @@ const OPTIONS = {
 } as const;
 
 type Name = keyof typeof OPTIONS;
-const COMMANDS = [
-  'which',
-  'display',
-  'diff',
-  'file',
-  'create',
-  'create-empty',
-  'commit',
-  'delete',
-  'edit',
-  'reset',
-  'switch',
-] as const;
-type ShadowCommand = (typeof COMMANDS)[number];
 
 /** One invocation: its shadow instance and options. */
 class Run {
@@ -345,7 +332,7 @@ async function showDiff(run: Run): Promise<CommandResult<Value>> {
   return { value: { shows: 'diff', instance: run.instance, diff: lines, patchset }, exit: 'ERROR' };
 }
 
-const RUNNERS: Record<ShadowCommand, (run: Run) => CommandResult<Value> | Promise<CommandResult<Value>>> = {
+const RUNNERS = {
   which: (run) => ({ value: { shows: 'instance', instance: run.instance } }),
   file: (run) => ({ value: { shows: 'file', instance: run.instance, file: run.file } }),
   async display(run) {
@@ -363,7 +350,7 @@ const RUNNERS: Record<ShadowCommand, (run: Run) => CommandResult<Value> | Promis
     run.mustExist();
     return enter(run, 'To switch to the named shadow instance');
   },
-};
+} satisfies Partial<Record<Name, (run: Run) => CommandResult<Value> | Promise<CommandResult<Value>>>>;
 
 export const crmShadow = command<Value, typeof OPTIONS>({
   name: 'crm_shadow',
@@ -390,7 +377,7 @@ export const crmShadow = command<Value, typeof OPTIONS>({
   ],
   async run(args, context) {
     if (args.positional.length > 0) throw new UsageError(`non-option ARGV-elements: ${args.positional.join(' ')}`);
-    const chosen = args.last(...COMMANDS);
+    const chosen = args.last(...(Object.keys(RUNNERS) as (keyof typeof RUNNERS)[]));
     if (!chosen) throw new UsageError('Must specify a query or command option');
     if (args.has('merge') && (chosen.name !== 'commit' || args.has('all'))) {
       throw new UsageError('--merge requires --commit and cannot be combined with --all');
@@ -407,10 +394,7 @@ export const crmShadow = command<Value, typeof OPTIONS>({
     xml: ({ instance, file, content, patchset, instruction, shows }) => {
       if (instruction !== undefined) return [new Element('instruction', {}, [new Text(instruction)])];
       if (shows === 'nothing') return [];
-      const shadow = new Element('shadow', {
-        ...(instance !== undefined && { instance }),
-        ...(file !== undefined && { file }),
-      });
+      const shadow = element('shadow', { instance, file });
       if (content !== undefined) shadow.append(new Element('content', {}, [new Text(content, true)]));
       if (patchset !== undefined) shadow.append(new Element('xml-patchset', {}, [new Text(patchset, true)]));
       return [shadow];

@@ -1,4 +1,4 @@
-import { CibError } from '../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../cib/result/error.js';
 import { formatDate } from '../cib/time/format.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { localFromEpoch } from '../cib/time/local.js';
@@ -151,12 +151,9 @@ const timeText = (milliseconds: number): string =>
   formatDate(localFromEpoch(Math.floor(milliseconds / 1000)), { zone: true });
 
 function parseTimeout(text: string): number {
-  try {
-    return parseInterval(text);
-  } catch (error) {
-    if (error instanceof CibError) throw new UsageError(`Error parsing option -t`);
-    throw error;
-  }
+  const milliseconds = tryOrUndefined(() => parseInterval(text));
+  if (milliseconds === undefined) throw new UsageError('Error parsing option -t');
+  return milliseconds;
 }
 
 async function showNodes(types: string | undefined, style: Style, context: Context): Promise<CommandResult<Value>> {

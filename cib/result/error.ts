@@ -73,6 +73,29 @@ export function fromFileError(error: unknown, file?: string): CibError {
   return fromSystemError(error, path === undefined ? description : `${file ?? path}: ${description}`);
 }
 
+/** @throws CibError with the file name, for a system error in `access` */
+export function onFile<T>(file: string | undefined, access: () => T): T {
+  try {
+    return access();
+  } catch (error) {
+    throw fromFileError(error, file);
+  }
+}
+
+/** A rejection handler that turns an expected failure into undefined, and passes on bugs. */
+export function ignoreCibError(error: unknown): undefined {
+  if (!(error instanceof CibError)) throw error;
+}
+
+/** The result of a synchronous function; undefined if it throws a CibError. */
+export function tryOrUndefined<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    return ignoreCibError(error);
+  }
+}
+
 /** Adds the file name to any CibError that `read` throws. */
 export function inFile<T>(file: string, read: () => T): T {
   try {

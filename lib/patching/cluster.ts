@@ -3,7 +3,7 @@
  * patch can replace the cluster stack, and the stack can be Pacemaker.
  */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -15,16 +15,6 @@ import type { Host } from '../hosts/runner.js';
 import { runOrThrow, type Setup } from '../hosts/setup.js';
 import { membersOf } from './nodes.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
-
-/** Undefined if the operation fails in an expected way. */
-export async function attempt<Value>(operation: Promise<Value>): Promise<Value | undefined> {
-  try {
-    return await operation;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
 
 export class ClusterAccess {
   /** The node that answered the last query; initially the local node. */
@@ -42,7 +32,9 @@ export class ClusterAccess {
   async read(): Promise<Cluster | undefined> {
     let best: { host: Host; cib: Element } | undefined;
     for (const host of new Set([this.contactNode, ...this.members])) {
-      const cib = await attempt(runOrThrow(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
+      const cib = await runOrThrow(this.setup, host, ['cibadmin', '--query'])
+        .then((text) => parseXml(text))
+        .catch(ignoreCibError);
       if (!cib?.get('dc-uuid')) continue;
       const isQuorate = ['1', 'true'].includes(cib.get('have-quorum') ?? '');
       if (isQuorate || !best) best = { host, cib };

@@ -1,13 +1,13 @@
 /** A node's turn as a step: observes the cluster and the node, and performs the effects of the state machine. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { type Step, waitUntil } from '../hosts/driver.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { crmOnPeers } from '../os/processes/subdaemon.js';
-import { attempt, type ClusterAccess } from './cluster.js';
+import type { ClusterAccess } from './cluster.js';
 import { reboot, stackState, startStack, stopStack } from './host.js';
 import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
@@ -102,11 +102,11 @@ function createStepper(run: Run, node: Node, progress: Progress): () => Promise<
 
 /** Reads the host before the CIB, so that the CIB is at least as recent as the service states. */
 async function observe({ setup, access }: Run, node: Node, job: Job, progress: Progress): Promise<Observation> {
-  const result = await attempt(job.inspect());
+  const result = await job.inspect().catch(ignoreCibError);
   for (const line of result?.output ?? []) progress(`| ${line}`);
-  const stack = result && (await attempt(stackState(setup, node)));
+  const stack = result && (await stackState(setup, node).catch(ignoreCibError));
   const cluster = await access.read();
-  const votes = cluster && (await attempt(access.votes(cluster)));
+  const votes = cluster && (await access.votes(cluster).catch(ignoreCibError));
   return {
     now: setup.context.now().getTime(),
     cluster,

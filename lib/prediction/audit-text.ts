@@ -2,6 +2,7 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
+import { groupBy } from '../../cib/order/group.js';
 import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
 import { downtimeText } from './downtime.js';
 
@@ -134,18 +135,12 @@ export class ResourceNames {
 const listText = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
 
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [Item, ...Item[]][] {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return [...groups.values()];
-}
+const groupsOf = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
+  [...groupBy(items, keyOf).values()] as [Item, ...Item[]][];
 
 function briefText(consequence: Consequence, names: ResourceNames): string {
   const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
-  const clauses = groupBy(statements, ([, [one]]) => one).map((similar) => {
+  const clauses = groupsOf(statements, ([, [one]]) => one).map((similar) => {
     const subjects = names.shorten(similar.map(([subject]) => subject));
     const [[, [one, many]]] = similar;
     return `${listText(subjects)} ${subjects.length === 1 ? one : many}`;
@@ -177,7 +172,7 @@ function briefLines(consequences: readonly Consequence[], names: ResourceNames):
         other.failure.node === each.failure.node &&
         briefText({ ...other, downtime: [] }, names) === briefText(each, names),
     );
-  return groupBy(
+  return groupsOf(
     consequences.filter((each) => !isLikeFailure(each)),
     keyOf,
   ).map((similar) => {
@@ -200,7 +195,7 @@ function briefLines(consequences: readonly Consequence[], names: ResourceNames):
 
 function pinnedLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
   const failures = consequences.filter(({ failure }) => failure.kind !== 'isolation');
-  return groupBy(failures, ({ failure }) => failure.node).map(
+  return groupsOf(failures, ({ failure }) => failure.node).map(
     (similar) =>
       `Only on ${similar[0].failure.node}: ${listText(names.shorten(similar.flatMap(({ pinned }) => pinned)))}`,
   );

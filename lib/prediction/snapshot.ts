@@ -1,6 +1,6 @@
 import { unpack } from '../../cib/cluster/unpack.js';
 import { SNAPSHOT_ELEMENT, snapshotElement } from '../../cib/document/snapshot.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import { Element } from '../../cib/xml/element.js';
@@ -70,12 +70,9 @@ async function metadataOfAll(
   const work = async (): Promise<void> => {
     for (const [name, agent] of queue) {
       progress(`Reading metadata: ${found.length} of ${wanted.size} agents`);
-      try {
-        // XML cannot hold control characters, and one faulty agent must not spoil the file.
-        found.push([name, (await readMetadata(agent, env)).replace(/[^\P{Cc}\t\n]/gu, '')]);
-      } catch (error) {
-        if (!(error instanceof CibError)) throw error;
-      }
+      const metadata = await readMetadata(agent, env).catch(ignoreCibError);
+      // XML cannot hold control characters, and one faulty agent must not spoil the file.
+      if (metadata !== undefined) found.push([name, metadata.replace(/[^\P{Cc}\t\n]/gu, '')]);
     }
   };
   await Promise.all(Array.from({ length: PARALLEL_AGENTS }, work));

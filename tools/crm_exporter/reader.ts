@@ -3,7 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Trial } from '../../cib/document/trial.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient, ClientEnvironment, LiveClient } from '../../lib/clients/cib/client.js';
@@ -45,10 +45,7 @@ export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): ()
     while (waiting.size > 0) {
       const served = waiting;
       waiting = new Set();
-      const value = read().catch((error) => {
-        if (!(error instanceof CibError)) throw error;
-        return undefined;
-      });
+      const value = read().catch(ignoreCibError);
       await value.catch(() => {});
       for (const waiter of served) waiter(value);
       await new Promise<void>((resolve) => clock.after(READ_SPACING_MS, resolve));

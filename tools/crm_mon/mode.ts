@@ -1,4 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Context } from '../../lib/command/context.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
@@ -60,13 +60,10 @@ function deprecatedFormat(args: Args<Name>): 'legacy-xml' | 'html' | undefined {
 function intervalOf(args: Args<Name>): number {
   const text = args.value('interval');
   if (text === undefined) return DEFAULT_INTERVAL_MS;
-  try {
-    // An interval of 0 would query the CIB in a busy loop.
-    return parseInterval(text) || DEFAULT_INTERVAL_MS;
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    throw new UsageError(`Invalid value for -i: ${text}`);
-  }
+  const intervalMs = tryOrUndefined(() => parseInterval(text));
+  if (intervalMs === undefined) throw new UsageError(`Invalid value for -i: ${text}`);
+  // An interval of 0 would query the CIB in a busy loop.
+  return intervalMs || DEFAULT_INTERVAL_MS;
 }
 
 function checkDaemonOptions(mode: Mode, args: Args<Name>): Mode {

@@ -1,7 +1,6 @@
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Match } from '../../lib/editing/resource-lookup.js';
 import type { CibJob, ClusterJob, Job, ResourceJob } from './job.js';
-import type { CommandName } from './request.js';
 
 /** An exit status; undefined means success. */
 export type Exit = CommandResult<never>['exit'];
@@ -28,6 +27,7 @@ export type Command = Needs &
 
 const agents = () => import('./agents/list.js');
 const nothing = (load: () => Promise<Run<Job>>): Command => ({ needs: 'nothing', load });
+const cib = (load: () => Promise<Run<CibJob>>, more: Needs = {}): Command => ({ needs: 'cib', load, ...more });
 const cluster = (load: () => Promise<Run<ClusterJob>>, more: Needs & { match?: Match } = {}): Command => ({
   needs: 'cluster',
   load,
@@ -41,7 +41,7 @@ const resource = (match: Match, load: () => Promise<Run<ResourceJob>>, more: Nee
   ...more,
 });
 
-export const TABLE: Readonly<Record<CommandName, Command>> = {
+export const TABLE = {
   ban: resource('anonymous', async () => (await import('./locations/commands.js')).banCommand, {
     rejectsInstance: true,
   }),
@@ -56,11 +56,7 @@ export const TABLE: Readonly<Record<CommandName, Command>> = {
   }),
   constraints: resource('anonymous', async () => (await import('./constraints/constraints.js')).showConstraints),
   'list-cts': cluster(async () => (await import('./list/cts.js')).listForTests),
-  delete: {
-    needs: 'cib',
-    requiresResource: true,
-    load: async () => (await import('./configuration/delete.js')).deleteResource,
-  },
+  delete: cib(async () => (await import('./configuration/delete.js')).deleteResource, { requiresResource: true }),
   'delete-parameter': resource('basename', async () => (await import('./attributes/delete.js')).deleteCommand),
   digests: resource('anonymous', async () => (await import('./digests/digests.js')).showDigests, { node: true }),
   execute: resource('anonymous', async () => (await import('./agents/execute.js')).executeResource),
@@ -88,6 +84,8 @@ export const TABLE: Readonly<Record<CommandName, Command>> = {
   }),
   restart: resource('anonymous', async () => (await import('./restart/restart.js')).restart, { rejectsInstance: true }),
   'set-parameter': resource('basename', async () => (await import('./attributes/set.js')).setCommand),
-  wait: { needs: 'cib', load: async () => (await import('./restart/wait.js')).waitUntilStable },
+  wait: cib(async () => (await import('./restart/wait.js')).waitUntilStable),
   why: cluster(async () => (await import('./why/why.js')).why, { match: 'anonymous' }),
 };
+
+export type CommandName = keyof typeof TABLE;

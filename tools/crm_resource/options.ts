@@ -1,4 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import { flag, optional, value } from '../../lib/os/arguments/option.js';
 
@@ -14,14 +14,8 @@ const unparsable = (option: string): string => `Error parsing option ${option}`;
 const checkLevel = (text: string): string | undefined =>
   /^\s*[+-]?\d+/.test(text) ? undefined : `Invalid check level setting: ${text}`;
 
-function checkTime(text: string, option: string): string | undefined {
-  try {
-    return text.startsWith('P') || parseInterval(text) < 0 ? unparsable(option) : undefined;
-  } catch (error) {
-    if (error instanceof CibError) return unparsable(option);
-    throw error;
-  }
-}
+const checkTime = (text: string, option: string): string | undefined =>
+  text.startsWith('P') || tryOrUndefined(() => parseInterval(text)) === undefined ? unparsable(option) : undefined;
 
 export const OPTIONS = {
   quiet: flag('Reduce output', { short: 'Q' }),

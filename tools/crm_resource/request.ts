@@ -1,41 +1,8 @@
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
+import { type CommandName, TABLE } from './commands.js';
 import type { Name } from './options.js';
 import { Fault } from './report.js';
-
-export const COMMANDS = [
-  'ban',
-  'cleanup',
-  'clear',
-  'constraints',
-  'list-cts',
-  'delete',
-  'delete-parameter',
-  'digests',
-  'execute',
-  'fail',
-  'get-parameter',
-  'list-operations',
-  'list-agents',
-  'list-all-operations',
-  'list-ocf-alternatives',
-  'list-raw',
-  'list-options',
-  'list-ocf-providers',
-  'list',
-  'list-standards',
-  'locate',
-  'show-metadata',
-  'move',
-  'query-xml',
-  'query-xml-raw',
-  'refresh',
-  'restart',
-  'set-parameter',
-  'wait',
-  'why',
-] as const;
-export type CommandName = (typeof COMMANDS)[number];
 
 /** The element name of an attribute set, or `element` for the resource's own XML attributes. */
 export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'element';
@@ -131,7 +98,7 @@ const positionalResource = (args: Args<Name>): string | undefined =>
 
 /** @throws Fault for conflicting options */
 export function requestOf(args: Args<Name>): Request {
-  const options = [...COMMANDS, ...Object.keys(SYNONYMS)] as Name[];
+  const options = [...Object.keys(TABLE), ...Object.keys(SYNONYMS)] as Name[];
   const given = args.last(...options.filter((name) => (name as string) !== 'execute'));
   const option = given?.name ?? 'list';
   const command = SYNONYMS[option] ?? (option as CommandName);

@@ -3,7 +3,7 @@ import type { Graph } from '../../cib/cluster/model/graph.js';
 import type { ScoreEntry } from '../../cib/cluster/model/score.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { int } from '../../cib/number/int.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../cib/result/error.js';
 import { epochSeconds, fromEpoch } from '../../cib/time/arithmetic.js';
 import type { DateTime } from '../../cib/time/date.js';
 import { formatDate } from '../../cib/time/format.js';
@@ -229,12 +229,7 @@ const recordedTime = (cib: Element): number | undefined => int(cib.get('executio
 
 /** An invalid date is ignored. */
 function parsedDate(date: string, clock: DateTime): DateTime | undefined {
-  try {
-    return parseDate(date, clock);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return tryOrUndefined(() => parseDate(date, clock));
 }
 
 function graphOf({ graph }: Cluster): Graph {

@@ -2,6 +2,7 @@ import { Element } from '../../cib/xml/element.js';
 import { item, type Outline } from '../../lib/command/outline.js';
 import type { Modification } from '../../lib/simulation/inject.js';
 import type { Step } from '../../lib/simulation/step.js';
+import { element } from '../../lib/status/xml/make.js';
 
 type Event = Step | Modification;
 
@@ -51,7 +52,7 @@ function stepText(step: Event): string | undefined {
 export function stepElement(step: Event): Element | undefined {
   switch (step.kind) {
     case 'pseudo':
-      return new Element('pseudo_action', { task: step.key, ...(step.node !== undefined && { node: step.node }) });
+      return element('pseudo_action', { task: step.key, node: step.node });
     case 'resource':
       return new Element('rsc_action', {
         resource: step.resource,
@@ -60,11 +61,7 @@ export function stepElement(step: Event): Element | undefined {
         ...(step.intervalMs > 0 && { interval: String(step.intervalMs) }),
       });
     case 'cluster':
-      return new Element('cluster_action', {
-        task: step.task,
-        node: step.node,
-        ...(step.resource !== undefined && { id: step.resource }),
-      });
+      return element('cluster_action', { task: step.task, node: step.node, id: step.resource });
     case 'fence':
       return new Element('fencing_action', { target: step.node, op: step.action });
     case 'attribute':

@@ -1,6 +1,7 @@
 import type { ScoreEntry } from '../../cib/cluster/model/score.js';
 import { scoreText } from '../../cib/number/score.js';
 import { Element, Text } from '../../cib/xml/element.js';
+import { element } from '../../lib/status/xml/make.js';
 import { changeElements } from './changes.js';
 import type { Part, ScoresTitle, Simulation } from './simulation.js';
 import { stepElement } from './steps.js';
@@ -60,11 +61,7 @@ function scoreElement(entry: ScoreEntry): Element | [] {
     }
     case 'promotion': {
       const { resource, score, node } = entry;
-      return new Element('promotion_score', {
-        id: resource,
-        score: scoreText(score),
-        ...(node !== undefined && { node }),
-      });
+      return element('promotion_score', { id: resource, score: scoreText(score), node });
     }
     case 'capacity': {
       const { node, when, utilization } = entry;

@@ -46,11 +46,7 @@ export const fragmentsText = (heading: string, fragments: readonly Element[]): s
 /** Render each `ticket_state` as a `ticket` with the same attributes. */
 export function statesXml(state: Element): Element[] {
   const states = state.children.length > 0 ? [...state.elements('ticket_state')] : [state];
-  const renamed = states.map((element) => {
-    const ticket = new Element('ticket');
-    for (const [name, value] of element.attributes()) ticket.set(name, value);
-    return ticket;
-  });
+  const renamed = states.map((each) => new Element('ticket', each.attributes().flat()));
   return [new Element('tickets', {}, renamed)];
 }
 

@@ -8,14 +8,12 @@ const attributesOf = (element: Element): Record<string, string> => Object.fromEn
 
 /** Constraints by element name. Set constraints have `sets` instead of resources. */
 export function constraintsIn(cib: Element): Record<string, readonly Attributes[]> {
-  const all = sectionEntries(cib, 'constraints');
-  const entriesFor = (name: string, toEntries: (element: Element) => readonly Attributes[]): readonly Attributes[] =>
-    all.filter((element) => element.name === name).flatMap(toEntries);
+  const named = (name: string): Element[] => sectionEntries(cib, 'constraints', name);
   return {
-    rsc_location: entriesFor('rsc_location', locations),
-    rsc_colocation: entriesFor('rsc_colocation', (element) => [withSets(element)]),
-    rsc_order: entriesFor('rsc_order', (element) => [withSets(element)]),
-    rsc_ticket: entriesFor('rsc_ticket', (element) => [withSets(element)]),
+    rsc_location: named('rsc_location').flatMap(locations),
+    rsc_colocation: named('rsc_colocation').map(withSets),
+    rsc_order: named('rsc_order').map(withSets),
+    rsc_ticket: named('rsc_ticket').map(withSets),
   };
 }
 

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
-import { providers, standards, types } from '../../lib/agents/list.js';
+import { installedAgents } from '../../lib/agents/list.js';
 import { readAgent } from '../../lib/agents/read.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { parseAgent } from '../../tools/pcs/agents/name.js';
@@ -25,14 +25,7 @@ export interface ParameterDescription {
 }
 
 /** The agents of this host. */
-export const agentNames = (env: Environment): string[] =>
-  standards(env).flatMap((standard) =>
-    (standard === 'ocf' ? providers(env) : [undefined]).flatMap((provider) =>
-      types(standard, provider, env).map((type) =>
-        agentText({ standard, type, ...(provider !== undefined && { provider }) }),
-      ),
-    ),
-  );
+export const agentNames = (env: Environment): string[] => installedAgents(env).map(agentText);
 
 /** @throws CibError if the agent does not exist or returns no metadata */
 export async function describeAgent(text: string, env: Environment): Promise<AgentDescription> {

@@ -4,6 +4,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { existingOutages, placementOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
+import { groupBy } from '../../cib/order/group.js';
 import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
@@ -39,18 +40,11 @@ function rows(instances: readonly Resource[], depth: number, parent: string | un
 
 /** The children, grouped by configured resource. */
 function partsOf(instances: readonly Resource[]): Resource[][] {
-  const parts = new Map<unknown, Resource[]>();
-  for (const instance of instances) {
-    const children = instancesOf(instance);
-    for (const each of [...children, ...children.flatMap((container) => contentOf(container) ?? [])]) {
-      // A bundle generates its containers, so they share no configured ID.
-      const key = each.isReplicaContainer ? 'container' : (each.xml.id ?? each.id);
-      const known = parts.get(key);
-      if (known) known.push(each);
-      else parts.set(key, [each]);
-    }
-  }
-  return [...parts.values()];
+  const parts = instances
+    .map(instancesOf)
+    .flatMap((children) => [...children, ...children.flatMap((container) => contentOf(container) ?? [])]);
+  // A bundle generates its containers, so they share no configured ID.
+  return [...groupBy(parts, (each) => (each.isReplicaContainer ? 'container' : (each.xml.id ?? each.id))).values()];
 }
 
 type Condition = Pick<ResourceView, 'state' | 'places' | 'flags' | 'description' | 'excluded'>;
@@ -102,10 +96,8 @@ const BY_SEVERITY: readonly ResourceState[] = ['failed', 'stopped', 'unknown', '
 /** The condition of a group, clone or bundle, derived from its children. */
 function summaryOf(children: readonly ResourceView[]): Condition {
   const state = BY_SEVERITY.find((each) => children.some((row) => row.state === each)) ?? 'off';
-  const nodes = new Map<string, Place[]>();
-  for (const place of children.flatMap(({ places }) => places)) {
-    nodes.set(place.node, [...(nodes.get(place.node) ?? []), place]);
-  }
+  const all = children.flatMap(({ places }) => places);
+  const nodes = groupBy(all, ({ node }) => node);
   const places = [...nodes].map(([node, found]): Place => {
     const [first] = found;
     const worst = found.find((place) => ['failed', 'unknown', 'busy'].includes(place.state));

@@ -5,7 +5,7 @@ import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { agentFile, unitFile, unitName } from '../../agents/list.js';
 import { connectFencer } from '../../clients/fencer/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
@@ -98,12 +98,7 @@ async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise
 
 /** Undefined if corosync.conf is unreadable, which the basic checks report. */
 function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
-  try {
-    return votesIn(readCorosyncConf(env));
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return tryOrUndefined(() => votesIn(readCorosyncConf(env)));
 }
 
 async function queryFenceDevices(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {

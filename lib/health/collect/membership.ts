@@ -1,7 +1,7 @@
 /** Reads timeouts and votes from the running membership engine, which may differ from corosync.conf. */
 
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Administration } from '../../clients/membership/administration.js';
 import { totemSettings } from '../../corosync/totem-settings.js';
 import { hasQuorum } from '../../corosync/votes.js';
@@ -47,10 +47,7 @@ export async function disconnectedLinks(engine: Administration, nodes: readonly 
   const found: PeerLink[] = [];
   for (const { id, name: peer } of nodes.filter(({ id }) => Number(id) !== engine.self)) {
     // The CIB can have a node that Corosync does not know.
-    const links = await engine.links(Number(id)).catch((error) => {
-      if (error instanceof CibError) return [];
-      throw error;
-    });
+    const links = (await engine.links(Number(id)).catch(ignoreCibError)) ?? [];
     for (const { number, connected, source, destination } of links)
       if (!connected) found.push({ peer, number, source, destination });
   }

@@ -1,6 +1,6 @@
 /** Masks secrets in the files of a report. */
 import { HIDDEN, maskedCopy, secretFields, secretNamesWith, secretsOf } from '../../../cib/options/secrets.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { escapeAttribute, openTag, serialize, serializePretty } from '../../../cib/xml/serialize.js';
@@ -21,12 +21,8 @@ export interface Mask {
 }
 
 function parseMarkup(markup: string): Element {
-  try {
-    return parseXml(markup.startsWith('<!--') ? `<comment>${markup}</comment>` : `${markup}/>`);
-  } catch (error) {
-    if (error instanceof CibError) return new Element('invalid');
-    throw error;
-  }
+  const document = markup.startsWith('<!--') ? `<comment>${markup}</comment>` : `${markup}/>`;
+  return tryOrUndefined(() => parseXml(document)) ?? new Element('invalid');
 }
 
 function maskedMarkup(markup: string, secret: RegExp): string {

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { CibError, fromSystemError, ignoreCibError } from '../../../cib/result/error.js';
 import { clusterNodes } from '../../hosts/members.js';
 import type { ReportContext } from '../context.js';
 import { collectReport } from '../report/report.js';
@@ -119,10 +119,5 @@ async function collect(
 
 /** The local logs are useful even if the cluster's nodes are unknown. */
 async function nodesOr(context: ReportContext, otherwise: string[]): Promise<string[]> {
-  try {
-    return await clusterNodes(context);
-  } catch (error) {
-    if (error instanceof CibError) return otherwise;
-    throw error;
-  }
+  return (await clusterNodes(context).catch(ignoreCibError)) ?? otherwise;
 }

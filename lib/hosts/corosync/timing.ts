@@ -1,6 +1,6 @@
 /** Calculates the duration of a membership change from the timeouts in corosync.conf. */
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
-import { CibError } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, valuesAt } from '../../corosync/document.js';
 import { totemSettings } from '../../corosync/totem-settings.js';
 import { readConfiguration } from './file.js';
@@ -28,11 +28,6 @@ export const deviceSyncSeconds = (document: Section): number =>
 
 /** The longest pause in message delivery after a node is lost; 0 if corosync.conf is unreadable. */
 export function longestStallMs(env: NodeJS.ProcessEnv): number {
-  try {
-    const document = readConfiguration(env);
-    return detectionMs(document) + 1000 * deviceSyncSeconds(document);
-  } catch (error) {
-    if (error instanceof CibError) return 0;
-    throw error;
-  }
+  const stallMs = (document: Section): number => detectionMs(document) + 1000 * deviceSyncSeconds(document);
+  return tryOrUndefined(() => stallMs(readConfiguration(env))) ?? 0;
 }

@@ -1,5 +1,5 @@
 /** A new cluster's CIB lists no nodes until it first has quorum, because the DC cannot edit it before then. */
-import { CibError } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sectionsAt, valueIn } from '../../corosync/document.js';
 import { readConfiguration } from './file.js';
@@ -7,13 +7,8 @@ import { readConfiguration } from './file.js';
 type NodeEntry = readonly [id: string | undefined, name: string | undefined];
 
 function configuredNodes(env: NodeJS.ProcessEnv): NodeEntry[] {
-  try {
-    const sections = sectionsAt(readConfiguration(env), ['nodelist', 'node']);
-    return sections.map((node) => [valueIn(node, 'nodeid'), valueIn(node, 'name') ?? valueIn(node, 'ring0_addr')]);
-  } catch (error) {
-    if (error instanceof CibError) return [];
-    throw error;
-  }
+  const sections = tryOrUndefined(() => sectionsAt(readConfiguration(env), ['nodelist', 'node'])) ?? [];
+  return sections.map((node) => [valueIn(node, 'nodeid'), valueIn(node, 'name') ?? valueIn(node, 'ring0_addr')]);
 }
 
 /**

@@ -2,10 +2,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Setup } from '../../hosts/setup.js';
 import { isLabCopy } from '../../os/lab.js';
-import { attempt } from '../cluster.js';
 import { addressOf } from '../nodes.js';
 import { type PatchRecord, readRecord } from '../record.js';
 import { type Instance, servicesOf } from '../services.js';
@@ -46,7 +45,7 @@ export async function probeReplicas(
     const host = findNode(cluster, replica.node);
     if (!program || !host) return;
     const argv = ['timeout', '--kill-after=5', String(PROBE_TIMEOUT_SECONDS), ...program.argv];
-    const ran = await attempt(setup.runner.run(addressOf(host), argv, program.input));
+    const ran = await setup.runner.run(addressOf(host), argv, program.input).catch(ignoreCibError);
     if (ran) results.set(replicaKey(service.service, replica), { status: ran.status, output: ran.stdout + ran.stderr });
   };
   await Promise.all(

@@ -1,10 +1,10 @@
 /** The differences between two configurations: one for each name-value pair, and each other element. */
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import type { DifferenceOf, ElementChange } from './difference.js';
 
 type Difference = DifferenceOf<'configuration'>;
 
-export const RESOURCE_ELEMENTS: ReadonlySet<string> = new Set(['primitive', 'group', 'clone', 'master', 'bundle']);
 const PAIR_SETS: ReadonlySet<string> = new Set([
   ...['instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set'],
 ]);
@@ -87,7 +87,7 @@ function restoreOrder(parent: Element, keys: readonly string[]): void {
 /** The ids of the resources that a change creates or deletes. */
 export function resourcesIn({ before, after }: ElementChange): string[] {
   const element = before && after ? undefined : (before ?? after);
-  return [...(element?.walk() ?? [])].flatMap(({ name, id }) => (RESOURCE_ELEMENTS.has(name) && id ? id : []));
+  return [...(element?.walk() ?? [])].flatMap(({ name, id }) => (RESOURCES.has(name) && id ? id : []));
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The differences between the status sections of two CIBs. */
 import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import { isTrue } from '../../../cib/options/boolean.js';
+import { groupBy } from '../../../cib/order/group.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Difference, Presence, RecordedOperation } from './difference.js';
 import { historyDifferences, isFailureAttribute, type Progress } from './history.js';
@@ -106,9 +107,7 @@ function attributeDifferences(node: string, before: Element, after: Element): Di
 
 /** Groups results by resource, because undoing half of a move would leave a resource on two nodes, or on none. */
 function byResource(progress: readonly Progress[]): Difference[] {
-  const grouped = new Map<string, Progress[]>();
-  for (const each of progress) grouped.set(each.resource, [...(grouped.get(each.resource) ?? []), each]);
-  return [...grouped].map(([resource, parts]) => ({
+  return [...groupBy(progress, ({ resource }) => resource)].map(([resource, parts]) => ({
     kind: 'progress',
     resource,
     operations: parts.flatMap(({ operations }): readonly RecordedOperation[] => operations),

@@ -1,7 +1,8 @@
 /** Summarizes a configuration difference. Values may be secret, so only keywords are quoted. */
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourcesOf as constrainedResources } from '../../../cib/references/constraints.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { RESOURCE_ELEMENTS, resourcesIn } from './configuration.js';
+import { resourcesIn } from './configuration.js';
 import type { DifferenceOf, ElementChange } from './difference.js';
 
 const KEYWORD = /^(?:true|false|on|off|yes|no|stopped|started|promoted|unpromoted|master|slave)$/i;
@@ -17,7 +18,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   'fencing-level': 'fencing level',
 };
 
-const isResource = ({ name }: Element): boolean => RESOURCE_ELEMENTS.has(name) || name === 'template';
+const isResource = ({ name }: Element): boolean => RESOURCES.has(name) || name === 'template';
 
 const pathOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
 

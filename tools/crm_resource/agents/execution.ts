@@ -1,6 +1,6 @@
 import { Execution as EXECUTION } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
-import { CibError } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Execution as Result } from '../../../lib/agents/execute.js';
@@ -83,12 +83,4 @@ function executionXml({ operation, name, agent, overrides, result }: Execution):
   return element('resource-agent-action', attributes, children);
 }
 
-function isXml(text: string): boolean {
-  try {
-    parseXml(text);
-    return true;
-  } catch (error) {
-    if (error instanceof CibError) return false;
-    throw error;
-  }
-}
+const isXml = (text: string): boolean => tryOrUndefined(() => parseXml(text)) !== undefined;

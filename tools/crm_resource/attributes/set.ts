@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { overridesOf } from '../../../cib/view/overrides.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { needsAssign, setForModify, unusedId, withoutRuleBased } from '../../../cib/view/write.js';
@@ -176,12 +176,8 @@ async function updateColocated(setting: Setting, target: Resource): Promise<void
       requestedId: dependent.id,
       attribute: { ...attribute, setId: undefined, pairId: undefined },
     };
-    try {
-      await update(next, dependent);
-    } catch (error) {
-      // As in Pacemaker, a failure on a dependent does not fail the command.
-      if (!(error instanceof CibError)) throw error;
-    }
+    // As in Pacemaker, a failure on a dependent does not fail the command.
+    await update(next, dependent).catch(ignoreCibError);
   }
 }
 

@@ -1,4 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { toSeconds } from '../../../cib/cluster/interval.js';
 import { bundleOf, cloneOf, isCollective, isGroup, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -9,7 +10,7 @@ import { endOf } from '../../../lib/editing/locations/lifetime.js';
 import type { ResourceJob } from '../job.js';
 import { isRunningOn } from '../why/why.js';
 import { byBan } from './ban.js';
-import { phaseTimeout, toSeconds } from './timeout.js';
+import { phaseTimeout } from './timeout.js';
 
 /** `crm_resource --restart`. @throws CibError `ETIME` if a resource does not stop or start again */
 export async function restart(job: ResourceJob): Promise<undefined> {

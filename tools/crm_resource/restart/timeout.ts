@@ -18,7 +18,3 @@ export function phaseTimeout(cluster: Cluster, ids: readonly string[], phase: Ph
     .flatMap((part) => TASKS[phase].map((task) => operationMeta(part, undefined, task, 0, findConfig(part, task, 0))))
     .reduce((sum, meta) => sum + (Number(meta.get('timeout')) || 0), ALLOWANCE_MS);
 }
-
-/** A positive duration is rounded to at least 1, because 0 means no timeout. */
-export const toSeconds = (milliseconds: number): number =>
-  milliseconds > 0 && milliseconds < 1000 ? 1 : Math.round(milliseconds / 1000);

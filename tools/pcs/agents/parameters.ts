@@ -1,3 +1,4 @@
+import { groupBy } from '../../../cib/order/group.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
@@ -130,14 +131,12 @@ function checkUnique(
   cib: Element,
   self: string | undefined,
 ): void {
-  const groups = new Map<string, string[]>();
-  for (const { name, uniqueGroup } of agent.parameters) {
-    if (uniqueGroup !== undefined) groups.set(uniqueGroup, [...(groups.get(uniqueGroup) ?? []), name]);
-  }
+  const groups = groupBy(agent.parameters, ({ uniqueGroup }) => uniqueGroup);
   const sameAgent = configuredPrimitives(cib).filter(
     (other) => other.id !== self && other.agent && agentText(other.agent) === agent.fullName,
   );
-  for (const [group, names] of groups) {
+  for (const [group, parameters] of groups) {
+    const names = parameters.map(({ name }) => name);
     const values = names.sort().map((name) => given.get(name) ?? '');
     if (values.every((value) => value === '')) continue;
     const conflicting = sameAgent.filter((other) =>

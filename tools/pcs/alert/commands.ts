@@ -75,12 +75,11 @@ const create: PcsCommand = {
     if (!path) context.reports.error(missingOptions(['path']));
     if (id) checkIdFully(context.reports, workspace.cib, id, 'alert-id');
     context.reports.check();
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const created = new Element('alert', { id: id || freeId(editor, 'alert'), path: path ?? '' });
       setDetails(editor, editor.section('alerts').append(created), details);
       return [created.id ?? ''];
     });
-    await context.commit(workspace);
   },
 };
 

@@ -81,13 +81,12 @@ export async function createResource(words: readonly string[], context: PcsConte
     );
   const address = await checked('ip', 'ocf:heartbeat:IPaddr2', ['ip', ip]);
   const service = await checked('service', 'ocf:pacemaker:booth-site', ['config', files.config]);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const group = new Element('group', { id: freeId(editor, `booth-${name}-group`) });
     for (const primitive of [address, service]) group.append(primitiveElement(editor, primitive));
     editor.section('resources').append(group);
     return [group.id ?? '', address.id, service.id];
   });
-  await context.commit(workspace);
 }
 
 /** `pcs booth remove`: also removes the IP address, unless its group has other members. */

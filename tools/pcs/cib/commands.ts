@@ -27,13 +27,12 @@ export const description = (kind = 'element'): PcsCommand => ({
       const found = element?.get('description');
       return { text: () => (found ? [found] : []) };
     }
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const target = findElement(editor.cib, id) ?? new Element('none');
       if (text === '') target.unset('description');
       else target.set('description', text);
       return [id];
     });
-    await context.commit(workspace);
     return undefined;
   },
 });

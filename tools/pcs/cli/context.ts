@@ -18,6 +18,9 @@ import { Refused } from './errors.js';
 import type { OptionName } from './options.js';
 import type { GivenOptions } from './parse.js';
 
+/** Returns the ids of the objects that it creates or changes, if there are any. */
+type Change = (editor: ConfigurationEditor) => Iterable<string> | undefined;
+
 /** The context of a pcs command: its options, process environment and CIB. */
 export class PcsContext {
   readonly reports: Reports;
@@ -97,9 +100,13 @@ export class PcsContext {
     return Workspace.open(await this.cib());
   }
 
-  /** Open the configuration, edit and commit it. @param change may return the ids of the objects that it changed */
-  async edit(change: (editor: ConfigurationEditor) => Iterable<string> | undefined): Promise<void> {
-    const workspace = await this.workspace();
+  /** Open the configuration, edit and commit it. */
+  async edit(change: Change): Promise<void> {
+    await this.commitEdit(await this.workspace(), change);
+  }
+
+  /** Like `edit`, for a configuration that the command has already read. */
+  async commitEdit(workspace: Workspace, change: Change): Promise<void> {
     workspace.edit((editor) => change(editor) ?? []);
     await this.commit(workspace);
   }

@@ -164,13 +164,12 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
   await checkResourcesStop(context, names);
   context.reports.check();
   await releaseHosts(context, names);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const guests = primitives(editor.cib).filter(isGuest);
     const options = new Map([...GUEST_OPTIONS, 'remote-node'].map((name) => [name, '']));
     for (const guest of guests) setMeta(editor, guest, options);
     return guests.map(({ id }) => id ?? '');
   });
-  await context.commit(workspace);
   await purgeNodes(context, names);
   await wait.done();
 }

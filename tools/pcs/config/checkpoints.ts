@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
 import { backupName } from '../../../cib/store/disk.js';
+import { clockText, dateText } from '../../../lib/history/timeline/time.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -20,13 +21,6 @@ function fileOf(context: PcsContext, number: string): string | undefined {
   return /^\d+$/.test(number) && existsSync(path) ? path : undefined;
 }
 
-/** `2026-01-31 03:04:05`, in the local time zone. */
-function localTime(time: Date): string {
-  const twoDigits = (value: number): string => String(value).padStart(2, '0');
-  const day = [time.getFullYear(), twoDigits(time.getMonth() + 1), twoDigits(time.getDate())].join('-');
-  return `${day} ${[time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':')}`;
-}
-
 /** `pcs config checkpoint` */
 export function listCheckpoints(context: PcsContext): Answer | undefined {
   const directory = directoryOf(context);
@@ -36,11 +30,9 @@ export function listCheckpoints(context: PcsContext): Answer | undefined {
     .map((number) => ({ number, time: statSync(join(directory, `cib-${number}.raw`)).mtimeMs }))
     .sort((a, b) => a.time - b.time || Number(a.number) - Number(b.number));
   if (found.length === 0) context.reports.info('No checkpoints available');
+  const timeText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;
   return {
-    text: () =>
-      found.map(
-        ({ number, time }) => `checkpoint ${number}: date ${localTime(new Date(Math.round(time / 1000) * 1000))}`,
-      ),
+    text: () => found.map(({ number, time }) => `checkpoint ${number}: date ${timeText(Math.round(time / 1000))}`),
   };
 }
 

@@ -73,7 +73,7 @@ export const addColocation: PcsCommand = {
       else if (name === 'score') score = value;
     }
     score ??= 'INFINITY';
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const created = new Element('rsc_colocation', { rsc: first.resource, 'with-rsc': second.resource, score });
       for (const [at, name] of ['rsc-role', 'with-rsc-role'].entries()) {
         if (roles[at]) created.set(name, roleIn(editor.cib, roles[at]));
@@ -87,7 +87,6 @@ export const addColocation: PcsCommand = {
       section.append(created);
       return [created.id ?? ''];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -129,10 +128,8 @@ export const removeColocation: PcsCommand = {
         `Unable to find colocation constraint with source resource '${source}' and target resource '${target}'`,
       );
     }
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       reportRemoval(reports, removeElements(editor, ids, reports));
-      return [];
     });
-    await context.commit(workspace);
   },
 };

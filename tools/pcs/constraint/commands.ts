@@ -32,12 +32,10 @@ async function removeByIds(
   ]);
   const missing = ids.filter((id) => !known.some((each) => each.id === id && accepted.names.includes(each.name)));
   if (missing.length > 0) throw new CommandLineError(`Unable to find ${accepted.title}: ${listed(missing)}`);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     reportRemoval(context.reports, removeElements(editor, ids, context.reports));
     context.reports.check();
-    return [];
   });
-  await context.commit(workspace);
 }
 
 const ALL = {

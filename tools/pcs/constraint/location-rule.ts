@@ -84,7 +84,7 @@ export const locationByRule: PcsCommand = {
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       // Reserve the rule's id, so that the generated constraint id cannot collide with it.
       editor.ids.add(options.get('id') ?? '');
       const id = options.get('constraint-id') || freeId(editor, sanitizeId(`location-${target.value}`));
@@ -97,7 +97,6 @@ export const locationByRule: PcsCommand = {
       reports.check();
       return [id];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -115,13 +114,12 @@ export const addRule: PcsCommand = {
     const find = (cib: Element): Element | undefined => sectionOf(cib, 'constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);
     const rule = checkedRule(context, workspace.cib, options, text);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const constraint = find(editor.cib) as Element;
       for (const name of ['node', 'score']) constraint.unset(name);
       putRule(editor, constraint, rule, options);
       return [id];
     });
-    await context.commit(workspace);
   },
 };
 

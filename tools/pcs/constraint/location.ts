@@ -40,7 +40,7 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
     if (problem !== undefined) throw new Refused(problem);
   }
   if (target.attribute === 'rsc') checkResource(context, workspace.cib, target.value);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const section = editor.section('constraints');
     return preferences.map(({ id: given, node, score, more = [] }) => {
       for (const other of section.elements('rsc_location')) {
@@ -57,7 +57,6 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
       return id;
     });
   });
-  await context.commit(workspace);
 }
 
 /** `pcs constraint location <resource> prefers` and `avoids`. */

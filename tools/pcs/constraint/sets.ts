@@ -177,7 +177,7 @@ const createCommand = (kind: Kind): PcsCommand => ({
       kind === TICKET
         ? checkTicketSets(context, workspace.cib, given.sets, given.options)
         : checkOtherSets(context, workspace.cib, kind, given.sets, given.options);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const all = sets.flatMap(({ ids }) => ids);
       const label = all.slice(0, 3).map((id) => `${id.charAt(0)}${id.at(-1)}`);
       const id = options.get('id') ?? freeId(editor, sanitizeId(`${kind.label}_set_${label.join('')}`));
@@ -196,7 +196,6 @@ const createCommand = (kind: Kind): PcsCommand => ({
       section.append(created);
       return [id];
     });
-    await context.commit(workspace);
   },
 });
 

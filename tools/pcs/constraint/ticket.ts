@@ -50,7 +50,7 @@ export const addTicket: PcsCommand = {
     checkValue(reports, roles, 'role', oneOf(ROLES), { typed: role });
     checkValue(reports, options, 'loss-policy', LOSS_POLICIES, { typed: typed.get('loss-policy') });
     reports.check();
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const schemaRole = role && roleIn(editor.cib, capitalized(role));
       const label = ['ticket', ticket, resource, ...(schemaRole ? [schemaRole] : [])].join('-');
       const created = new Element('rsc_ticket', {
@@ -66,7 +66,6 @@ export const addTicket: PcsCommand = {
       section.append(created);
       return [created.id ?? ''];
     });
-    await context.commit(workspace);
   },
 };
 

@@ -158,13 +158,12 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   warnOfPrecedence(context);
   if (sets.length === 0 && [...values.values()].every((value) => value === '')) return;
   checkValues(context, defaults, values, ruleSelectsAgents(sets[0]?.child('rule')));
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const section = editor.section(defaults.section);
     const set = ownSets(section)[0] ?? newSet(section, newSetId(editor, defaults));
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
     return [set.id ?? ''];
   });
-  await context.commit(workspace);
   const element = sectionOf(workspace.cib, defaults.section);
   await warnOfOverrides(context, [{ element }], 'meta_attributes', values);
 }

@@ -94,7 +94,7 @@ export const attribute: PcsCommand = {
     rejectDisplayOptions(context);
     const values = pairs(options);
     const workspace = await context.workspace();
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const [first = ''] = values.keys();
       const element = nodeIn(editor, node, `unable to set attribute ${first}\nNode '${node}' is not in the cluster`);
       const known = settingsOf(element, 'instance_attributes').names();
@@ -105,7 +105,6 @@ export const attribute: PcsCommand = {
       setAttributes(editor, node, values);
       return [element.id ?? ''];
     });
-    await context.commit(workspace);
     await warnOfOverrides(context, [workspace.findNode(node)], 'instance_attributes', values);
     return undefined;
   },
@@ -123,13 +122,12 @@ export const utilization: PcsCommand = {
     const workspace = await context.workspace();
     warnIfUnused(context, workspace.cib);
     const values = pairs(options);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const element = nodeIn(editor, node, `Unable to find a node: ${node}`);
       checkUtilization(values);
       setUtilization(editor, element, values);
       return [element.id ?? ''];
     });
-    await context.commit(workspace);
     await warnOfOverrides(context, [workspace.findNode(node)], 'utilization', values);
     return undefined;
   },

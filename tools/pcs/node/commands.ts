@@ -41,14 +41,12 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
     const workspace = await context.workspace();
     const nodes = await selectedNodes(context, words, nodeNamesIn(workspace.cib));
     const values = new Map([[name, on ? 'on' : '']]);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       for (const node of nodes) {
         const value = on ? 'on' : offValue(nodeIn(editor, node), 'instance_attributes', name);
         setAttributes(editor, node, new Map([[name, value ?? '']]));
       }
-      return [];
     });
-    await context.commit(workspace);
     await warnOfOverrides(
       context,
       nodes.map((node) => workspace.findNode(node)),

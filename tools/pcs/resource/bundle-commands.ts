@@ -70,14 +70,13 @@ async function create([id, ...words]: readonly string[], context: PcsContext): P
   mappings.storage(definition.storage);
   warnUnchecked(context.reports, definition.meta, 'bundle');
   context.reports.check();
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const bundle = editor.section('resources').append(new Element('bundle', { id }, [new Element(type)]));
     changeBundle(editor, bundle, definition);
     newSet(editor, bundle, 'meta_attributes', definition.meta);
     if (context.has('disabled')) setDisabled(editor, bundle, true);
     return [id];
   });
-  await context.commit(workspace);
   await wait.done([id], !startsDisabled(context, definition.meta));
 }
 
@@ -95,7 +94,7 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
   const wait = checkedWait(context);
   const workspace = await context.workspace();
   const { reports } = context;
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const bundle = requireBundle(editor.cib, id);
     const container = containerOf(bundle);
     if (!container) reports.error(unsupportedContainer(bundle));
@@ -114,7 +113,6 @@ async function reset([id, ...words]: readonly string[], context: PcsContext): Pr
     if (context.has('disabled')) setDisabled(editor, bundle, true);
     return [id];
   });
-  await context.commit(workspace);
   await wait.done([id], !startsDisabled(context, definition.meta));
 }
 
@@ -169,14 +167,13 @@ async function update([id, ...words]: readonly string[], context: PcsContext): P
   checkMappings(context, cib, bundle, 'storage-map', storage.removed);
   warnUnchecked(context.reports, meta, 'bundle');
   context.reports.check();
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const element = requireBundle(editor.cib, id);
     const removed = [...ports.removed, ...storage.removed];
     changeBundle(editor, element, { container, network, ports: ports.added, storage: storage.added, removed });
     setValues(editor, element, 'meta_attributes', meta, 'first');
     return [id];
   });
-  await context.commit(workspace);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);
 }

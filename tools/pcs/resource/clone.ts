@@ -67,11 +67,10 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
     const checked = new Map([...wanted.meta].filter(([name]) => name !== 'promotable' || !promotable));
     warnUnchecked(context.reports, checked, 'clone');
     const created: string[] = [];
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       created.push(wrapInClone(editor, id, wanted));
       return created;
     });
-    await context.commit(workspace);
     await wait.done(created);
   },
 });
@@ -143,7 +142,7 @@ export const unclone: PcsCommand = {
     const workspace = await context.workspace();
     const wait = prepareWait(context);
     let member = id;
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const found = findElement(editor.cib, id);
       const resource = found && isClone(found) ? (found.child('primitive') ?? found.child('group')) : found;
       if (resource?.name !== 'primitive' && resource?.name !== 'group') {
@@ -164,7 +163,6 @@ export const unclone: PcsCommand = {
       editor.markRemoved(clone.id ?? '');
       return [member];
     });
-    await context.commit(workspace);
     await wait.done([member]);
   },
 };

@@ -40,7 +40,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   if (creation.clone) checkCloneId(context, cib, creation.clone);
   if (creation.group) checkGroupPlace(reports, cib, creation.group);
   const primitive = await checkedPrimitive(context, cib, { id, agent, ...creation });
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const element = primitiveElement(editor, primitive);
     const resources = editor.section('resources');
     const disabled = context.has('disabled');
@@ -59,7 +59,6 @@ export async function create([id, type, ...words]: readonly string[], context: P
     else resources.append(element);
     return [id];
   });
-  await context.commit(workspace);
   const isStopped =
     startsDisabled(context, creation.meta) || (creation.clone && isCloneDisabled(context, creation.clone.meta));
   await wait.done([id], !isStopped);

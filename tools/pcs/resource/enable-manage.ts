@@ -26,37 +26,34 @@ function requireIds(ids: readonly string[], action: string): void {
   if (ids.length === 0) throw new CommandLineError(`You must specify resource(s) to ${action}`);
 }
 
-/** `pcs resource enable` */
-export async function enable(ids: readonly string[], context: PcsContext): Promise<void> {
-  requireIds(ids, 'enable');
-  rejectFenceDevices((await context.workspace()).cib, ids, 'pcs stonith enable');
-  await setEnabled(context, ids, true);
-}
-
-/** `pcs resource disable` */
-export async function disable(ids: readonly string[], context: PcsContext): Promise<void> {
-  requireIds(ids, 'disable');
-  rejectFenceDevices((await context.workspace()).cib, ids, 'pcs stonith disable');
-  await setEnabled(context, ids, false);
-}
+/** `pcs resource enable` and `disable` */
+const switchResources =
+  (verb: 'enable' | 'disable') =>
+  async (ids: readonly string[], context: PcsContext): Promise<void> => {
+    requireIds(ids, verb);
+    rejectFenceDevices((await context.workspace()).cib, ids, `pcs stonith ${verb}`);
+    await setEnabled(context, ids, verb === 'enable');
+  };
+export const enable = switchResources('enable');
+export const disable = switchResources('disable');
 
 /** Enable or disable resources or fence devices. */
 export async function setEnabled(context: PcsContext, ids: readonly string[], on: boolean): Promise<void> {
   const wait = checkedWait(context);
   const workspace = await context.workspace();
   if (!on) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
-  const named = await edit(context, workspace, ids, on);
+  const named = await stageEnabled(context, workspace, ids, on);
   await context.commit(workspace);
   await wait.done(named, on);
 }
 
-/** Disable resources without committing. @returns their ids, with tags expanded @throws Refused for an unknown id */
-export async function stageDisable(context: PcsContext, workspace: Workspace, ids: readonly string[]) {
-  return edit(context, workspace, ids, false);
-}
-
-/** @returns the resource ids, with tags expanded */
-async function edit(context: PcsContext, workspace: Workspace, ids: readonly string[], on: boolean): Promise<string[]> {
+/** Edit without committing. @returns the resource ids, with tags expanded @throws Refused for an unknown id */
+export async function stageEnabled(
+  context: PcsContext,
+  workspace: Workspace,
+  ids: readonly string[],
+  on: boolean,
+): Promise<string[]> {
   const { reports } = context;
   let found: string[] = [];
   const status = instancesIn((await askTool(context, 'crm_mon', ['-1', '-r'])).elements);
@@ -148,13 +145,12 @@ async function changeManaged(
 ): Promise<void> {
   const workspace = await context.workspace();
   rejectFenceDevices(workspace.cib, ids);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const named = namedResources(context, editor.cib, ids);
     change(editor, named);
     context.reports.check();
     return named.flatMap(({ id }) => id ?? []);
   });
-  await context.commit(workspace);
   const changed = findResources(workspace.cib, ids).flatMap(elementsToUnmanage);
   await warnOfOverrides(
     context,

@@ -23,7 +23,7 @@ const add: PcsCommand = {
     const wait = checkedWait(context);
     const workspace = await context.workspace();
     checkGroupPlace(reports, workspace.cib, place);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const group = groupFor(editor, place);
       const find = finderIn(editor.cib);
       const resources = ids.flatMap((each) => {
@@ -37,7 +37,6 @@ const add: PcsCommand = {
       moveIntoGroup(group, resources, place);
       return [id];
     });
-    await context.commit(workspace);
     await wait.done([id]);
   },
 };
@@ -50,7 +49,7 @@ export const ungroup: PcsCommand = {
     if (id === undefined) throw new CommandLineError();
     const workspace = await context.workspace();
     const wait = checkedWait(context);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const group = findElement(editor.cib, id);
       if (group?.name !== 'group') throw new Refused(`Group '${id}' does not exist`);
       const members = group.elements('primitive');
@@ -72,7 +71,6 @@ export const ungroup: PcsCommand = {
       }
       return leaving.flatMap((resource) => resource.id ?? []);
     });
-    await context.commit(workspace);
     await wait.done();
   },
 };

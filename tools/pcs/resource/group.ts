@@ -8,6 +8,7 @@ import { findElement, notFound, notOfType, typeName, typeWithArticle } from '../
 import { idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
+import { cloneOrBundleOf } from './find.js';
 
 /** A position in a group: after or before a member, or by default at the end. */
 export interface GroupPlace {
@@ -76,11 +77,9 @@ export function moveIntoGroup(group: Element, resources: readonly Element[], { a
     const at = neighbour?.parent ? positionOf(neighbour) + (before === undefined ? 1 : 0) : group.children.length;
     group.insert(resource, at);
     if (before === undefined) neighbour = resource;
-    if (former?.name === 'group' && !former.child('primitive')) (inClone(former) ? former.parent : former)?.remove();
+    if (former?.name === 'group' && !former.child('primitive')) (cloneOrBundleOf(former) ?? former).remove();
   }
 }
-
-const inClone = ({ parent }: Element): boolean => parent?.name === 'clone' || parent?.name === 'master';
 
 /** Refuse to empty a group that constraints, tags or ACLs refer to, since an empty group is removed. */
 export function checkEmptiedGroups(reports: Reports, cib: Element, moving: ReadonlySet<Element>): void {
@@ -88,7 +87,7 @@ export function checkEmptiedGroups(reports: Reports, cib: Element, moving: Reado
   const referrers = referrersIn(cib);
   for (const group of groups) {
     const members = group.elements('primitive');
-    const names = [group, ...(group.parent && inClone(group) ? [group.parent] : [])].map(({ id }) => id);
+    const names = [group, cloneOrBundleOf(group) ?? group].map(({ id }) => id);
     if (members.some((member) => !moving.has(member)) || !names.some((id = '') => referrers.has(id))) continue;
     const ids = members.map(({ id = '' }) => id);
     reports.error(

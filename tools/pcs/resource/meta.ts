@@ -83,12 +83,11 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   if (!isFencing) await checkGuestMeta(context, cib, meta, guestSettings(resource));
   if (isClone(resource)) await checkCloneMeta(context, resource, meta);
   reports.check();
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const element = asClone(editor, findElement(editor.cib, id) as Element);
     setValues(editor, element, 'meta_attributes', meta);
     return [id];
   });
-  await context.commit(workspace);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);
 }

@@ -2,6 +2,7 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { sectionEntries } from '../../../cib/view/cluster.js';
 import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { idAndPairs } from '../cli/words.js';
 import { findElement, notOfType, typeWithArticle } from '../editing/elements.js';
@@ -63,6 +64,12 @@ function parseFilter(words: readonly string[], names: readonly string[]) {
   };
 }
 
+async function clearHistory(context: PcsContext, id: string | undefined, args: string[], problem: string) {
+  const what = id === undefined ? 'resources' : `resource: ${id}`;
+  const strict = context.has('strict') ? ['--force'] : [];
+  context.reports.info(await runCrmResource(context, [...args, ...strict], `${problem} of ${what}`));
+}
+
 export const cleanup: PcsCommand = {
   syntax: '[<resource id | stonith id>] [node=<node>] [operation=<operation> [interval=<interval>]] [--strict]',
   help:
@@ -71,11 +78,7 @@ export const cleanup: PcsCommand = {
   options: ['strict'],
   async run(words, context) {
     const { id, args } = parseFilter(words, ['node', 'operation', 'interval']);
-    const what = id === undefined ? 'resources' : `resource: ${id}`;
-    const strict = context.has('strict') ? ['--force'] : [];
-    context.reports.info(
-      await runCrmResource(context, ['--cleanup', ...args, ...strict], `Unable to forget failed operations of ${what}`),
-    );
+    await clearHistory(context, id, ['--cleanup', ...args], 'Unable to forget failed operations');
   },
 };
 
@@ -97,11 +100,7 @@ export const refresh: PcsCommand = {
         );
       }
     }
-    const what = id === undefined ? 'resources' : `resource: ${id}`;
-    const strict = context.has('strict') ? ['--force'] : [];
-    context.reports.info(
-      await runCrmResource(context, ['--refresh', ...args, ...strict], `Unable to delete history of ${what}`),
-    );
+    await clearHistory(context, id, ['--refresh', ...args], 'Unable to delete history');
   },
 };
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../cib/order/group.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
@@ -110,16 +111,11 @@ export function advisedOperations(agent: Agent, all: boolean): Operation[] {
 
 /** Operations with the same name need different intervals. */
 function checkIntervals(reports: Reports, operations: readonly Operation[]): void {
-  const same = new Map<string, string[]>();
-  for (const operation of operations) {
-    const name = operation.get('name') ?? '';
-    const interval = operation.get('interval') ?? defaultInterval(name);
-    const key = `${name} ${secondsIn(interval)}`;
-    same.set(key, [...(same.get(key) ?? []), interval]);
-  }
-  const lines = [...same]
-    .filter(([, intervals]) => intervals.length > 1)
-    .map(([key, intervals]) => `${key.split(' ')[0]} with intervals ${intervals.join(', ')}`);
+  const nameOf = (operation: Operation): string => operation.get('name') ?? '';
+  const intervalOf = (each: Operation): string => each.get('interval') ?? defaultInterval(nameOf(each));
+  const lines = [...groupBy(operations, (each) => `${nameOf(each)} ${secondsIn(intervalOf(each))}`)]
+    .filter(([, same]) => same.length > 1)
+    .map(([key, same]) => `${key.split(' ')[0]} with intervals ${same.map(intervalOf).join(', ')}`);
   if (lines.length === 0) return;
   reports.error(`multiple specification of the same operation with the same interval:\n${lines.join('\n')}`);
 }

@@ -1,5 +1,4 @@
 /** Finds where resources would go without stickiness. */
-
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';

@@ -4,7 +4,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { type OptionName, withDashes } from '../cli/options.js';
 import { checkedWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
-import { disable, stageDisable } from './enable-manage.js';
+import { disable, stageEnabled } from './enable-manage.js';
 import { findResources, isImplicitIn, rejectFenceDevices } from './find.js';
 import { checkFencingRemains } from './removal.js';
 import { simulation } from './simulation.js';
@@ -46,7 +46,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   rejectFenceDevices(workspace.cib, ids, 'pcs stonith disable');
   const wait = checkedWait(context);
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
-  const disabled = await stageDisable(context, workspace, ids);
+  const disabled = await stageEnabled(context, workspace, ids, false);
   const others = await affectedResources(context, workspace, ids);
   const brief = context.has('brief');
   if (context.has('simulate')) {

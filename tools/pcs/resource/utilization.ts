@@ -59,11 +59,10 @@ export const utilization: PcsCommand = {
     if (words.length === 0) return { text: () => ['Resource Utilization:', utilizationLine(id, one)] };
     const values = pairs(words);
     checkUtilization(values);
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       setValues(editor, findElement(editor.cib, id) as Element, 'utilization', values);
       return [id];
     });
-    await context.commit(workspace);
     await warnOfOverrides(context, [workspace.findResource(id)], 'utilization', values);
     return undefined;
   },

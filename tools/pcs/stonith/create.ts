@@ -27,11 +27,10 @@ export async function create([id, type, ...words]: readonly string[], context: P
   const meta = unfences ? new Map([...given.meta, ['provides', 'unfencing']]) : given.meta;
   const workspace = await context.workspace();
   const device = await checkedPrimitive(context, workspace.cib, { id, agent, ...given, meta });
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const element = editor.section('resources').append(primitiveElement(editor, device));
     if (context.has('disabled')) setDisabled(editor, element, true);
     return [id];
   });
-  await context.commit(workspace);
   await wait.done([id], !startsDisabled(context, meta));
 }

@@ -101,7 +101,7 @@ const add: PcsCommand = {
       );
     }
     reports.check();
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       const label = [...target.values()][0];
       const element = new Element('fencing-level', {
         id: id || freeId(editor, sanitizeId(`fl-${label}-${index}`)),
@@ -112,7 +112,6 @@ const add: PcsCommand = {
       editor.section('fencing-topology').append(element);
       return [element.id ?? ''];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -142,11 +141,9 @@ async function removeLevels(context: PcsContext, expected: LevelFilter): Promise
     reports.error(['Fencing level', ...about, 'does not exist'].join(' '));
   }
   reports.check();
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     for (const level of fencingLevels(editor.cib).filter(matches(expected))) level.remove();
-    return [];
   });
-  await context.commit(workspace);
 }
 
 const clear: PcsCommand = {

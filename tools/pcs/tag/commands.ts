@@ -72,8 +72,7 @@ const create: PcsCommand = {
     const workspace = await context.workspace();
     checkNew(context.reports, workspace.cib, id, members);
     context.reports.check();
-    workspace.edit((editor) => createTag(editor, id, members));
-    await context.commit(workspace);
+    await context.commitEdit(workspace, (editor) => createTag(editor, id, members));
   },
 };
 
@@ -87,11 +86,9 @@ const remove: PcsCommand = {
     checkRemoval(context.reports, workspace.cib, words);
     tagsNamed(context, workspace.cib, words);
     context.reports.check();
-    workspace.edit((editor) => {
+    await context.commitEdit(workspace, (editor) => {
       for (const id of words) editor.section('tags').child('tag', id)?.remove();
-      return [];
     });
-    await context.commit(workspace);
   },
 };
 
@@ -121,8 +118,7 @@ const update: PcsCommand = {
     const [tag] = tagsNamed(context, workspace.cib, [id]);
     checkUpdate(context.reports, workspace.cib, wanted, tag && membersOf(tag));
     context.reports.check();
-    workspace.edit((editor) => updateTag(editor, wanted));
-    await context.commit(workspace);
+    await context.commitEdit(workspace, (editor) => updateTag(editor, wanted));
   },
 };
 

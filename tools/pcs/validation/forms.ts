@@ -1,6 +1,6 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { parseDuration } from '../../../cib/time/duration.js';
-import { TimeError } from '../../../cib/time/error.js';
 import type { Reports } from '../output/reports.js';
 import type { Form } from './checks.js';
 import { isInteger, secondsIn } from './values.js';
@@ -33,15 +33,7 @@ export const DURATION: Form = {
   hint: 'time interval (e.g. 1, 2s, 3m, 4h, PT1H2M3S, ...)',
 };
 
-function isDuration(text: string): boolean {
-  try {
-    parseDuration(text);
-    return true;
-  } catch (error) {
-    if (error instanceof TimeError) return false;
-    throw error;
-  }
-}
+const isDuration = (text: string): boolean => tryOrUndefined(() => parseDuration(text)) !== undefined;
 
 export function checkScore(reports: Reports, score: string | undefined): void {
   if (score !== undefined && !isScore(score)) reports.error(invalidScore(score));

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { isGuest } from '../../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
-import { CibError } from '../../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../../cib/result/error.js';
 import { parseDocument as parseCorosync } from '../../../corosync/document.js';
 import { detectionMs } from '../../../hosts/corosync/timing.js';
 import type { Input } from '../../../simulation/causes/difference.js';
@@ -166,10 +166,5 @@ function currentCibFile(report: Report): string | undefined {
 function readDetectionMs(report: Report): number | undefined {
   const file = firstFile(report, 'corosync.conf');
   if (file === undefined) return undefined;
-  try {
-    return detectionMs(parseCorosync(readFileSync(file, 'utf8'), file));
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return tryOrUndefined(() => detectionMs(parseCorosync(readFileSync(file, 'utf8'), file)));
 }
