@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { tryParseJson } from '../os/json.js';
 
 /** pcsd's tokens and permissions. A user receives a token by logging in with a password. */
 
@@ -30,7 +31,7 @@ export const newToken = (username: string, now: number): Token => ({
 
 /** @returns no tokens if the file is corrupt, so that their users must log in again */
 export function parseTokens(text: string): Token[] {
-  const entries = parseJson(text);
+  const entries = tryParseJson(text);
   const isToken = (entry: unknown): entry is Token => {
     const { token, username } = (entry ?? {}) as Partial<Token>;
     return typeof token === 'string' && token !== '' && typeof username === 'string';
@@ -62,15 +63,7 @@ export const effectivePermissions = (settings: string | undefined): readonly Per
   settings === undefined ? DEFAULT : parsePermissions(settings);
 
 function parsePermissions(text: string): readonly Permission[] {
-  const settings = parseJson(text) as { permissions?: { local_cluster?: unknown } } | undefined;
+  const settings = tryParseJson(text) as { permissions?: { local_cluster?: unknown } } | undefined;
   const found = settings?.permissions?.local_cluster;
   return Array.isArray(found) ? found.filter((entry): entry is Permission => Array.isArray(entry?.allow)) : [];
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,7 +1,7 @@
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { PACEMAKER_VERSION } from '../../cib/document/product.js';
-import { CibError, fromFileError } from '../../cib/result/error.js';
+import { CibError, onFile } from '../../cib/result/error.js';
 import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
 import { systemAccounts } from '../os/accounts.js';
 import type { Environment } from '../os/environment.js';
@@ -34,20 +34,13 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
     const { status, stdout, stderr } = await spawn(program, args, options);
     return { status, output: `${stdout}${stderr}`, stdout };
   };
-  const withFileErrors = <T>(action: () => T): T => {
-    try {
-      return action();
-    } catch (error) {
-      throw fromFileError(error as Error);
-    }
-  };
   const resolve = (path: string): string => nodeFile(env, path);
   const exists = (path: string): boolean => existsSync(resolve(path));
   return {
     labNode: env['METRONOME_NODE'],
-    read: (path) => (exists(path) ? withFileErrors(() => readFileSync(resolve(path))) : undefined),
+    read: (path) => (exists(path) ? onFile(undefined, () => readFileSync(resolve(path))) : undefined),
     write: (path, content, mode, owner) =>
-      withFileErrors(() => {
+      onFile(undefined, () => {
         const file = resolve(path);
         const created = mkdirSync(dirname(file), { recursive: true, mode: 0o750 });
         writeDurably(file, content, mode);
@@ -55,9 +48,9 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
         if (account) chownSync(file, account.uid, account.gid);
         if (account && created) chownSync(dirname(file), 0, account.gid);
       }),
-    remove: (path) => withFileErrors(() => rmSync(resolve(path), { force: true, recursive: true })),
+    remove: (path) => onFile(undefined, () => rmSync(resolve(path), { force: true, recursive: true })),
     kind: (path) => (exists(path) ? (statSync(resolve(path)).isBlockDevice() ? 'device' : 'other') : undefined),
-    list: (directory) => (exists(directory) ? withFileErrors(() => listDirectory(resolve(directory))) : []),
+    list: (directory) => (exists(directory) ? onFile(undefined, () => listDirectory(resolve(directory))) : []),
     ...servicesOf(servicesBy({ run: (_, [program = '', ...args]) => spawn(program, args) })),
     run,
     async version(service) {

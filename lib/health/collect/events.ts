@@ -1,4 +1,5 @@
 /** Durations from a node's event log, which retains the operations that the CIB has overwritten. */
+import { tryParseJson } from '../../os/json.js';
 import type { EventRecord } from '../../os/logging/events.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 
@@ -41,9 +42,6 @@ export function durationsIn(log: string): RecordedDuration[] {
 
 /** Skips truncated lines: the first line of a log's tail, or any line after a crash. */
 export function parseEvent(line: string): EventRecord[] {
-  try {
-    return line.startsWith('{') ? [JSON.parse(line) as EventRecord] : [];
-  } catch {
-    return [];
-  }
+  const event = line.startsWith('{') ? tryParseJson(line) : undefined;
+  return event ? [event as EventRecord] : [];
 }

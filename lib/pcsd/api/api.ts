@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { isJsonObject, tryParseJson } from '../../os/json.js';
 import { SUPERUSER, type User } from '../access.js';
 import type { Exchange, HttpResponse } from '../exchange.js';
 import { BadRequest } from '../files.js';
@@ -21,14 +22,8 @@ export async function handleApi(exchange: Exchange, path: string, user: User | u
   if (version !== 'v1' && version !== 'v2') return jsonResponse(404, { error: 'Not found' });
   if (!user) return jsonResponse(401, { notauthorized: 'true' });
   const text = exchange.request.method === 'GET' ? '{}' : await exchange.body();
-  let payload: unknown;
-  try {
-    payload = JSON.parse(text);
-  } catch {
-    payload = undefined;
-  }
-  const isObject = typeof payload === 'object' && payload !== null && !Array.isArray(payload);
-  const data = isObject ? (payload as Readonly<Record<string, unknown>>) : undefined;
+  const payload = tryParseJson(text);
+  const data = isJsonObject(payload) ? payload : undefined;
   return version === 'v1' ? handleCommand(exchange.host, user, rest, data) : task(exchange, user, rest.join('/'), data);
 }
 

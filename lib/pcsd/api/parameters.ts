@@ -1,3 +1,4 @@
+import { isJsonObject } from '../../os/json.js';
 import { BadRequest } from '../files.js';
 
 /** The parameters of an API command. Each accessor checks the type. @throws BadRequest */
@@ -45,16 +46,16 @@ export class Parameters {
 
   /** `name=value`, as `pcs` takes them. */
   pairs(name: string): string[] {
-    return pairsOf(this.take(name, 'an object', isObject) ?? {});
+    return pairsOf(this.take(name, 'an object', isJsonObject) ?? {});
   }
 
   object(name: string): Parameters {
-    return new Parameters(this.take(name, 'an object', isObject) ?? {});
+    return new Parameters(this.take(name, 'an object', isJsonObject) ?? {});
   }
 
   objects(name: string): readonly Parameters[] {
     const isList = (value: unknown): value is Record<string, unknown>[] =>
-      Array.isArray(value) && value.every(isObject);
+      Array.isArray(value) && value.every(isJsonObject);
     return (this.take(name, 'a list of objects', isList) ?? []).map((each) => new Parameters(each));
   }
 
@@ -78,9 +79,6 @@ export class Parameters {
     if (this.unread.size > 0) throw new BadRequest(`unknown parameters: ${[...this.unread].join(', ')}`);
   }
 }
-
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function pairsOf(values: Readonly<Record<string, unknown>>): string[] {
   return Object.entries(values).flatMap(([name, value]) => {

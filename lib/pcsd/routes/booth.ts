@@ -1,7 +1,7 @@
 import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult, isFileName, putFiles } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
-import { dataOf, type Form, json, ok, type Routes, refused } from './route.js';
+import { dataJsonOf, dataOf, type Form, json, ok, type Routes, refused } from './route.js';
 
 /** Booth configurations and keys. They require `full`, because configurations name programs and keys are secret. */
 
@@ -34,12 +34,7 @@ function setFiles(form: Form, host: PcsdHost): HttpResponse {
 
 /** Existing files are kept unless `rewrite_existing` is given. */
 function saveFiles(form: Form, host: PcsdHost): HttpResponse {
-  let list: unknown;
-  try {
-    list = JSON.parse(form.get('data_json') ?? '');
-  } catch {
-    throw new BadRequest('Invalid JSON data');
-  }
+  const list = dataJsonOf(form);
   if (!Array.isArray(list) || list.some((file) => typeof file !== 'object' || file === null)) {
     throw new BadRequest("should be 'Array'");
   }

@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { isJsonObject, tryParseJson } from '../../os/json.js';
 import { type AccessLevel, SUPERUSER, type User } from '../access.js';
 import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult } from '../files.js';
@@ -24,16 +25,18 @@ export const refused = (body: string): HttpResponse => ({ status: 400, body });
 export const runPcs = (host: PcsdHost, { name }: User, args: readonly string[]): Promise<ProgramResult> =>
   host.run('pcs', args, name === SUPERUSER ? {} : { user: name });
 
+/** @throws BadRequest unless `data_json` is JSON */
+export function dataJsonOf(form: Form): unknown {
+  const data = tryParseJson(form.get('data_json') ?? '');
+  if (data === undefined) throw new BadRequest('Invalid JSON data');
+  return data;
+}
+
 /** @throws BadRequest unless `data_json` is an object */
 export function dataOf(form: Form): Readonly<Record<string, unknown>> {
-  let data: unknown;
-  try {
-    data = JSON.parse(form.get('data_json') ?? '');
-  } catch {
-    throw new BadRequest('Invalid JSON data');
-  }
-  if (typeof data !== 'object' || data === null || Array.isArray(data)) throw new BadRequest("should be 'Hash'");
-  return data as Record<string, unknown>;
+  const data = dataJsonOf(form);
+  if (!isJsonObject(data)) throw new BadRequest("should be 'Hash'");
+  return data;
 }
 
 /** The items of `data_json` by their keys. @throws BadRequest */

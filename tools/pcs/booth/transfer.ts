@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { tryParseJson } from '../../../lib/os/json.js';
 import { isFileName } from '../../../lib/pcsd/files.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -71,14 +72,11 @@ interface RemoteFiles {
   readonly key?: { readonly name: string; readonly data: Buffer };
 }
 
+type ConfigResponse = { config?: { data?: unknown }; authfile?: { name?: unknown; data?: unknown } };
+
 /** Undefined if the response is malformed, or the key's name is not a plain file name. */
 function parseResponse(body: string): RemoteFiles | undefined {
-  let answer: { config?: { data?: unknown }; authfile?: { name?: unknown; data?: unknown } };
-  try {
-    answer = JSON.parse(body);
-  } catch {
-    return undefined;
-  }
+  const answer = tryParseJson(body) as ConfigResponse | undefined;
   const text = answer?.config?.data;
   const { name, data } = answer?.authfile ?? {};
   if (typeof text !== 'string') return undefined;
