@@ -29,7 +29,7 @@ export interface CommandResult<Value = unknown> {
   readonly goals?: readonly Goal[];
 }
 
-/** Renderers for a result. JSON needs none, strings print as they are, and XML defaults to the shape's rendering. */
+/** Renderers for a result. By default, a string prints as it is, a list one item per line, and XML by its shape. */
 export interface Render<Value> {
   text?(value: Value, session: Session): string;
   xml?(value: Value, session: Session): readonly Element[];

@@ -5,7 +5,8 @@ import { type Entry, isLevel, type Level } from './level.js';
 export const isNamed = (entry: Entry, name: string): boolean =>
   entry.name === name || entry.aliases?.includes(name) === true;
 
-const visibleIn = ({ entries }: Level): Entry[] => entries.filter((entry) => !('hidden' in entry && entry.hidden));
+export const visibleIn = ({ entries }: Level): Entry[] =>
+  entries.filter((entry) => !('hidden' in entry && entry.hidden));
 
 /** Look up an entry by name, alias, unique prefix or unique abbreviation (`cfg` for configure). */
 export function entryOf(level: Level, name: string): Entry | undefined {

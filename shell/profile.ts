@@ -1,5 +1,5 @@
 import { Session } from 'node:inspector/promises';
-import { fromFileError } from '../cib/result/error.js';
+import { onFile } from '../cib/result/error.js';
 import { writeDurably } from '../lib/os/fs/write.js';
 
 /**
@@ -17,14 +17,6 @@ export async function profiled<T>(file: string, task: () => Promise<T>): Promise
   } finally {
     const { profile } = await inspector.post('Profiler.stop');
     inspector.disconnect();
-    write(file, JSON.stringify(profile));
-  }
-}
-
-function write(file: string, text: string): void {
-  try {
-    writeDurably(file, text);
-  } catch (error) {
-    throw fromFileError(error, file);
+    onFile(file, () => writeDurably(file, JSON.stringify(profile)));
   }
 }

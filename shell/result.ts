@@ -19,3 +19,5 @@ export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok 
 /** A failure for lack of confirmation. Unlike crmsh, this reports the reason to a script. */
 export const unconfirmed = ({ canAsk, command, options }: Session): CommandResult<never> =>
   canAsk || options.regression ? { failed: true } : failure(`${command}: confirmation required: use --force`);
+
+export const linesText = (lines: readonly unknown[]): string => lines.map((line) => `${line}\n`).join('');

@@ -11,6 +11,7 @@ import { type Command, type CommandResult, type Entry, isLevel } from './level.j
 import { entryOf, findEntry, findInOtherLevels } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
+import { linesText } from './result.js';
 import type { Session } from './session.js';
 
 export interface LineResult {
@@ -259,7 +260,8 @@ export async function checkSkill(session: Session, needed: 'administrator' | 'ex
 async function show(session: Session, command: Command, { messages = [], value }: CommandResult): Promise<void> {
   for (const { level, text } of messages) session.say(level, text);
   if (value !== undefined && session.options.format === 'text') {
-    await print(session, command.render?.text ? command.render.text(value, session) : String(value));
+    const text = command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));
+    await print(session, text);
   } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
 }
 

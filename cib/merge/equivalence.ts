@@ -4,7 +4,7 @@ import { booleanValue } from '../options/boolean.js';
 import { CLUSTER_OPTIONS } from '../options/cluster.js';
 import type { Option } from '../options/option.js';
 import { PRIMITIVE_META } from '../options/primitive.js';
-import { CibError } from '../result/error.js';
+import { tryOrUndefined } from '../result/error.js';
 import { parseInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import { isHeld } from './holds.js';
@@ -66,22 +66,13 @@ function canonical(value: string, type: Type | undefined): string {
       return String(booleanValue(value) ?? value);
     case 'duration':
     case 'timeout':
-      return canonicalDuration(value);
+      return tryOrUndefined(() => `${parseInterval(value)}ms`) ?? value;
     case 'score':
       return /^[+-]?(?:\d+|INFINITY|inf)$/.test(value) ? String(parseScore(value.replace('inf', 'INFINITY'))) : value;
     case 'role':
       return OLD_ROLES.get(value.toLowerCase()) ?? value.toLowerCase();
     default:
       return value;
-  }
-}
-
-function canonicalDuration(interval: string): string {
-  try {
-    return `${parseInterval(interval)}ms`;
-  } catch (error) {
-    if (error instanceof CibError) return interval;
-    throw error;
   }
 }
 

@@ -1,5 +1,5 @@
 import type { OptionList } from '../../cib/options/option.js';
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { ResourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -139,13 +139,10 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
 const parsedDurations = new Map<string, number | undefined>();
 
 function milliseconds(text: string): number | undefined {
-  if (parsedDurations.has(text)) return parsedDurations.get(text);
-  let value: number | undefined;
-  try {
-    value = parseInterval(text);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-  }
-  parsedDurations.set(text, value);
-  return value;
+  if (!parsedDurations.has(text))
+    parsedDurations.set(
+      text,
+      tryOrUndefined(() => parseInterval(text)),
+    );
+  return parsedDurations.get(text);
 }

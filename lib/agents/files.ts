@@ -1,15 +1,9 @@
-import { readdirSync, type Stats, statSync } from 'node:fs';
+import { type Stats, statSync } from 'node:fs';
+import { listDirectory } from '../os/fs/read.js';
 
 /** Sorted, without hidden files. */
-export function entries(directory: string): string[] {
-  try {
-    return readdirSync(directory)
-      .filter((name) => !name.startsWith('.'))
-      .sort();
-  } catch {
-    return [];
-  }
-}
+export const entries = (directory: string): string[] =>
+  listDirectory(directory).filter((name) => !name.startsWith('.'));
 
 function statOf(path: string): Stats | undefined {
   try {

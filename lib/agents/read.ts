@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
 import { isLabCopy } from '../os/lab.js';
@@ -42,6 +42,10 @@ export async function readAgent(agent: AgentName, env: Environment): Promise<Age
     throw error;
   }
 }
+
+/** Like `readAgent`, but undefined if the agent is missing or broken. */
+export const findAgent = (agent: AgentName, env: Environment): Promise<AgentMetadata | undefined> =>
+  readAgent(agent, env).catch(ignoreCibError);
 
 /** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
 function revisionOf(agent: AgentName, env: Environment): string {

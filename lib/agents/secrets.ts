@@ -1,8 +1,9 @@
-import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { md5 } from '../../cib/digest/md5.js';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
+import { readIfReadable } from '../os/fs/read.js';
 import { nodeFile } from '../os/lab.js';
 import type { Execution } from './execute.js';
 
@@ -97,13 +98,7 @@ export const checksumFileOf = (file: string): string => `${file}.sign`;
 const checksumOf = (value: string): string => md5().update(value).digest('hex');
 
 /** The content without trailing white space; undefined if it cannot be read. */
-function read(file: string): string | undefined {
-  try {
-    return readFileSync(file, 'utf8').trimEnd();
-  } catch {
-    return undefined;
-  }
-}
+const read = (file: string): string | undefined => readIfReadable(file)?.trimEnd();
 
 /** Writes atomically, and readable only by the owner. */
 function write(file: string, text: string): void {

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { escapeText } from '../../cib/xml/serialize.js';
+import { readIfReadable } from '../os/fs/read.js';
 import { unitFile } from './list.js';
 
 /** Generates metadata for systemd units and init scripts, in Pacemaker's format. */
@@ -7,7 +7,8 @@ import { unitFile } from './list.js';
 export function unitMetadata(name: string): string | undefined {
   const file = unitFile(name);
   if (file === undefined) return undefined;
-  const description = /^Description=(.*)$/m.exec(contentOf(file))?.[1]?.trim() ?? `Systemd unit file for ${name}`;
+  const description =
+    /^Description=(.*)$/m.exec(readIfReadable(file) ?? '')?.[1]?.trim() ?? `Systemd unit file for ${name}`;
   return document(name, {
     long: `\n    ${escapeText(description)}\n  `,
     short: `systemd unit file for ${name}`,
@@ -34,7 +35,7 @@ const HEADERS = [
 
 /** @param file an init script with the header of the Linux Standard Base */
 export function scriptMetadata(name: string, file: string): string {
-  const header = /^### BEGIN INIT INFO\n([\s\S]*?)^### END INIT INFO/m.exec(contentOf(file))?.[1] ?? '';
+  const header = /^### BEGIN INIT INFO\n([\s\S]*?)^### END INIT INFO/m.exec(readIfReadable(file) ?? '')?.[1] ?? '';
   const value = (key: string) => new RegExp(`^# ${key}:(.*(?:\n#(?:  |\t).*)*)`, 'm').exec(header)?.[1];
   const line = (key: string) => value(key)?.split('\n')[0];
   const special = HEADERS.map((key) => `    <${key}>${escapeText(line(key) ?? '')}</${key}>\n`).join('');
@@ -78,12 +79,4 @@ function document(name: string, { long, short, actions, special }: MetadataParts
 ${lines.join('')}  </actions>
 ${special}</resource-agent>
 `;
-}
-
-function contentOf(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
 }

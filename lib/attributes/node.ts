@@ -1,11 +1,12 @@
 import { hostname } from 'node:os';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { resourceView } from '../../cib/view/resource.js';
 import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements } from '../clients/cib/find.js';
 import type { Context } from '../command/context.js';
+import { controllerNodeName } from '../command/daemons.js';
 
 export interface NodeId {
   readonly id: string;
@@ -34,16 +35,8 @@ export function resolveNodeArgument(
 export async function targetNode(name: string | undefined, context: Context): Promise<string> {
   const resolved = resolveNodeArgument(name, context.env);
   if (resolved !== undefined) return resolved;
-  try {
-    if ((await context.cib()).backend !== 'live') return hostname();
-    const controller = await context.controller();
-    const { self } = await controller.nodes();
-    controller.close();
-    return self.name;
-  } catch (error) {
-    if (error instanceof CibError) return hostname();
-    throw error;
-  }
+  const client = await context.cib().catch(ignoreCibError);
+  return (client?.backend === 'live' ? await controllerNodeName(context) : undefined) ?? hostname();
 }
 
 /** The id of a cluster, remote or guest node, by case-insensitive name. @throws CibError `ENXIO` */

@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { readIfReadable } from '../os/fs/read.js';
 
 /** Values by `section.name`. */
 export type Values = Map<string, string>;
@@ -10,12 +11,7 @@ export type Values = Map<string, string>;
  * @throws CibError `EINVAL` with the line number of a syntax error
  */
 export function readValues(file: string): Values {
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch {
-    return new Map();
-  }
+  const text = readIfReadable(file) ?? '';
   const values: Values = new Map();
   let section: string | undefined;
   let last: string | undefined;

@@ -1,4 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 
 /**
@@ -9,13 +9,9 @@ export async function copyInUse(env: ClientEnvironment, program: string): Promis
   if (env.CIB_shadow) return `shadow copy ${env.CIB_shadow}`;
   if (!env.CIB_file) return undefined;
   const { openLive } = await import('../clients/cib/live.js');
-  try {
-    await (await openLive({ ...env, CIB_file: undefined }, program)).close();
-    return `CIB file ${env.CIB_file}`;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  const live = await openLive({ ...env, CIB_file: undefined }, program).catch(ignoreCibError);
+  await live?.close();
+  return live && `CIB file ${env.CIB_file}`;
 }
 
 /** The warning for a command that acts on daemons, agents or hosts although the user works on a copy of the CIB. */

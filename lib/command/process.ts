@@ -1,7 +1,8 @@
-import { closeSync, constants, readFileSync } from 'node:fs';
+import { closeSync, constants } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { openUnlessPlanted } from '../os/fs/link.js';
+import { readIfReadable } from '../os/fs/read.js';
 import { progressLine } from '../os/progress.js';
 import { isTerminal, writeAll } from '../os/stdio.js';
 import { useSystemZone } from '../os/time/zone.js';
@@ -31,14 +32,6 @@ export const processStreams: Streams = {
   },
 };
 
-function caller(): readonly string[] {
-  try {
-    return readFileSync(`/proc/${process.ppid}/cmdline`, 'utf8').split('\0');
-  } catch {
-    return [];
-  }
-}
-
 /** The context of a command that runs as this process. */
 export const processContext: MakeContext = (invocation): Context => {
   let client: Promise<CibClient> | undefined;
@@ -60,7 +53,7 @@ export const processContext: MakeContext = (invocation): Context => {
       return isTerminal(2) ? progressLine() : undefined;
     },
     now: () => new Date(),
-    caller,
+    caller: () => readIfReadable(`/proc/${process.ppid}/cmdline`)?.split('\0') ?? [],
     // Loaded when needed: most commands read nothing.
     stdin: async () => (await import('../os/fs/text.js')).readText('-'),
     write: (text) => processStreams.stdout(text),

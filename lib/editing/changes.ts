@@ -84,10 +84,11 @@ function withoutEqual(left: readonly Element[], right: readonly Element[], isEqu
 }
 
 /** The new id of each renamed object. */
-export function renamesBetween(before: Element, after: Element): Map<string, string> {
-  const changes = changedObjects(before, after);
-  return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
-}
+export const renamesAmong = (changes: readonly ObjectChange[]): Map<string, string> =>
+  new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
+
+export const renamesBetween = (before: Element, after: Element): Map<string, string> =>
+  renamesAmong(changedObjects(before, after));
 
 function objectIn(unit: Unit, version: Version): ConfiguredObject | undefined {
   const element = unit.element(version);

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../command/ini-file.js';
 import type { Environment } from '../os/environment.js';
 import { rootHomeUnderSudo } from '../os/sudo.js';
@@ -54,32 +54,23 @@ export function writeUserValues(env: Environment, values: Values): void {
 /** The `user@host` entries of core.hosts. */
 export function configuredLogins(env: Environment): string[] {
   const file = systemFile(env);
-  return splitLogins(ifValid(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
+  return splitLogins(tryOrUndefined(() => readUserValues(env).get(LOGINS) ?? (file && readValues(file).get(LOGINS))));
 }
 
 /** Matches secret attribute names: the defaults, the patterns in the system and user files, and `extra`. */
 export function configuredSecrets(env: Environment = process.env, extra = ''): RegExp {
-  const patterns = [systemFile(env), userFile(env)].flatMap((file) => (file ? patternsIn(file) : []));
+  const patterns = [systemFile(env), userFile(env)].flatMap((file) =>
+    splitPatterns(valueIn(file, 'core.obscure_pattern')),
+  );
   return secretNamesWith([...patterns, ...splitPatterns(extra)].map(glob));
 }
 
 /** The entries of core.ignore_advice in the system's and the user's file. */
 export const ignoredAdvice = (env: Environment): string[] =>
-  [systemFile(env), userFile(env)].flatMap(
-    (file) => ifValid(() => file && readValues(file).get('core.ignore_advice'))?.split(/[\s,]+/) ?? [],
-  );
+  [systemFile(env), userFile(env)].flatMap((file) => valueIn(file, 'core.ignore_advice')?.split(/[\s,]+/) ?? []);
 
 const splitPatterns = (value = ''): string[] => value.split(/[\s|]+/).filter(Boolean);
 
-const patternsIn = (file: string): string[] =>
-  splitPatterns(ifValid(() => readValues(file).get('core.obscure_pattern')));
-
-function ifValid(read: () => string | undefined): string | undefined {
-  try {
-    return read();
-  } catch (error) {
-    // crm reports the error, and ignores the file too.
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+/** Undefined if the file is malformed: crm reports that error, and ignores the file too. */
+const valueIn = (file: string | undefined, name: string): string | undefined =>
+  file && tryOrUndefined(() => readValues(file).get(name));

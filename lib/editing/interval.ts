@@ -1,16 +1,9 @@
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 
 /** Intervals and timeouts of operations, which can be written in many ways. */
 
-function tryParseInterval(text: string): number | undefined {
-  try {
-    return parseInterval(text);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+const tryParseInterval = (text: string): number | undefined => tryOrUndefined(() => parseInterval(text));
 
 export const isInterval = (text: string): boolean => tryParseInterval(text) !== undefined;
 

@@ -1,5 +1,6 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 
 /**
@@ -10,16 +11,7 @@ export type Match = 'history' | 'anonymous' | 'basename';
 
 /** The first resource, in configuration order, that matches a name. */
 export const lookup = (cluster: Cluster, id: string, match: Match): Resource | undefined =>
-  search(cluster.resources, id, match);
-
-function search(resources: readonly Resource[], id: string, match: Match): Resource | undefined {
-  for (const resource of resources) {
-    if (isNamed(resource, id, match)) return resource;
-    const inside = search(resource.children, id, match);
-    if (inside) return inside;
-  }
-  return undefined;
-}
+  cluster.resources.flatMap((top) => [...within(top)]).find((resource) => isNamed(resource, id, match));
 
 function isNamed(resource: Resource, id: string, match: Match): boolean {
   if (resource.id === id || resource.historyId === id) return true;

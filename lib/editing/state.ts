@@ -6,10 +6,11 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
+import { queryCib } from '../clients/cib/find.js';
 
 /** The CIB, and the cluster that it describes. */
 export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
-  const cib = (await client.call({ operation: 'query' })).output as Element;
+  const cib = await queryCib(client);
   const { root } = await upgradeConfigured(cib);
   return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
 }

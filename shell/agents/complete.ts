@@ -1,11 +1,10 @@
-import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
 import { resourceView } from '../../cib/view/resource.js';
 import { isPlainSet } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../lib/agents/advise.js';
 import type { AgentMetadata } from '../../lib/agents/metadata.js';
-import { readAgent } from '../../lib/agents/read.js';
+import { findAgent } from '../../lib/agents/read.js';
 import { resolveReferences } from '../../lib/editing/identity.js';
 import { REFERENCE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
@@ -57,12 +56,7 @@ export async function adviseIntervals(
 /** The metadata of the agent of a resource, if this host has it. */
 export async function findMetadata(resource: Element, { env }: Session): Promise<AgentMetadata | undefined> {
   const { agent } = resourceView(resource);
-  try {
-    return agent && (await readAgent(agent, env));
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return agent && findAgent(agent, env);
 }
 
 /** As `findMetadata`, but reports an error if it is missing. */

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { listDirectory } from '../../lib/os/fs/read.js';
 import { assemble, type Loaders } from './assemble.js';
 import type { Script } from './model.js';
 import { readYaml, type Source } from './source.js';
@@ -62,26 +63,18 @@ export class Catalog {
 
 /** `NAME/main.yml`, `NAME.yml` and `workflows/NAME.xml`. */
 function scriptsIn(directory: string): [name: string, file: string][] {
-  const entries = list(directory);
+  const entries = listDirectory(directory);
   return [
     ...entries
-      .filter((entry) => list(join(directory, entry)).includes('main.yml'))
+      .filter((entry) => listDirectory(join(directory, entry)).includes('main.yml'))
       .map((entry): [string, string] => [entry, join(directory, entry, 'main.yml')]),
     ...entries
       .filter((entry) => entry.endsWith('.yml'))
       .map((entry): [string, string] => [basename(entry, '.yml'), join(directory, entry)]),
-    ...list(join(directory, 'workflows'))
+    ...listDirectory(join(directory, 'workflows'))
       .filter((entry) => entry.endsWith('.xml'))
       .map((entry): [string, string] => [basename(entry, '.xml'), join(directory, 'workflows', entry)]),
   ];
-}
-
-function list(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
 }
 
 async function sourceOf(file: string): Promise<Source> {

@@ -1,23 +1,16 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { providers, standards, types } from '../../lib/agents/list.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { listDirectory } from '../../lib/os/fs/read.js';
+import { pickProvider } from '../agents/names.js';
 
 const directory = (env: Environment): string => `${env['OCF_ROOT'] ?? '/usr/lib/ocf'}/resource.d`;
 
 /** The default provider for an agent type: heartbeat, pacemaker, then any that has it; heartbeat if none does. */
 export function providerOf(type: string, env: Environment): string {
   if (!/^[\w.-]+$/.test(type)) return 'heartbeat';
-  const found = list(directory(env)).filter((name) => existsSync(`${directory(env)}/${name}/${type}`));
-  if (found.length === 0 || found.includes('heartbeat')) return 'heartbeat';
-  return found.includes('pacemaker') ? 'pacemaker' : (found[0] as string);
-}
-
-function list(path: string): string[] {
-  try {
-    return readdirSync(path).sort();
-  } catch {
-    return [];
-  }
+  const found = listDirectory(directory(env)).filter((name) => existsSync(`${directory(env)}/${name}/${type}`));
+  return pickProvider(found);
 }
 
 /** Complete a local agent's `class:provider:type`, up to the next colon. */

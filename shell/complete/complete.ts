@@ -1,10 +1,10 @@
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError, tryOrUndefined } from '../../cib/result/error.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { Reader } from '../grammar/reader.js';
 import { scanWords, type Word } from '../grammar/words.js';
 import { type Command, isLevel, type Level } from '../level.js';
 import { CD } from '../levels/common.js';
-import { entryOf } from '../lookup.js';
+import { entryOf, visibleIn } from '../lookup.js';
 import type { Session } from '../session.js';
 import { completionSources } from './sources.js';
 
@@ -78,7 +78,7 @@ async function namesBelow(level: Level, words: readonly Word[], partial: string)
 
 /** Command names, except hidden ones. Aliases are offered only if no name matches. */
 function namesAt(level: Level, partial: string): Candidate[] {
-  const entries = level.entries.filter((entry) => !('hidden' in entry && entry.hidden));
+  const entries = visibleIn(level);
   const names = entries.map(({ name, summary }) => ({ text: name, about: summary }));
   if (partial === '' || names.some(({ text }) => text.startsWith(partial))) return names;
   return entries.flatMap(({ aliases = [], summary }) => aliases.map((text) => ({ text, about: summary })));
@@ -127,25 +127,19 @@ async function argumentsAfter(
   const sources = await completionSources(session, words);
   const reader = new Reader(words);
   reader.any({ title: entry.name });
-  try {
-    entry.grammar.read(reader, session);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-  }
+  tryOrUndefined(() => entry.grammar.read(reader, session));
   // A grammar may try the same thing several times.
   const expectations = [...new Set(reader.expected)];
-  const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(noCandidates) ?? []));
-  const all = [...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []), ...found.flat()];
+  const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(ignoreCibError)));
+  const all = [
+    ...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []),
+    ...found.flatMap((each) => each ?? []),
+  ];
   // After `--all`, offer neither node names nor a second `--all`.
   const candidates = words.some(({ text }) => text === '--all')
     ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')
     : all;
   return { candidates, expected: [...new Set(expectations.map(({ title }) => title))].filter(Boolean) };
-}
-
-function noCandidates(error: unknown): Candidate[] {
-  if (error instanceof CibError) return [];
-  throw error;
 }
 
 function unique(candidates: readonly Candidate[]): Candidate[] {

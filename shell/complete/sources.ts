@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { CONTAINERS, RESOURCES } from '../../cib/document/elements.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
 import { resourceView } from '../../cib/view/resource.js';
 import type { ConfiguredObject } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
@@ -20,7 +20,7 @@ import { shadowNames } from './shadows.js';
  * @param words the command so far, which determines the agent whose parameters and operations are offered
  */
 export async function completionSources(session: Session, words: readonly Word[] = []): Promise<CompletionSources> {
-  const workspace = await workspaceIfReadable(session);
+  const workspace = await session.workspace().catch(ignoreCibError);
   const { subjectOf } = await import('./subject.js');
   const subject = await subjectOf(session, workspace, words);
   const objects = workspace?.objects ?? [];
@@ -57,15 +57,6 @@ export async function completionSources(session: Session, words: readonly Word[]
     shadows: () => shadowNames(session.env),
     files: filesFor,
   };
-}
-
-async function workspaceIfReadable(session: Session): Promise<Workspace | undefined> {
-  try {
-    return await session.workspace();
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
 }
 
 const idsOf = (objects: readonly ConfiguredObject[], wanted: (object: ConfiguredObject) => boolean): string[] =>

@@ -1,9 +1,8 @@
-import { CibError } from '../../cib/result/error.js';
 import { type AgentName, agentName } from '../../cib/view/agent.js';
 import { resourceView } from '../../cib/view/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised, type Parameter } from '../../lib/agents/metadata.js';
-import { readAgent } from '../../lib/agents/read.js';
+import { findAgent } from '../../lib/agents/read.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { resolveAgent } from '../agents/names.js';
 import type { Candidate } from '../grammar/expectation.js';
@@ -60,13 +59,8 @@ export async function subjectOf(
   words: readonly Word[],
 ): Promise<Subject | undefined> {
   const agent = agentOf(session, workspace, words);
-  if (!agent) return undefined;
-  try {
-    return new Subject(await readAgent(agent, session.env), agent.standard === 'stonith', currentOperation(words));
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  const metadata = agent && (await findAgent(agent, session.env));
+  return metadata && new Subject(metadata, agent.standard === 'stonith', currentOperation(words));
 }
 
 function agentOf(session: Session, workspace: Workspace | undefined, words: readonly Word[]): AgentName | undefined {

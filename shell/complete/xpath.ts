@@ -1,4 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { tokenize } from '../../cib/xpath/diagnose.js';
 import { isPlain, loadEngine, selectElements } from '../../cib/xpath/select.js';
@@ -39,12 +39,7 @@ export async function attributeNamesAt(cib: Element, expression: string): Promis
 
 async function elementsAt(cib: Element, expression: string): Promise<Element[]> {
   if (!isPlain(expression)) await loadEngine();
-  try {
-    return selectElements(cib, expression);
-  } catch (error) {
-    if (error instanceof CibError) return [];
-    throw error;
-  }
+  return tryOrUndefined(() => selectElements(cib, expression)) ?? [];
 }
 
 /** The absolute path that the end of a text stands for: `//a[@x and b/` gives `//a/b/`. */

@@ -7,6 +7,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Environment } from '../session.js';
@@ -78,12 +79,8 @@ export function saveDraft(location: string, env: Environment, workspace: Workspa
 /** The saved draft; undefined if it is missing or unreadable. */
 export function findDraft(location: string, env: Environment): Draft | undefined {
   const file = fileFor(location, env);
-  let text: string;
-  try {
-    text = readFileSync(file ?? '', 'utf8');
-  } catch {
-    return undefined;
-  }
+  const text = readIfReadable(file ?? '');
+  if (text === undefined) return undefined;
   try {
     const { format, time, base, cib, changed, renames } = JSON.parse(text);
     if (format > STORE_FORMAT) return undefined;

@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { CibError, fromFileError } from '../../cib/result/error.js';
+import { CibError, onFile } from '../../cib/result/error.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { findProgram } from '../find-program.js';
 import type { Environment } from '../session.js';
@@ -14,11 +14,7 @@ export function drawImage(graph: string, format: string, file: string, env: Envi
   if (dot === undefined) throw new CibError('ENOENT', 'dot not found: install graphviz to draw images');
   const { error, status, stdout, stderr } = spawnSync(dot, [`-T${format}`], { input: graph, maxBuffer: Infinity });
   if (status !== 0) throw new CibError('error', `dot failed: ${error?.message ?? stderr.toString().trim()}`);
-  try {
-    writeDurably(file, stdout);
-  } catch (failure) {
-    throw fromFileError(failure, file);
-  }
+  onFile(file, () => writeDurably(file, stdout));
 }
 
 /**

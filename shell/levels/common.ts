@@ -4,7 +4,7 @@ import { list, text } from '../answer/shape.js';
 import { many, nothing, optional, word } from '../grammar/argument.js';
 import { verbatim } from '../grammar/expectation.js';
 import { type Command, command, isLevel } from '../level.js';
-import { findEntry } from '../lookup.js';
+import { findEntry, visibleIn } from '../lookup.js';
 import { goDown, goUp } from '../navigate.js';
 import type { Session } from '../session.js';
 
@@ -62,8 +62,7 @@ const LS = command({
   summary: 'List the sublevels and commands of the current level',
   grammar: nothing,
   run: (_, session) => ({
-    value: session.level.entries
-      .filter((entry) => !('hidden' in entry && entry.hidden))
+    value: visibleIn(session.level)
       .map(({ name }) => name)
       .sort(),
   }),

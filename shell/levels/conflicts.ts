@@ -1,6 +1,7 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
 import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
 import type { Element } from '../../cib/xml/element.js';
+import { rootOf } from '../../cib/xml/element.js';
 import type { Chooser, Question } from '../../lib/editing/commit/conflicts.js';
 import { kindOf } from '../../lib/editing/kinds.js';
 import { type ConfiguredObject, enclosingObject, objectKey } from '../../lib/editing/objects.js';
@@ -28,8 +29,6 @@ function objectIn(conflict: Conflict, version: Version): ConfiguredObject | unde
   const element = typeof side === 'object' && 'kind' in side ? side : conflict.owners[version];
   return element && enclosingObject(element);
 }
-
-const rootOf = (element: Element): Element => (element.parent ? rootOf(element.parent) : element);
 
 const printers = new WeakMap<Element, ConfigurationPrinter>();
 

@@ -1,11 +1,11 @@
 /** Edits a part of the configuration in the user's editor. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { decodeText } from '../../cib/xml/decode.js';
 import { readWhole } from '../../lib/os/fs/read.js';
+import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
 import type { Session } from '../session.js';
 import { openEditor, wantsToEditAgain } from '../terminal/edit.js';
 import type { Excerpt } from './configure/excerpt.js';
@@ -23,12 +23,10 @@ export async function editExcerpt(
   excerpt: Excerpt,
   preface: readonly string[] = [],
 ): Promise<boolean> {
-  const directory = mkdtempSync(join(tmpdir(), 'crm-'));
-  try {
-    return await editUntilValid(session, excerpt, join(directory, excerpt.xml ? 'edit.xml' : 'edit.crm'), preface);
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  const name = excerpt.xml ? 'edit.xml' : 'edit.crm';
+  return withTemporaryDirectory('crm-', (directory) =>
+    editUntilValid(session, excerpt, join(directory, name), preface),
+  );
 }
 
 const asHints = (texts: readonly string[]): string[] =>

@@ -1,13 +1,17 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
 import type { ExposureFinder } from '../../lib/editing/impact/impact.js';
 import type { Session } from '../session.js';
+
+/** The current CIB with its status, without staged edits. */
+export const wholeCib = async (session: Session): Promise<Element> => queryCib(await session.cib());
 
 /** The current CIB, upgraded to a schema that the scheduler supports. */
 export async function currentCib(session: Session): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
-  const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
-  return (await upgradeConfigured(cib)).root;
+
+  return (await upgradeConfigured(await wholeCib(session))).root;
 }
 
 /** `currentCib` as it would be after a commit of the staged edits. */
@@ -21,8 +25,7 @@ export async function stagedCib(session: Session): Promise<Element> {
 export async function withCurrentStatus(client: CibClient, edited: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
   const { replacing } = await import('../../lib/editing/commit/review.js');
-  const current = (await client.call({ operation: 'query' })).output as Element;
-  const { cib } = replacing(current, edited);
+  const { cib } = replacing(await queryCib(client), edited);
   const schema = edited.get('validate-with');
   if (schema !== undefined) cib.set('validate-with', schema);
   return (await upgradeConfigured(cib)).root;

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
 import type { Session } from '../session.js';
 
 /**
@@ -17,9 +17,8 @@ export async function editText(
   check: (text: string) => void,
 ): Promise<string | undefined> {
   if (!session.console.runInTerminal) throw new CibError('ENOTSUP', 'edit not allowed in batch mode');
-  const directory = mkdtempSync(join(tmpdir(), 'crm-'));
-  const file = join(directory, name);
-  try {
+  return withTemporaryDirectory('crm-', async (directory) => {
+    const file = join(directory, name);
     writeFileSync(file, text, { mode: 0o600 });
     for (;;) {
       if (!(await openEditor(session, file))) return undefined;
@@ -33,9 +32,7 @@ export async function editText(
         if (!(await wantsToEditAgain(session))) return undefined;
       }
     }
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  });
 }
 
 /** Editors that take `+LINE`; others are just given the file. */

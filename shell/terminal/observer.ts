@@ -6,7 +6,7 @@
 import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/trial.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { readPatchset } from '../../cib/patch/patchset.js';
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
 import { optionValue } from '../../cib/view/cluster.js';
 import { Element } from '../../cib/xml/element.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
@@ -200,11 +200,4 @@ function concernsPrompt(change: Element): boolean {
 }
 
 /** Returns undefined if the daemon is unreachable or denies this user access. */
-async function ifAvailable<T>(request: Promise<T>): Promise<T | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+const ifAvailable = <T>(request: Promise<T>): Promise<T | undefined> => request.catch(ignoreCibError);

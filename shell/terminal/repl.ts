@@ -1,5 +1,5 @@
 import { RESOURCES } from '../../cib/document/elements.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { countChangedObjects } from '../../lib/editing/changes.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
@@ -123,13 +123,9 @@ async function runTyped(session: Session, line: string): Promise<LineResult> {
 }
 
 async function isResource(session: Session, id: string): Promise<boolean> {
-  try {
-    session.mayBeStale = true;
-    return RESOURCES.has((await session.workspace()).findResource(id)?.element.name ?? '');
-  } catch (error) {
-    if (error instanceof CibError) return false;
-    throw error;
-  }
+  session.mayBeStale = true;
+  const workspace = await session.workspace().catch(ignoreCibError);
+  return RESOURCES.has(workspace?.findResource(id)?.element.name ?? '');
 }
 
 /** Discards the rest of a paste after a failure. Later lines, especially `commit`, may depend on the failed line. */

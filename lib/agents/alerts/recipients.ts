@@ -1,5 +1,5 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { CibError } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { unpackNvpairs } from '../../../cib/rules/nvpairs.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import { localTime } from '../../../cib/time/local.js';
@@ -68,7 +68,7 @@ function applySettings(base: Recipient, xml: Element, now: Date): Recipient | un
   return {
     ...base,
     ...selection(xml.child('select')),
-    timeout: timeoutOf(meta.get('timeout')) ?? base.timeout,
+    timeout: tryOrUndefined(() => parseInterval(meta.get('timeout') ?? '0')) || base.timeout,
     timestampFormat: meta.get('timestamp-format') ?? base.timestampFormat,
     variables,
   };
@@ -82,14 +82,4 @@ function selection(select: Element | undefined): Partial<Recipient> {
     kinds: new Set(chosen.map(({ name }) => SELECTIONS[name] as AlertKind)),
     ...(names.length > 0 && { attributes: new Set(names) }),
   };
-}
-
-function timeoutOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  try {
-    return parseInterval(text) || undefined;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
 }

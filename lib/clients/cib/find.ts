@@ -27,3 +27,10 @@ export async function findReadable(client: CibClient, xpath: string): Promise<El
     throw error;
   }
 }
+
+/** The whole CIB, with its status. @throws CibError */
+export async function queryCib(client: Pick<CibClient, 'call'>): Promise<Element> {
+  const { output } = await client.call({ operation: 'query' });
+  if (!output) throw new CibError('ENXIO', 'No CIB!');
+  return output;
+}

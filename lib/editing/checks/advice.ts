@@ -17,7 +17,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Environment } from '../../os/environment.js';
@@ -41,15 +41,11 @@ export interface Advice {
 }
 
 export async function adviceOn(cib: Element, env: Environment, now: number): Promise<Advice[]> {
-  let cluster: Cluster;
-  try {
-    const { root } = await upgradeConfigured(cib);
-    cluster = schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true });
-  } catch (error) {
-    // Verification reports a CIB that describes no cluster.
-    if (error instanceof CibError) return [];
-    throw error;
-  }
+  // Verification reports a CIB that describes no cluster.
+  const cluster = await upgradeConfigured(cib)
+    .then(({ root }) => schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true }))
+    .catch(ignoreCibError);
+  if (!cluster) return [];
   const ignored = ignoredAdvice(env);
   const found = [unmonitoredPrimaries, ineffectiveColocations, uncolocatedAddresses, uninterleavedClones, unusedPings]
     .flatMap((rule) => [...rule(cluster)])

@@ -1,7 +1,6 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
-import { CibError } from '../../../cib/result/error.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
 import { clusterOptions } from '../../../cib/view/cluster.js';
 import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
@@ -9,8 +8,7 @@ import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
 import { agentFile, installedAgents } from '../../agents/list.js';
-import type { AgentMetadata } from '../../agents/metadata.js';
-import { readAgent } from '../../agents/read.js';
+import { findAgent } from '../../agents/read.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { Environment } from '../../os/environment.js';
@@ -28,7 +26,7 @@ export async function checkAgent(
   const resource = resourceView(element, workspace.cib);
   const agent = installedName(resource);
   if (!agent) return [missingTemplate(workspace, element.get('template') ?? '')];
-  const metadata = await metadataOf(agent, env);
+  const metadata = await findAgent(agent, env);
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
     if (
@@ -89,15 +87,6 @@ export const agentOf = (resource: Element): AgentName =>
 const installedName = ({ agent }: ResourceView): AgentName | undefined =>
   agent && agentName(agent.standard, agent.provider, agent.type);
 
-export async function metadataOf(agent: AgentName, env: Environment): Promise<AgentMetadata | undefined> {
-  try {
-    return await readAgent(agent, env);
-  } catch (problem) {
-    if (problem instanceof CibError) return undefined;
-    throw problem;
-  }
-}
-
 /**
  * Find resources that share a value of a parameter that their agent declares unique.
  * @param changed only clashes that involve one of these ids are reported
@@ -147,6 +136,6 @@ export async function checkUnique(
 
 /** Names of the parameters that an agent declares unique. */
 async function uniqueParameterNames(agent: AgentName, env: Environment): Promise<ReadonlySet<string>> {
-  const metadata = await metadataOf(agent, env);
+  const metadata = await findAgent(agent, env);
   return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
 }

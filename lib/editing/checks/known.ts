@@ -1,4 +1,5 @@
 import type { ObjectChange } from '../changes.js';
+import { renamesAmong } from '../changes.js';
 import type { CheckFinding } from './finding.js';
 
 /** The problems that existed before a change. Renamed objects are recorded under their new ids. */
@@ -9,9 +10,7 @@ export class KnownProblems {
   private readonly groups: ReadonlySet<string>[] = [];
 
   constructor(changes: readonly ObjectChange[]) {
-    this.newIds = new Map(
-      changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])),
-    );
+    this.newIds = renamesAmong(changes);
   }
 
   add(findings: readonly CheckFinding[]): void {

@@ -1,4 +1,5 @@
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import { sectionOf } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { removedIds } from '../workspace/removed-ids.js';
@@ -19,10 +20,8 @@ export async function removalFindings(
   const removed = removedIds(workspace);
   if (removed.length === 0) return [];
   const { activeResources, currentState } = await import('../state.js');
-  const state = await currentState(client, now).catch((error) => {
-    // The part of the CIB that an ACL user sees may not describe a cluster.
-    if (!(error instanceof CibError)) throw error;
-  });
+  // The part of the CIB that an ACL user sees may not describe a cluster.
+  const state = await currentState(client, now).catch(ignoreCibError);
   if (!state) return [];
   const { cluster } = state;
   const active = activeResources(cluster);
@@ -48,9 +47,8 @@ const refusal = (text: string): CheckFinding => ({ level: 'error', text, serious
 
 /** Deleting the last resource leaves the properties that the DC has written; an erase does not. */
 function isErased({ base, cib }: Workspace): boolean {
-  const section = (root: Element, name: string) => root.child('configuration')?.child(name);
   const hasDcVersion = (root: Element) =>
-    section(root, 'crm_config')?.some((pair) => pair.get('name') === 'dc-version');
-  const hasResources = section(cib, 'resources')?.some(({ name }) => name === 'primitive' || name === 'bundle');
+    sectionOf(root, 'crm_config')?.some((pair) => pair.get('name') === 'dc-version');
+  const hasResources = sectionOf(cib, 'resources')?.some(({ name }) => name === 'primitive' || name === 'bundle');
   return !hasResources && hasDcVersion(base) === true && !hasDcVersion(cib);
 }

@@ -14,6 +14,7 @@ import { find } from '../../../cib/upgrade/from-2.10/replacements.js';
 import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/retired.js';
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {
@@ -24,8 +25,6 @@ function refusalsIn(set: Element | null): readonly Refusal[] {
   if (owner === 'primitive' || owner === 'template') return REFUSED_PRIMITIVE_META;
   return owner === 'rsc_defaults' || RESOURCES_AND_TEMPLATES.has(owner) ? REFUSED_RESOURCE_META : [];
 }
-
-const rootOf = (element: Element): Element => (element.parent ? rootOf(element.parent) : element);
 
 /** Whether the schema of its CIB refuses an nvpair. */
 export function isRefused(pair: Element): boolean {

@@ -3,7 +3,7 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY, watchdogOption } from '../../../cib/options/self-fencing.js';
 import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '../../../cib/options/watchdog.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
@@ -62,12 +62,11 @@ function dcWithoutSbd(cib: Element, now: number): string | undefined {
 
 async function localTimeout(env: Environment): Promise<number | undefined> {
   const { connectLauncher } = await import('../../clients/launcher/launcher.js');
-  try {
-    const launcher = await connectLauncher(env, 'crm');
-    return (await launcher.status().finally(() => launcher.close())).sbdWatchdogSeconds;
-  } catch (error) {
-    // A remote node has no launcher.
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  // A remote node has no launcher.
+  const launcher = await connectLauncher(env, 'crm').catch(ignoreCibError);
+  const status = await launcher
+    ?.status()
+    .catch(ignoreCibError)
+    .finally(() => launcher.close());
+  return status?.sbdWatchdogSeconds;
 }

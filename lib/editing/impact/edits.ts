@@ -1,3 +1,4 @@
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
@@ -64,9 +65,7 @@ const isSameVersion = (a: Version, b: Version): boolean =>
 
 /** A read-only view of a configuration with a status. Both are shared, and keep their parents. */
 export function withStatus(cib: Element, status: Element | undefined): Element {
-  const whole = cib.cloneShallow();
-  const configuration = cib.child('configuration');
-  if (configuration) whole.children.push(configuration);
+  const whole = configurationOf(cib);
   if (status) whole.children.push(status);
   return whole;
 }

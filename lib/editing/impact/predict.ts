@@ -5,6 +5,7 @@ import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import { configuredPrimitives } from '../../../cib/view/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -128,11 +129,7 @@ function clonesAwaitingScores({ resources }: Cluster, effects: readonly Effect[]
 export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
   schedule((await upgradeConfigured(cib)).root, { now });
 
-function primitivesIn(cib: Element): Set<string | undefined> {
-  const primitivesBelow = (parent: Element | undefined): Element[] =>
-    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : primitivesBelow(each))) ?? [];
-  return new Set(primitivesBelow(cib.child('configuration')?.child('resources')).map(({ id }) => id));
-}
+const primitivesIn = (cib: Element): Set<string> => new Set(configuredPrimitives(cib).map(({ id }) => id));
 
 /** Whether all effects concern new resources, which saves a second scheduler run. */
 const areAllNew = (effects: readonly Effect[], { before, after }: Evidence['primitives']): boolean =>

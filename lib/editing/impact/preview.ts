@@ -1,5 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
@@ -7,6 +6,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
+import { withTemporaryDirectory } from '../../os/fs/temporary.js';
 import { configuredSecrets } from '../crm-conf.js';
 import { maskedPatch } from '../secrets.js';
 import type { Impact } from './impact.js';
@@ -42,13 +42,10 @@ export async function preview(
 
 /** A CIB after an edit of its private temporary copy. */
 export async function editedCopy(base: Element, edit: (file: string) => Promise<void>): Promise<Element> {
-  const directory = mkdtempSync(join(tmpdir(), 'preview-'));
-  const file = join(directory, 'cib.xml');
-  try {
+  return withTemporaryDirectory('preview-', async (directory) => {
+    const file = join(directory, 'cib.xml');
     writeFileSync(file, serializePretty(base), { mode: 0o600 });
     await edit(file);
     return parseXml(readFileSync(file, 'utf8'));
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  });
 }

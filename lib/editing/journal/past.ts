@@ -1,9 +1,11 @@
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { queryCib } from '../../clients/cib/find.js';
 import { configuredSecrets } from '../crm-conf.js';
 import { maskedEntry } from '../secrets.js';
 
@@ -55,13 +57,14 @@ export async function readJournal(
   range: HistoryRange = {},
   secret = configuredSecrets(),
 ): Promise<Journal> {
-  const { output: current } = await client.call({ operation: 'query' });
-  if (!current) throw new CibError('ENXIO', 'No CIB!');
+  const current = await queryCib(client);
   const entries = (await client.history(range)).map((entry) => maskedEntry(entry, secret));
   // Changes may have been made between the two requests.
   const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
   const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));
-  return { cib: withoutStatus(current), entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };
+  const cib = configurationOf(current).clone();
+  cib.append(new Element('status'));
+  return { cib, entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };
 }
 
 /**
@@ -110,12 +113,4 @@ const isStatusPath = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[
 function atRevision(cib: Element, revision: string): Element {
   const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];
   return cib.set('admin_epoch', adminEpoch).set('epoch', epoch).set('num_updates', updates);
-}
-
-function withoutStatus(current: Element): Element {
-  const cib = current.cloneShallow();
-  const configuration = current.child('configuration');
-  if (configuration) cib.append(configuration.clone());
-  cib.append(new Element('status'));
-  return cib;
 }

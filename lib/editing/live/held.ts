@@ -1,10 +1,9 @@
 /** Adds holds (temporary `target-role=Stopped` settings) to a configuration, and checks that they still apply. */
 
-import { RESOURCES } from '../../../cib/document/elements.js';
 import { canBeHeld, holdsIn, markHeld, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { liveFinder } from '../../../cib/references/finder.js';
 import { scoreOf } from '../../../cib/rules/nvpairs.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourcesIn, resourceView } from '../../../cib/view/resource.js';
 import { type Definition, mayBe } from '../../../cib/view/setting.js';
 import { rankedSets, settingsOf } from '../../../cib/view/settings.js';
 import { holderOf, isPlainSet } from '../../../cib/view/write.js';
@@ -14,25 +13,25 @@ import { freeId } from '../workspace/meta.js';
 
 const META = 'meta_attributes';
 
-const resourcesIn = (top: Element | undefined): Element[] =>
-  [...(top?.walk() ?? [])].filter(({ name }) => RESOURCES.has(name));
-
 /** The elements on which to set target-role in order to stop the given resources. */
 export function holdersIn(cib: Element, ids: readonly string[]): Element[] {
   const wanted = new Set<string | undefined>(ids);
-  const named = resourcesIn(cib.child('configuration')?.child('resources')).filter(({ id }) => wanted.has(id));
-  return [...new Set(named.map(holderOf))];
+  const named = resourcesIn(cib).filter(({ id }) => wanted.has(id));
+  return [...new Set(named.map(({ element }) => holderOf(element)))];
 }
 
 /**
  * The resource and those members whose target-role may not be Stopped. A member's own value overrides its container's.
  */
 const unstoppedIn = (holder: Element): Element[] =>
-  resourcesIn(holder).filter((part) => {
-    const mayRun = (role: string | undefined): boolean =>
-      role === undefined ? part === holder : role.toLowerCase() !== 'stopped';
-    return mayBe(settingsOf(part, META).get(TARGET_ROLE), mayRun);
-  });
+  resourceView(holder)
+    .within()
+    .map(({ element }) => element)
+    .filter((part) => {
+      const mayRun = (role: string | undefined): boolean =>
+        role === undefined ? part === holder : role.toLowerCase() !== 'stopped';
+      return mayBe(settingsOf(part, META).get(TARGET_ROLE), mayRun);
+    });
 
 /** Whether the resources and all their members are disabled, by any command. Missing resources are ignored. */
 export const areDisabled = (cib: Element, ids: readonly string[]): boolean =>

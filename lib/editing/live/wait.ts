@@ -4,9 +4,9 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { Changes, realSleep, type Sleep } from '../../clients/cib/changes.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { queryCib } from '../../clients/cib/find.js';
 import type { ControllerClient } from '../../clients/controller/controller.js';
 import { requestWithTimeout } from '../../command/daemon-request.js';
 import { schedule } from '../../scheduler/schedule.js';
@@ -54,7 +54,7 @@ export class NoDc extends CibError {
 type Read = () => Promise<Cluster>;
 
 async function readScheduled(client: CibClient, now: number): Promise<Cluster> {
-  const { root } = await upgradeConfigured((await client.call({ operation: 'query' })).output as Element);
+  const { root } = await upgradeConfigured(await queryCib(client));
   return schedule(root, { now, noCounts: true });
 }
 

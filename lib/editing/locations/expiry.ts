@@ -1,7 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { namesOf } from '../../../cib/references/names.js';
 import { isLifetime, isRelocation } from '../../../cib/references/relocation.js';
-import { CibError } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { compare } from '../../../cib/time/arithmetic.js';
 import { localTime } from '../../../cib/time/local.js';
 import { parseDate } from '../../../cib/time/parse.js';
@@ -17,21 +17,13 @@ interface Filter {
 /** Remove the moves and bans that have expired. */
 export function expiryRequests(cib: Element, filter: Filter, date: Date): Request[] {
   const now = localTime(date);
+  const isPast = (end: string): boolean => tryOrUndefined(() => compare(now, parseDate(end, now)) > 0) ?? false;
   return locationsIn(cib).flatMap((constraint) => {
     const end = matchesFilter(constraint, filter) ? expiryDateOf(constraint) : undefined;
     return end !== undefined && isPast(end)
       ? change('delete', new Element('rsc_location', { id: constraint.id ?? '' }))
       : [];
   });
-
-  function isPast(end: string): boolean {
-    try {
-      return compare(now, parseDate(end, now)) > 0;
-    } catch (error) {
-      if (error instanceof CibError) return false;
-      throw error;
-    }
-  }
 }
 
 function matchesFilter(constraint: Element, { resource, node, promoted }: Filter): boolean {

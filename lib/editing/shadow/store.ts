@@ -9,7 +9,7 @@
 import { chmodSync, chownSync, existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
-import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import { CibError, fromFileError, ignoreCibError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import type { ClientEnvironment } from '../../clients/cib/client.js';
@@ -105,19 +105,12 @@ export class ShadowStore {
 
   /** Record renames and deletions. Errors are ignored, because a merge can infer the renames. */
   async record(renames: Renames): Promise<void> {
-    try {
-      await this.locked(async (baseText) => {
-        const base = baseText === undefined ? undefined : parseBase(baseText, this.baseFile);
-        if (!base) return;
-        this.recover();
-        this.writeLikeCopy(
-          this.baseFile,
-          formatBase({ ...base, renames: chainRenames([base.renames ?? [], renames]) }),
-        );
-      });
-    } catch (error) {
-      if (!(error instanceof CibError)) throw error;
-    }
+    await this.locked(async (baseText) => {
+      const base = baseText === undefined ? undefined : parseBase(baseText, this.baseFile);
+      if (!base) return;
+      this.recover();
+      this.writeLikeCopy(this.baseFile, formatBase({ ...base, renames: chainRenames([base.renames ?? [], renames]) }));
+    }).catch(ignoreCibError);
   }
 
   delete(): Promise<void> {

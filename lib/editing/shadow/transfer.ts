@@ -1,6 +1,6 @@
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../clients/cib/client.js';
@@ -42,12 +42,8 @@ export async function commitByMerge(branch: Branch, request: CommitRequest): Pro
 
 /** After a failed or declined commit, save the user's conflict resolution by rebasing the copy. */
 async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
-  try {
-    await writeRebased(branch, resolved, branch.shadow.cib.elements('status'));
-  } catch (error) {
-    // The failure of the commit is the one to report.
-    if (!(error instanceof CibError)) throw error;
-  }
+  // The failure of the commit is the one to report.
+  await writeRebased(branch, resolved, branch.shadow.cib.elements('status')).catch(ignoreCibError);
 }
 
 export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {

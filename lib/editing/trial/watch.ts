@@ -1,11 +1,12 @@
 import { recordedAround } from '../../../cib/merge/recorded.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
 import { pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
+import { readCurrent } from '../workspace/current.js';
 
 const WRITING: ReadonlySet<Request['operation']> = new Set([
   ...(['create', 'modify', 'replace', 'delete', 'erase', 'upgrade', 'patch', 'transaction'] as const),
@@ -46,13 +47,5 @@ export function watchingTrials<Client extends CibClient>(
 }
 
 /** Returns undefined on a CibError, so that a failure to compute the warning does not fail the write. */
-async function configurationOf(client: CibClient): Promise<Element | undefined> {
-  try {
-    const { output: root } = await client.call({ operation: 'query', options: { noChildren: true } });
-    const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
-    return root && configuration && new Element('cib', [...root.flat], [configuration]);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+const configurationOf = (client: CibClient): Promise<Element | undefined> =>
+  readCurrent(client).then(({ cib }) => cib, ignoreCibError);

@@ -1,6 +1,7 @@
 import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { queryCib } from '../../clients/cib/find.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { nodesOf } from './nodes.js';
 import { writeChange } from './write.js';
@@ -12,7 +13,7 @@ import { writeChange } from './write.js';
  * @throws CibError `old_data` if a concurrent change touched the same elements
  */
 export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
-  return writeEdit(client, (await client.call({ operation: 'query' })).output as Element, edit);
+  return writeEdit(client, await queryCib(client), edit);
 }
 
 async function writeEdit(client: CibClient, before: Element, edit: (cib: Element) => void): Promise<boolean> {

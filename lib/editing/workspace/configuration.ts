@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import { Element, type Node, positionOf } from '../../../cib/xml/element.js';
+import { Element, type Node, positionOf, rootOf } from '../../../cib/xml/element.js';
 import { NODE, type ObjectKind } from '../kinds.js';
 import { type ConfiguredObject, namespaceOf } from '../objects.js';
 import { type IdIndex, Lookup } from './lookup.js';
 import { spelledAsIn } from './nodes.js';
-import { isIn, perform, type Step } from './steps.js';
+import { perform, type Step } from './steps.js';
 
 /** The configuration in a CIB, with its objects looked up by id, kind and name. */
 export class Configuration {
@@ -98,7 +98,7 @@ export class Configuration {
   }
 
   contains(element: Element): boolean {
-    return isIn(this.cib, element);
+    return rootOf(element) === this.cib;
   }
 }
 

@@ -9,9 +9,9 @@ import { nodeNamesIn } from './nodes.js';
 export class Lookup {
   private objectIndex: ObjectIndex | undefined;
   private idIndex: IdIndex | undefined;
-  private referrerIndex: Buckets<Element> | undefined;
-  private mentionIndex: Buckets<Element> | undefined;
-  private readonly pairIndexes = new Map<Element | null, Buckets<Element>>();
+  private referrerIndex: Buckets | undefined;
+  private mentionIndex: Buckets | undefined;
+  private readonly pairIndexes = new Map<Element | null, Buckets>();
   /** Cache for `isCopyOf`: maps an element to its equal original until the element changes. */
   private readonly originals = new Map<Element, Element>();
   private cachedNodeNames: readonly string[] | undefined;
@@ -38,34 +38,20 @@ export class Lookup {
 
   /** The elements that refer to an id, in document order. */
   referrersOf(id: string): Element[] {
-    if (!this.referrerIndex) {
-      this.referrerIndex = new Buckets();
-      for (const element of this.configured()) {
-        for (const target of targetsOf(element)) this.referrerIndex.add(target, element);
-      }
-    }
+    this.referrerIndex ??= new Buckets(targetsOf, this.configured());
     return inDocumentOrder(this.referrerIndex.get(id));
   }
 
   /** The elements that mention a name in free text. */
   mentioning(name: string): Element[] {
-    if (!this.mentionIndex) {
-      this.mentionIndex = new Buckets();
-      for (const element of this.configured()) {
-        for (const each of mentionsOf(element)) this.mentionIndex.add(each, element);
-      }
-    }
+    this.mentionIndex ??= new Buckets(mentionsOf, this.configured());
     return this.mentionIndex.get(name);
   }
 
   /** The first name-value pair of that name in a set. */
   pairIn(set: Element, name: string): Element | undefined {
-    let pairs = this.pairIndexes.get(set);
-    if (!pairs) {
-      pairs = new Buckets();
-      for (const pair of set.elements('nvpair')) pairs.add(pair.get('name') ?? '', pair);
-      this.pairIndexes.set(set, pairs);
-    }
+    const pairs = this.pairIndexes.get(set) ?? new Buckets((pair) => [pair.get('name') ?? ''], set.elements('nvpair'));
+    this.pairIndexes.set(set, pairs);
     return inDocumentOrder(pairs.get(name))[0];
   }
 
@@ -87,9 +73,9 @@ export class Lookup {
     this.cachedNodeNames = undefined;
     this.objectIndex?.add(element);
     this.idIndex?.count(element, 1);
-    if (this.mentionIndex) for (const name of mentionsOf(element)) this.mentionIndex.add(name, element);
-    if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.add(target, element);
-    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.add(element.get('name') ?? '', element);
+    this.mentionIndex?.add(element);
+    this.referrerIndex?.add(element);
+    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.add(element);
   }
 
   /** Unindexes an element, but not its children. Call it before removing the element or changing its attributes. */
@@ -98,9 +84,9 @@ export class Lookup {
     this.originals.delete(element);
     this.objectIndex?.delete(element);
     this.idIndex?.count(element, -1);
-    if (this.mentionIndex) for (const name of mentionsOf(element)) this.mentionIndex.delete(name, element);
-    if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.delete(target, element);
-    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.delete(element.get('name') ?? '', element);
+    this.mentionIndex?.delete(element);
+    this.referrerIndex?.delete(element);
+    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.delete(element);
   }
 
   /** Free the reserved ids that were not used. */
@@ -113,21 +99,28 @@ export class Lookup {
   }
 }
 
-class Buckets<T> {
-  private readonly buckets = new Map<string, Set<T>>();
+/** Elements by each of their keys. */
+class Buckets {
+  private readonly buckets = new Map<string, Set<Element>>();
 
-  get(key: string): T[] {
+  constructor(
+    private readonly keysOf: (element: Element) => readonly string[],
+    elements: Iterable<Element>,
+  ) {
+    for (const element of elements) this.add(element);
+  }
+
+  get(key: string): Element[] {
     return [...(this.buckets.get(key) ?? [])];
   }
 
-  add(key: string, value: T): void {
-    const bucket = this.buckets.get(key);
-    if (bucket) bucket.add(value);
-    else this.buckets.set(key, new Set<T>().add(value));
+  add(element: Element): void {
+    for (const key of this.keysOf(element))
+      this.buckets.set(key, (this.buckets.get(key) ?? new Set<Element>()).add(element));
   }
 
-  delete(key: string, value: T): void {
-    this.buckets.get(key)?.delete(value);
+  delete(element: Element): void {
+    for (const key of this.keysOf(element)) this.buckets.get(key)?.delete(element);
   }
 }
 

@@ -91,4 +91,3 @@ export function freeId(wanted: string, used: TakenIds): string {
 }
 
 export const isPromotable = (resource: Element): boolean => resourceView(resource).isPromotable;
-export const isInPromotable = (resource: Element): boolean => resourceView(resource).isInPromotable;

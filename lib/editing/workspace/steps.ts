@@ -1,4 +1,5 @@
 import type { Element, Node } from '../../../cib/xml/element.js';
+import { rootOf } from '../../../cib/xml/element.js';
 import type { Lookup } from './lookup.js';
 
 /** An elementary change of a tree: new attributes for an element, or a child removed, inserted or replaced. */
@@ -6,26 +7,19 @@ export type Step =
   | { readonly element: Element; readonly flat: readonly string[] }
   | { readonly parent: Element; readonly at: number; readonly removes: boolean; readonly inserts: Node | undefined };
 
-/** Whether an element is part of a tree. */
-export function isIn(root: Element, element: Element): boolean {
-  let top = element;
-  while (top.parent) top = top.parent;
-  return top === root;
-}
-
 /** Perform a step, keeping the indexes current if it is inside their CIB. @returns the step that reverts it */
 export function perform(lookup: Lookup, step: Step): Step {
   lookup.touch('element' in step ? step.element : step.parent);
   if ('element' in step) {
     const { element } = step;
-    const index = isIn(lookup.cib, element) ? lookup : undefined;
+    const index = rootOf(element) === lookup.cib ? lookup : undefined;
     index?.delete(element);
     const flat = element.flat.splice(0, element.flat.length, ...step.flat);
     index?.add(element);
     return { element, flat };
   }
   const { parent, at, removes, inserts } = step;
-  const isIndexed = isIn(lookup.cib, parent);
+  const isIndexed = rootOf(parent) === lookup.cib;
   const removed = removes ? parent.children[at] : undefined;
   if (removed) {
     if (isIndexed && removed.kind === 'element') for (const element of removed.walk()) lookup.delete(element);

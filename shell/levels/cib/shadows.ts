@@ -1,16 +1,15 @@
 import { basename } from 'node:path';
-import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { ShadowStore } from '../../../lib/editing/shadow/store.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
-import { command, type Message } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
+import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { checkName, checkNewName, crmShadow, requireShadow, SHADOW, SHADOW_OR_LIVE, switchCib } from './shadow.js';
 
-const info = ({ command }: Session, text: string): { messages: Message[] } => ({
-  messages: [{ level: 'info', text: `${command}: ${text}` }],
-});
+const info = ({ command }: Session, text: string): CommandResult<never> => remarks(`${command}: ${text}`);
 
 const OPTIONS = ['withstatus', 'force', '--force', 'empty'];
 const NAME_OR_OPTION: Expectation = {
@@ -97,14 +96,9 @@ export const IMPORT = command({
   }),
   async run({ file, name }, session) {
     const shadow = checkNewName(name ?? basename(file).replace(/\.(bz2|gz|xz|xml)$/, ''));
-    const [{ parseDocument }, { serializePretty }, { readText }] = await Promise.all([
-      import('../../../cib/xml/parse.js'),
-      import('../../../cib/xml/serialize.js'),
-      import('../../../lib/os/fs/text.js'),
-    ]);
-    const text = await contentOf(file, readText);
-    const cib = inFile(file, () => parseDocument(text));
-    if (cib.name !== 'cib') throw new CibError('EINVAL', `${file}: not a CIB`);
+    const { readCib } = await import('../cibstatus/draft.js');
+    const { serializePretty } = await import('../../../cib/xml/serialize.js');
+    const cib = await readCib(file);
     const store = new ShadowStore(shadow, session.env);
     if (!session.options.force && (await wouldLoseEdits(store, cib))) {
       throw new CibError(
@@ -125,12 +119,4 @@ async function wouldLoseEdits(store: ShadowStore, imported: Element): Promise<bo
   const { isSameConfiguration } = await import('../../../cib/merge/configuration.js');
   if (!copy || isSameConfiguration(copy.cib, imported)) return false;
   return copy.base ? !isSameConfiguration(copy.base.cib, copy.cib) : copy.isMarked;
-}
-
-async function contentOf(file: string, read: (path: string) => Promise<string>): Promise<string> {
-  try {
-    return await read(file);
-  } catch (error) {
-    throw fromFileError(error, file);
-  }
 }

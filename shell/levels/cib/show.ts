@@ -1,6 +1,5 @@
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { configurationAt } from '../../../lib/editing/journal/past.js';
@@ -19,6 +18,7 @@ import {
   describeCib,
   describeObjects,
 } from '../description.js';
+import { wholeCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { crmShadow } from './shadow.js';
@@ -32,7 +32,7 @@ export const SHOW = command({
   examples: ['show 0.12.0', 'show xml 0.12.0'],
   grammar: sequence({ xml: optionalWord('xml'), revision: optional(word(REVISION)) }),
   async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
-    const cib = revision === undefined ? await currentCib(session) : await cibAtRevision(session, revision);
+    const cib = revision === undefined ? await wholeCib(session) : await cibAtRevision(session, revision);
     const secret = await secretNames(session);
     // The XML is not masked: cibadmin would store the masks.
     const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
@@ -54,12 +54,6 @@ function optionalWord(name: string) {
 const cibAtRevision = async (session: Session, revision: string): Promise<Element> =>
   configurationAt(await journalOf(session), revision);
 
-async function currentCib(session: Session): Promise<Element> {
-  const { output } = await (await session.cib()).call({ operation: 'query' });
-  if (!output) throw new CibError('ENXIO', 'No CIB!');
-  return output;
-}
-
 export const DIFF = command({
   name: 'diff',
   summary: 'Compare two revisions, or the current shadow copy with the cluster',
@@ -70,12 +64,14 @@ export const DIFF = command({
   grammar: sequence({ from: optional(word(REVISION)), to: optional(word(REVISION)) }),
   async run({ from, to }, session) {
     if (from === undefined) {
-      const text = session.isOnTerminal ? await commitPreview(session) : await shadowPatch(session);
+      const text = await (session.isOnTerminal
+        ? commitPreview(session)
+        : crmShadow(session, ['--diff'], 'there is no shadow copy to compare'));
       return { value: text.split('\n').slice(0, -1) };
     }
     const client = await journalOf(session);
     const before = await configurationAt(client, from);
-    const after = to === undefined ? withoutStatus(await currentCib(session)) : await configurationAt(client, to);
+    const after = to === undefined ? withoutStatus(await wholeCib(session)) : await configurationAt(client, to);
     if (session.isOnTerminal) {
       const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
       return { value: text.split('\n').slice(0, -1) };
@@ -84,12 +80,7 @@ export const DIFF = command({
     return { value: describePatchset(maskedPatch(patch, await secretNames(session))) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
-  render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
 });
-
-function shadowPatch(session: Session): Promise<string> {
-  return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
-}
 
 function withoutStatus(cib: Element): Element {
   for (const element of [...cib.elements('status')]) element.children.length = 0;

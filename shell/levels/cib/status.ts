@@ -106,7 +106,6 @@ export const LIST = command({
     return { value: session.isOnTerminal && names.length > 0 ? await shadowTable(session, names) : names };
   },
   output: list('shadow', text()),
-  render: { text: (value) => (typeof value === 'string' ? value : value.map((name) => `${name}\n`).join('')) },
 });
 
 async function shadowTable(session: Session, names: readonly string[]): Promise<string> {

@@ -5,6 +5,7 @@ import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { queryCib } from '../../../lib/clients/cib/find.js';
 import { shadowFile } from '../../../lib/clients/cib/shadow.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import type { Session } from '../../session.js';
@@ -39,7 +40,7 @@ export const pathOf = (origin: string, { env }: Session): string =>
 
 /** Replace the draft with a copy of a CIB. @throws CibError if it cannot be read */
 export async function load(session: Session, origin: string): Promise<StatusDraft> {
-  const cib = origin === 'live' ? await queryLiveCib(session) : await readCib(pathOf(origin, session));
+  const cib = origin === 'live' ? await withCluster(session, queryCib) : await readCib(pathOf(origin, session));
   if (!cib.child('status')) throw new CibError('ENXIO', 'the cib contains no status');
   const draft = { origin, file: drafts.get(session)?.file ?? temporaryFile(), changes: new Map<string, string>() };
   writeFileSync(draft.file, serializePretty(cib));
@@ -47,19 +48,8 @@ export async function load(session: Session, origin: string): Promise<StatusDraf
   return draft;
 }
 
-async function queryLiveCib(session: Session): Promise<Element> {
-  const { output } = await withCluster(session, (client) => client.call({ operation: 'query' }));
-  if (!output) throw new CibError('ENXIO', 'No CIB!');
-  return output;
-}
-
 export async function readCib(file: string): Promise<Element> {
-  let text: string;
-  try {
-    text = await readText(file);
-  } catch (error) {
-    throw fromFileError(error, file);
-  }
+  const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
   const cib = inFile(file, () => parseDocument(text));
   if (cib.name === 'cib') return cib;
   throw new CibError('EINVAL', `${file}: not a CIB`);

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { COMPONENTS } from '../../../lib/corosync/stack.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
@@ -8,7 +8,9 @@ import { byName, maybe, object, text } from '../../answer/shape.js';
 import { nothing, optional, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
+import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
+import { wholeCib } from '../schedule.js';
 
 interface ClusterState {
   readonly name: string | undefined;
@@ -47,14 +49,12 @@ export const STATUS: Command = command({
   }),
   render: {
     text: ({ name, services, links }: ClusterState) =>
-      [
+      linesText([
         `Name: ${name ?? 'None'}\n`,
         'Services:',
         ...Object.entries(services).map(([service, state]) => `${service.padEnd(16)} ${stateText(state)}`),
         links === undefined ? 'Failed to get corosync status' : `\n${links}`,
-      ]
-        .map((line) => `${line}\n`)
-        .join(''),
+      ]),
   },
 });
 
@@ -65,15 +65,10 @@ const DEFAULT_TIMEOUT_SECONDS = 10;
 
 /** Whether the CIB is readable and a DC is elected. */
 async function isUp(session: Session): Promise<boolean> {
-  try {
-    await (await session.cib()).call({ operation: 'query' });
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    // The session caches a failed connection.
-    await session.disconnect();
-    return false;
-  }
-  return (await session.currentDc()) !== undefined;
+  if (await wholeCib(session).catch(ignoreCibError)) return (await session.currentDc()) !== undefined;
+  // The session caches a failed connection.
+  await session.disconnect();
+  return false;
 }
 
 export const WAIT_FOR_STARTUP = command({

@@ -4,7 +4,7 @@ import { resourceView } from '../../../cib/view/resource.js';
 import { mayBe } from '../../../cib/view/setting.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { type AgentMetadata, advised } from '../../../lib/agents/metadata.js';
-import { metadataOf } from '../../../lib/editing/checks/agents.js';
+import { findAgent } from '../../../lib/agents/read.js';
 import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
@@ -36,7 +36,7 @@ export const DEFAULT_TIMEOUTS = command({
         messages.push({ level: 'warning', text: `element ${id} is not a primitive` });
       } else {
         const { agent } = resourceView(found.element);
-        const metadata = agent && (await metadataOf(agent, session.env));
+        const metadata = agent && (await findAgent(agent, session.env));
         if (metadata) advice.set(id, metadata);
         else if (!agent) messages.push({ level: 'warning', text: `template for ${id} not defined` });
         else messages.push({ level: 'error', text: `${agentText(agent)}: no resource agent found for ${id}` });

@@ -1,5 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
-import type { PlacedDraft } from '../../../lib/editing/objects.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { revise } from '../../../lib/editing/workspace/revise.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
@@ -29,15 +28,10 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
       const drafts = await draftsOf(changed);
       if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
       await warnOfOrder(session, workspace, drafts);
-      const readOriginal = () => draftsOf(text).catch(noDrafts);
+      // Ignore parse errors in the original text: the user may be editing the configuration to repair them.
+      const readOriginal = async () => (await draftsOf(text).catch(ignoreCibError)) ?? [];
       const remarks = await revise(workspace, readOriginal, drafts, selectShown(workspace, selectors));
       for (const remark of remarks) session.say('info', remark);
     },
   };
-}
-
-/** Ignore parse errors in the original text: the user may be editing the configuration to repair them. */
-function noDrafts(error: unknown): PlacedDraft[] {
-  if (error instanceof CibError) return [];
-  throw error;
 }

@@ -6,12 +6,16 @@ import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { isBoolean } from '../../preferences/preference.js';
+import { linesText } from '../../result.js';
 
 const BOOLEAN_FLAGS = ['-t', '--true'];
 
 export const PROPERTY_LIST = {
   output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
-  render: { text: (found: readonly { name: string; value?: string | undefined }[]) => lines(found) },
+  render: {
+    text: (found: readonly { name: string; value?: string | undefined }[]) =>
+      linesText(found.map(({ name, value }) => value ?? name)),
+  },
 };
 
 export const GET_PROPERTY = command({
@@ -42,8 +46,5 @@ export const GET_PROPERTY = command({
   },
   ...PROPERTY_LIST,
 });
-
-const lines = (found: readonly { readonly name: string; readonly value?: string | undefined }[]): string =>
-  found.map(({ name, value }) => `${value ?? name}\n`).join('');
 
 const canonical = (value = 'false'): string => (isBoolean(value) ? String(isYes(value)) : value);

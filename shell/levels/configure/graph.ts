@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { userDirectory } from '../../../lib/editing/crm-conf.js';
+import { readIfReadable } from '../../../lib/os/fs/read.js';
 import { text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import type { Environment } from '../../session.js';
 
 const FORMATS = ['png', 'svg', 'pdf', 'ps', 'gif', 'jpg', 'dot'];
 
@@ -29,7 +29,7 @@ export const GRAPH = command({
       import('../../graph/dot.js'),
       import('../../graph/deliver.js'),
     ]);
-    const settings = settingsFile(session.env);
+    const settings = join(userDirectory(session.env), 'graph.json');
     if (what === 'exportsettings') {
       writeText(settings, `${JSON.stringify(STYLES, null, 2)}\n`);
       return { messages: [{ level: 'info', text: `settings written to ${settings}` }] };
@@ -41,20 +41,9 @@ export const GRAPH = command({
   },
 });
 
-function settingsFile(env: Environment): string {
-  const base = env['XDG_CONFIG_HOME'] || `${env['HOME'] ?? ''}/.config`;
-  return join(base, 'crm', 'graph.json');
-}
-
 function readSettings(file: string): Record<string, Record<string, string>> {
-  let text: string;
   try {
-    text = readFileSync(file, 'utf8');
-  } catch {
-    return {};
-  }
-  try {
-    return JSON.parse(text);
+    return JSON.parse(readIfReadable(file) ?? '{}');
   } catch (error) {
     throw new CibError('EINVAL', `${file}: ${(error as Error).message}`);
   }

@@ -15,7 +15,6 @@ const hiddenCommand = (name: string, summary: string, run: Command<string[]>['ru
     hidden: true,
     grammar: words,
     output: list('name', text()),
-    render: { text: (names: readonly string[]) => names.map((each) => `${each}\n`).join('') },
     run,
   });
 

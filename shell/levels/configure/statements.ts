@@ -1,7 +1,6 @@
 /** Reads the statements of a file, an edited text or a script. */
 
-import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { CibError, inFile } from '../../../cib/result/error.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft, topmost } from '../../../lib/editing/objects.js';
@@ -27,34 +26,21 @@ export async function readStatements(
   { xml = false, file }: Source = {},
 ): Promise<PlacedDraft[]> {
   const context = await session.parseContextOf(workspace);
-  const drafts = xml ? draftsOfXml(text, file === undefined ? {} : { file }) : readText(text, context, file);
+  const drafts = xml ? draftsOfXml(text, file) : readText(text, context, file);
   const { adviseIntervals, findMetadata } = await import('../../agents/complete.js');
   for (const { element, isUnchanged } of drafts)
     if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session));
   return drafts;
 }
 
-function parseXmlAt(text: string, place: CibError['place']): Element {
-  try {
-    checkXmlLimits(text);
-    return parseXml(text);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    throw new CibError(error.code, error.message, { ...error.place, ...place }, error.details);
-  }
-}
-
 /** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
-export function draftsOfXml(text: string, place: CibError['place'] = {}): PlacedDraft[] {
-  const root = parseXmlAt(text, place);
-  if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB', place);
+export function draftsOfXml(text: string, file?: string): PlacedDraft[] {
+  if (file !== undefined) return inFile(file, () => draftsOfXml(text));
+  checkXmlLimits(text);
+  const root = parseXml(text);
+  if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB');
   const objects = objectsOf(normalized(root)).filter(({ element }) => topmost(element) === element);
-  return objects.map(({ kind, element }) => {
-    const { line } = element;
-    const copy: Element = element.clone();
-    copy.parent = null;
-    return { kind, element: copy, line };
-  });
+  return objects.map(({ kind, element }) => ({ kind, element: element.clone(), line: element.line }));
 }
 
 /** A failed export or filter leaves empty input, which must not delete the configuration. */

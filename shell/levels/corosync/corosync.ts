@@ -52,7 +52,6 @@ const GET = command({
   skill: 'administrator',
   run: (path, session) => ({ value: valuesAt(readConfiguration(session.env), path) }),
   output: list('value', text()),
-  render: { text: (values: readonly string[]) => values.map((value) => `${value}\n`).join('') },
 });
 
 const SET = command({

@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { hasDevice } from '../../../lib/corosync/stack.js';
 import { nodesOf } from '../../../lib/editing/workspace/nodes.js';
@@ -8,8 +8,9 @@ import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { text } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
+import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
-import { wholeCib } from '../node/show.js';
+import { wholeCib } from '../schedule.js';
 
 /** A status command, its host, and the exit statuses that count as success. */
 interface StatusQuery {
@@ -54,13 +55,9 @@ async function runQuery(session: Session, { argv, host, okStatuses = [0], nodes 
 }
 
 async function nodeLines(session: Session): Promise<string> {
-  try {
-    const nodes = nodesOf(await wholeCib(session));
-    return `${nodes.map((node) => `${node.id} ${node.get('uname')} ${node.get('type') ?? 'member'}\n`).join('')}\n`;
-  } catch (error) {
-    if (error instanceof CibError) return '';
-    throw error;
-  }
+  const cib = await wholeCib(session).catch(ignoreCibError);
+  const lines = cib && nodesOf(cib).map((node) => `${node.id} ${node.get('uname')} ${node.get('type') ?? 'member'}`);
+  return lines ? linesText([...lines, '']) : '';
 }
 
 export const STATUS = command({

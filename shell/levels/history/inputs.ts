@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
+import { withTemporaryDirectory } from '../../../lib/os/fs/temporary.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
 import { either, LINES } from '../../answer/shape.js';
@@ -67,21 +67,14 @@ async function withTemporaryCib<T>(
   text: string,
   action: (cib: () => Promise<CibClient>) => Promise<T>,
 ): Promise<T> {
-  const directory = mkdtempSync(join(tmpdir(), 'crm-pe-'));
-  try {
+  return withTemporaryDirectory('crm-pe-', async (directory) => {
     const file = join(directory, 'cib.xml');
     writeFileSync(file, text);
     const { CIB_shadow: _, ...env } = session.env;
     const { openCib } = await import('../../../lib/clients/cib/open.js');
     const client = await openCib({ ...env, CIB_file: file }, 'crm', undefined, { unchecked: true });
-    try {
-      return await action(async () => client);
-    } finally {
-      await client.close();
-    }
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+    return action(async () => client).finally(() => client.close());
+  });
 }
 
 const STATUS_FLAG = flags('status');
@@ -115,8 +108,7 @@ const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, 
       const texts: string[] = [];
       for (const inputName of [one, other])
         texts.push(await inputText(session, inputName, status.has('status'), secret));
-      const directory = mkdtempSync(join(tmpdir(), 'crm-diff-'));
-      try {
+      return withTemporaryDirectory('crm-diff-', (directory) => {
         const files = texts.map((text, at) => {
           const file = join(directory, String(at));
           writeFileSync(file, text);
@@ -129,12 +121,9 @@ const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, 
         });
         if (error) throw new CibError('ENOENT', `${program} is not installed`);
         return { value: stdout.split('\n').slice(0, -1) };
-      } finally {
-        rmSync(directory, { recursive: true });
-      }
+      });
     },
     output: { ...LINES, about: `Output of ${program}` },
-    render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
   });
 
 export const DIFF = diffCommand('diff', 'diff', (a, b) => ['-U', '0', '-d', '-b', '--label', a, '--label', b]);

@@ -7,15 +7,12 @@ import { flag, LINES, list, maybe, number, object, text } from '../../answer/sha
 import { choice, flags, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
+import { linesText } from '../../result.js';
 import { NODE } from '../arguments.js';
 import { explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
 import { logOf } from './transitions.js';
 
 /** Commands that select and filter the history source, and show its logs. */
-
-const linesResult = (lines: readonly string[]) => ({ value: lines });
-const linesText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
-const asLines = { output: LINES, render: { text: linesText } };
 
 export const SOURCE = command({
   name: 'source',
@@ -138,8 +135,8 @@ export const LOG = command({
   help: 'Defaults to all nodes.',
   grammar: many(word(NODE)),
   skill: 'administrator',
-  run: async (nodes, session) => linesResult((await explorerOf(session)).log(nodes)),
-  ...asLines,
+  run: async (nodes, session) => ({ value: (await explorerOf(session)).log(nodes) }),
+  output: LINES,
 });
 
 export const EXCLUDE = command({
@@ -235,5 +232,5 @@ export const LATEST = command({
     const explorer = await refreshLive(session, { force: true });
     return logOf(explorer, await explorer.find('0'));
   },
-  ...asLines,
+  output: LINES,
 });

@@ -12,7 +12,7 @@ import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
+import { linesText, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
 import { secretNames } from '../secrets.js';
@@ -20,7 +20,6 @@ import { explorerOf, hasSource } from './state.js';
 
 /** Commands that show transitions and their scheduler inputs. */
 
-const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const tagsOf = ({ tags }: Transition): string => [...tags].sort().join(' ');
 
 /** A transition in command output. Times come from the logs: `2019-03-22 15:07:37`. */

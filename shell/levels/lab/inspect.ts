@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import type { LabNodeStatus } from '../../../lib/lab/lab.js';
+import { readIfReadable } from '../../../lib/os/fs/read.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { verbatim } from '../../grammar/expectation.js';
@@ -81,14 +81,9 @@ export const LOGS = command({
   run(node, session): CommandResult<{ readonly lines: readonly string[] }> {
     const lab = openLab(session);
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
-    const lines = nodes.flatMap((one) => {
-      try {
-        return readFileSync(lab.layout.logFile(one), 'utf8').trimEnd().split('\n').slice(-MAX_LOG_LINES);
-      } catch {
-        // A node that has never run has no log file.
-        return [];
-      }
-    });
+    // A node that has never run has no log file.
+    const logs = nodes.flatMap((one) => readIfReadable(lab.layout.logFile(one)) ?? []);
+    const lines = logs.flatMap((log) => log.trimEnd().split('\n').slice(-MAX_LOG_LINES));
     return { value: { lines: lines.sort().slice(-MAX_LOG_LINES) } };
   },
   render: { text: ({ lines }) => lines.map((text) => `${text}\n`).join('') },

@@ -10,8 +10,8 @@ import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { node } from '../arguments.js';
+import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
-import { wholeCib } from './show.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
 

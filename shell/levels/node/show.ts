@@ -1,4 +1,3 @@
-import { CibError } from '../../../cib/result/error.js';
 import { configuredPrimitives } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { resolved } from '../../../cib/view/write.js';
@@ -7,10 +6,10 @@ import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/worksp
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import type { Session } from '../../session.js';
 import { PLAIN } from '../../syntax/paint.js';
 import { pair } from '../../syntax/text.js';
 import { node } from '../arguments.js';
+import { wholeCib } from '../schedule.js';
 
 interface NodeAttribute {
   readonly name: string;
@@ -45,13 +44,6 @@ function summarizeNode(element: Element, online: ReadonlySet<string>): NodeSumma
       return pairs.length > 0 || set.children.length === 0 ? [pairs.map(({ name, value }) => ({ name, value }))] : [];
     }),
   };
-}
-
-/** The current CIB with its status, without staged edits. */
-export async function wholeCib(session: Session): Promise<Element> {
-  const { output } = await (await session.cib()).call({ operation: 'query' });
-  if (!output) throw new CibError('ENXIO', 'No CIB!');
-  return output;
 }
 
 /** The `node` elements for `names`, or for all nodes. Missing remote and guest node elements are added to `cib`. */
@@ -117,5 +109,4 @@ export const SERVER = command({
     };
   },
   output: list('name', text()),
-  render: { text: (names: readonly string[]) => names.map((name) => `${name}\n`).join('') },
 });

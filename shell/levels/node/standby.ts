@@ -5,6 +5,7 @@ import { mayBe } from '../../../cib/view/setting.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { plainPairs } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
+import { queryCib } from '../../../lib/clients/cib/find.js';
 import { setAttribute } from '../../../lib/editing/workspace/meta.js';
 import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
@@ -12,6 +13,7 @@ import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
 const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--all']);
@@ -30,8 +32,7 @@ async function editNodes(
   if (all && named.length > 0) return failure(`node.${verb}: Should either use --all or specific node(s)`);
   const { changeCib } = await import('../../../lib/editing/workspace/change.js');
   const client = await session.cib();
-  const current = (await client.call({ operation: 'query' })).output as Element;
-  const known = nodeNamesIn(current);
+  const known = nodeNamesIn(await queryCib(client));
   if (!all && named.length === 0) named.push(await nodeName(session));
   const targets = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
   const unknown = targets.filter((name) => !known.includes(name));
@@ -104,8 +105,7 @@ export const STANDBY = command({
 
 /** Completions for `online`: the nodes in standby. */
 async function standbyNodes(session: Session): Promise<string[]> {
-  const cib = (await (await session.cib()).call({ operation: 'query' })).output as Element;
-  const names = nodesOf(cib).flatMap((node) =>
+  const names = nodesOf(await wholeCib(session)).flatMap((node) =>
     mayBe(nodeAttributes(node).get('standby'), isTrue) ? (node.get('uname') ?? []) : [],
   );
   return [...names, '--all'];

@@ -7,6 +7,7 @@ import { list, object, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 
@@ -23,8 +24,6 @@ const PARAMETER: Expectation = {
     sources.attributes('instance_attributes').map((one) => ({ ...one, text: `${one.text}=`, open: true })),
 };
 
-const names = (list: readonly string[]): string => list.map((name) => `${name}\n`).join('');
-
 const CLASSES = command({
   name: 'classes',
   summary: 'List the classes of resource agents on this host',
@@ -33,7 +32,7 @@ const CLASSES = command({
   output: object({ classes: list('class', text()), providers: list('provider', text(), 'OCF providers') }),
   render: {
     text: ({ classes, providers: known }) =>
-      names(classes.map((name) => (name === 'ocf' ? `ocf / ${known.join(' ')}` : name))),
+      linesText(classes.map((name) => (name === 'ocf' ? `ocf / ${known.join(' ')}` : name))),
   },
 });
 
@@ -84,7 +83,7 @@ const LIST = command({
   },
   output: list('agent', text()),
   render: {
-    text: (agents: readonly string[], session) => (session.options.regression ? names(agents) : columns(agents)),
+    text: (agents: readonly string[], session) => (session.options.regression ? linesText(agents) : columns(agents)),
   },
 });
 

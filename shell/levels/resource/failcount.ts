@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import { findElements } from '../../../lib/clients/cib/find.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -117,15 +118,9 @@ const FAIL_COUNT = /^fail-count-(.+?)(?::\d+)?#(.*)_(\d+)$/;
 
 async function countsOf(session: Session, ids: readonly string[], node: string): Promise<FailCount[]> {
   const xpath = `/cib/status/node_state[@uname=${xpathLiteral(node)}]/transient_attributes`;
-  const client = await session.cib();
-  try {
-    const { output } = await client.call({ operation: 'query', xpath });
-    return [...(output?.walk() ?? [])].flatMap((element) => {
-      const [attribute, id = '', operation = '', interval = ''] = FAIL_COUNT.exec(element.get('name') ?? '') ?? [];
-      return attribute && ids.includes(id) ? [{ attribute, operation, interval }] : [];
-    });
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENXIO') return [];
-    throw error;
-  }
+  const elements = (await findElements(await session.cib(), xpath)).flatMap((each) => [...each.walk()]);
+  return elements.flatMap((element) => {
+    const [attribute, id = '', operation = '', interval = ''] = FAIL_COUNT.exec(element.get('name') ?? '') ?? [];
+    return attribute && ids.includes(id) ? [{ attribute, operation, interval }] : [];
+  });
 }

@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { CibError, fromFileError } from '../../../cib/result/error.js';
+import { CibError, onFile } from '../../../cib/result/error.js';
 import { maybe, text } from '../../answer/shape.js';
 import { flags, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
@@ -27,11 +27,7 @@ export const SNAPSHOT = command({
     });
     for (const warning of warnings) session.say('warning', warning);
     if (file === '-') return { value: serializePretty(cib) };
-    try {
-      writeDurably(file, serializePretty(cib));
-    } catch (error) {
-      throw fromFileError(error, file);
-    }
+    onFile(file, () => writeDurably(file, serializePretty(cib)));
     session.say('info', `saved ${file} (agents: ${agents}, masked values: ${masked})`);
     return undefined;
   },

@@ -21,7 +21,7 @@ import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { wholeCib } from '../node/show.js';
+import { wholeCib } from '../schedule.js';
 import { applyChange, requireSbd, type SbdState, sbdState, withForce } from './state.js';
 
 const VIEWS = ['disk_metadata', 'sysconfig', 'property'] as const;

@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { SbdReport } from '../../../lib/clients/sbd/node.js';
 import { devicesOf, readSettings, type Settings } from '../../../lib/clients/sbd/sysconfig.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
@@ -27,10 +27,7 @@ export async function sbdState(session: Session): Promise<SbdState> {
   const runner = await session.runner();
   const settings = await readSettings(runner, undefined);
   if (!settings.exists) throw new CibError('ENOENT', `SBD configuration file ${settings.path} not found`);
-  const nodes = await corosyncNodes(session).catch((error) => {
-    if (error instanceof CibError) return [session.host];
-    throw error;
-  });
+  const nodes = (await corosyncNodes(session).catch(ignoreCibError)) ?? [session.host];
   return { session, runner, services: servicesBy(runner), settings, devices: devicesOf(settings), nodes };
 }
 

@@ -2,6 +2,7 @@ import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
+import { linesText } from '../../result.js';
 import { type SbdState, sbdState } from './state.js';
 
 /** SBD on a node. */
@@ -85,13 +86,11 @@ export const STATUS = command({
       const watchdogs = nodes.map(({ node, watchdog }) =>
         watchdog ? [node, watchdog.device, watchdog.driver, watchdog.threshold] : [node, 'N/A', 'N/A', 'N/A'],
       );
-      return [
+      return linesText([
         `# Type of SBD:\n${type === 'disk' ? 'Disk-based' : 'Diskless'} SBD configured\n`,
         `# Status of sbd.service:\n${rows([['Node', 'Active', 'Enabled', 'Since'], ...services])}`,
         `# Watchdog info:\n${rows([['Node', 'Device', 'Driver', 'Kernel Timeout'], ...watchdogs])}`,
-      ]
-        .map((part) => `${part}\n`)
-        .join('');
+      ]);
     },
   },
 });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { readMetadata } from '../../../lib/agents/read.js';
+import { userDirectory } from '../../../lib/editing/crm-conf.js';
 import { resolveAgent } from '../../agents/names.js';
 import { Catalog } from '../../cluster-scripts/catalog.js';
 import { WIZARDS } from '../../cluster-scripts/wizards.js';
@@ -23,10 +24,9 @@ export async function catalogOf(session: Session): Promise<Catalog> {
 
 /** The search path: the command line's directories, then the user's, then the system's. */
 function directories({ env, options }: Session, preferences: Preferences): string[] {
-  const config = env['XDG_CONFIG_HOME'] || join(env['HOME'] ?? '/', '.config');
   return [
     ...(options.scripts?.split(';') ?? []),
-    join(config, 'crm', 'scripts'),
+    join(userDirectory(env), 'scripts'),
     join(preferences.get('path.sharedir'), 'scripts'),
     preferences.get('path.hawk_wizards'),
   ].filter((directory) => directory !== '');
@@ -34,10 +34,7 @@ function directories({ env, options }: Session, preferences: Preferences): strin
 
 async function metadata(agent: string, { env }: Session): Promise<string> {
   const name = resolveAgent(agent, env);
-  try {
-    if (name) return await readMetadata(name, env);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-  }
+  const text = name && (await readMetadata(name, env).catch(ignoreCibError));
+  if (text !== undefined) return text;
   throw new CibError('ENOENT', `No meta-data for agent: ${agent}`);
 }

@@ -111,7 +111,6 @@ export const JSON_COMMAND = command({
     }
   },
   output: list('answer', anything('Format depends on the request')),
-  render: { text: (lines: readonly unknown[]) => lines.map((line) => `${line}\n`).join('') },
 });
 
 /** Structured output embeds the parsed values instead of the lines. */

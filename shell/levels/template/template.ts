@@ -1,12 +1,14 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { userDirectory } from '../../../lib/editing/crm-conf.js';
+import { listDirectory } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, flags, many, optional, sequence, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { failure, unconfirmed } from '../../result.js';
+import { failure, linesText, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { generate } from '../../templates/generate.js';
 import { level } from '../define.js';
@@ -14,22 +16,13 @@ import { level } from '../define.js';
 /** Each session's current configuration. */
 const loaded = new WeakMap<Session, string>();
 
-const directoryOf = ({ env }: Session): string =>
-  join(env['XDG_CONFIG_HOME'] || join(env['HOME'] ?? '/', '.config'), 'crm', 'crmconf');
+const directoryOf = ({ env }: Session): string => join(userDirectory(env), 'crmconf');
 
 const templateDirectory = async (session: Session): Promise<string> =>
   join((await session.preferences()).get('path.sharedir'), 'templates');
 
-function entries(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
-}
-
-const CONFIGURATION = fromSources('<config>', ({ session }) => entries(directoryOf(session)));
-const TEMPLATE = found('<template>', async ({ session }) => entries(await templateDirectory(session)));
+const CONFIGURATION = fromSources('<config>', ({ session }) => listDirectory(directoryOf(session)));
+const TEMPLATE = found('<template>', async ({ session }) => listDirectory(await templateDirectory(session)));
 
 const pathOf = (session: Session, name: string): string => {
   if (!/^[\w-][\w.-]*$/.test(name)) throw new CibError('EINVAL', `${name}: bad filename`);
@@ -144,7 +137,7 @@ const LIST = command({
   summary: 'List templates and configurations',
   grammar: optional(choice('templates', 'configs')),
   async run(which, session) {
-    const [templates, configs] = [entries(await templateDirectory(session)), entries(directoryOf(session))];
+    const [templates, configs] = [listDirectory(await templateDirectory(session)), listDirectory(directoryOf(session))];
     return {
       value: which === 'templates' ? { templates } : which === 'configs' ? { configs } : { templates, configs },
     };
@@ -152,9 +145,8 @@ const LIST = command({
   output: object({ templates: maybe(list('template', text())), configs: maybe(list('config', text())) }),
   render: {
     text({ templates, configs }: { templates?: string[]; configs?: string[] }) {
-      const lines = (list: readonly string[]) => list.map((name) => `${name}\n`).join('');
-      if (!templates || !configs) return lines(templates ?? configs ?? []);
-      return `Templates:\n${lines(templates)}\nConfigurations:\n${lines(configs)}`;
+      if (!templates || !configs) return linesText(templates ?? configs ?? []);
+      return `Templates:\n${linesText(templates)}\nConfigurations:\n${linesText(configs)}`;
     },
   },
 });
