@@ -91,7 +91,8 @@ export async function updateResource([id, ...words]: readonly string[], context:
     setValues(editor, element, 'instance_attributes', parameters);
     setValues(editor, element, 'meta_attributes', meta);
     if (operations.length > 0) unshareOperations(editor, element, (text) => reports.info(text));
-    for (const operation of operations) replaceOperation(editor, element, operation);
+    const existing = new Set(element.child('operations')?.elements('op'));
+    for (const operation of operations) replaceOperation(editor, element, operation, existing);
     return [id];
   });
   await context.commit(workspace);
@@ -127,15 +128,25 @@ async function checkGuestNodeChange(
   context.reports.check();
 }
 
-/** Replace an operation with the same name and role, preferably with the same interval too, or add a new one. */
-function replaceOperation(editor: ConfigurationEditor, resource: Element, operation: Operation): void {
+/**
+ * Replace an operation with the same name and role, preferably with the same interval too, or add a new one.
+ * @param existing the operations before the command; a new monitor does not replace another new one
+ */
+function replaceOperation(
+  editor: ConfigurationEditor,
+  resource: Element,
+  operation: Operation,
+  existing: ReadonlySet<Element>,
+): void {
   const all = resource.child('operations')?.elements('op') ?? [];
   const roleOf = (role: string | undefined): string => currentRole(role ?? '');
   const similar = all.filter(
     (op) => op.get('name') === operation.get('name') && roleOf(op.get('role')) === roleOf(operation.get('role')),
   );
   const seconds = secondsIn(operation.get('interval') ?? '');
-  const replaced = similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds) ?? similar[0];
+  const replaced =
+    similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds) ??
+    similar.find((op) => existing.has(op) || op.get('name') !== 'monitor');
   const before = replaced && all[all.indexOf(replaced) + 1];
   if (replaced) {
     replaced.remove();
