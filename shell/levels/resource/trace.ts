@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { assignIds } from '../../../lib/editing/identity.js';
+import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { isInterval, sameInterval } from '../../../lib/editing/interval.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { isPromotable } from '../../../lib/editing/workspace/meta.js';
@@ -35,6 +35,8 @@ const OPERATIONS = [
 const OPERATION: Expectation = oneOf('<operation>', OPERATIONS);
 const TRACE_PARAMETER = 'trace_ra';
 const DIRECTORY_PARAMETER = 'trace_dir';
+/** In the id of a copy of a template's operation, so that `untrace` can tell it from the primitive's own. */
+const COPY_MARK = '-inherited';
 
 /** Selects operations. An undefined field matches all. */
 interface Selector {
@@ -67,7 +69,8 @@ export const TRACE = command({
   summary: 'Trace the operations of a resource agent',
   help:
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
-    'to all operations. Operations other than monitors are traced the next time they run.',
+    'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
+    'Other operations, except monitors, are traced the next time they run.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
@@ -128,6 +131,8 @@ function enableTracing(editor: ConfigurationEditor, operations: Element, selecto
   if (found.length === 0 && selector.name === 'monitor' && selector.interval === undefined) {
     throw new CibError('ENXIO', `No monitor operation configured for ${id}`);
   }
+  for (const copy of operations.elements('op').filter((op) => op.id === undefined))
+    editor.ids.add(copy.set('id', makeId(copy, id + COPY_MARK, editor.ids)).id as string);
   for (const name of missing)
     found.push(operations.append(new Element('op', { name, interval: selector.interval ?? '0' })));
   for (const op of found) {
@@ -210,7 +215,11 @@ function disableTracing(editor: ConfigurationEditor, resource: Element, selector
     const hidesInherited = inherited.some(isAlike) && !place?.elements('op').some(isAlike);
     if (!isPlaceholder(op) || hidesInherited || !isUnshared(editor, op)) place?.append(op);
   }
-  dropTemplateCopies(editor, resource, traced);
+  dropTemplateCopies(
+    editor,
+    resource,
+    traced.filter(({ id }) => id?.includes(`${COPY_MARK}-`)),
+  );
   if (place?.children.length === 0 && isUnshared(editor, place)) place.remove();
 }
 
