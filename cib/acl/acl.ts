@@ -56,10 +56,13 @@ export function unpackAcl(
 
 const label = (element: Element | null): string => element?.id ?? 'without ID';
 
+export const permissionsOf = (role: Element, report: (finding: AclFinding) => void = () => {}): Permission[] =>
+  role.elements('acl_permission').flatMap((child) => parsePermission(child, report));
+
 function rolePermissions(section: Element, reference: Element, report: (finding: AclFinding) => void): Permission[] {
   const where = `in <${reference.parent?.name}> ${label(reference.parent)}`;
   const role = reference.id === undefined ? undefined : section.child('acl_role', reference.id);
-  if (role) return [...role.elements('acl_permission')].flatMap((child) => parsePermission(child, report));
+  if (role) return permissionsOf(role, report);
   const reason = reference.id === undefined ? `with no id attribute` : `: no <acl_role> with matching id found`;
   const text =
     reference.id === undefined

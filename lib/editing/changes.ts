@@ -42,8 +42,8 @@ export const LARGE_SECTIONS: ReadonlySet<string> = new Set(['resources', 'constr
 
 type IsEqual = (earlier: Element, later: Element) => boolean;
 
-/** The number of `changedObjects`. It aligns only the objects that differ, so it is quick enough for a prompt. */
-export function countChangedObjects(before: Element, after: Element, isEqual: IsEqual = equal): number {
+/** Like `changedObjects`, but aligns only the objects that differ, so it is quick enough for every command. */
+export function differingObjects(before: Element, after: Element, isEqual: IsEqual = equal): ObjectChange[] {
   const kept = new Map<Node | undefined, Element[]>();
   for (const name of LARGE_SECTIONS) {
     const [earlier, later] = [before, after].map((cib) => cib.child('configuration')?.child(name));
@@ -58,7 +58,7 @@ export function countChangedObjects(before: Element, after: Element, isEqual: Is
     });
     return withChildren(cib, [withChildren(configuration, sections)]);
   };
-  return changedObjects(reduced(before), reduced(after)).length;
+  return changedObjects(reduced(before), reduced(after));
 }
 
 /** The children are shared, and keep their parent. */

@@ -30,8 +30,12 @@ export async function editNow(
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
   const { commit } = await import('../../lib/editing/workspace/write.js');
+  const { sideEffectWarnings } = await import('../../lib/editing/effects/warnings.js');
   try {
-    await commit(await session.cib(), workspace);
+    const client = await session.cib();
+    const warnings = await sideEffectWarnings(workspace, client, session.now(), workspace.changed);
+    for (const text of warnings) session.say('warning', text);
+    await commit(client, workspace);
     return true;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

@@ -1,6 +1,6 @@
 import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import { countChangedObjects } from '../../lib/editing/changes.js';
+import { differingObjects } from '../../lib/editing/changes.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
@@ -88,7 +88,7 @@ const stagedCounts = new WeakMap<object, number>();
 
 /** The objects that a commit would create, change or delete. A change of the schema alone counts as one. */
 function stagedObjects({ base, cib, revision, isUnedited }: Workspace): number {
-  const count = stagedCounts.get(revision) ?? Math.max(1, countChangedObjects(base, cib, isUnedited));
+  const count = stagedCounts.get(revision) ?? Math.max(1, differingObjects(base, cib, isUnedited).length);
   stagedCounts.set(revision, count);
   return count;
 }

@@ -4,6 +4,7 @@ import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import { changedObjects } from '../changes.js';
 import type { Edits } from '../commit/conflicts.js';
+import { sideEffectWarnings } from '../effects/warnings.js';
 import { TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, objectKey } from '../objects.js';
 import { Workspace } from '../workspace/workspace.js';
@@ -94,7 +95,7 @@ export async function verify(
  * ACL user's view of the configuration may even be invalid; the daemon then decides.
  */
 export async function verifyChange(
-  { base, cib }: Edits,
+  { base, cib, renames }: Edits,
   client: CibClient,
   settings: CheckSettings,
   now: Date,
@@ -118,6 +119,7 @@ export async function verifyChange(
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
     ...newInCluster,
+    ...(await sideEffectWarnings({ base, cib, renames }, client, now, undefined, changes)).map(warning),
     ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),

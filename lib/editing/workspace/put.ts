@@ -9,7 +9,6 @@ import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../obj
 import { addOptions, addToNode } from './add.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, renameIn } from './constraints.js';
-import { remarkOnPatterns } from './patterns.js';
 import { hanging, type Remark, removeObjects } from './remove.js';
 
 /** Whether the input text also defines an object. Such an object is not adjusted automatically. */
@@ -179,5 +178,4 @@ function redirectConstraints(
       remark(hanging(constraint));
     } else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);
   }
-  remarkOnPatterns(editor, member, container, remark);
 }

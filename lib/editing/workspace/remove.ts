@@ -7,11 +7,9 @@ import { clusterOptions } from '../../../cib/view/cluster.js';
 import { mayBe } from '../../../cib/view/setting.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt, topmost } from '../objects.js';
+import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, renameIn, replaceByMembers } from './constraints.js';
-import { inheritedSettings } from './inherited.js';
-import { remarkOnPatterns } from './patterns.js';
 
 /** Receives one message for each side effect of an edit. */
 export type Remark = (text: string, about?: ConfiguredObject) => void;
@@ -51,22 +49,7 @@ export function removeObjects(
     found.push(object);
   }
   // Remove containers first, which moves their members to the top level.
-  const ordered = inDisplayOrder(found).reverse();
-  for (const object of ordered) {
-    const survivors = idsOf(membersOf(object.element).filter((member) => !toRemove.has(member)));
-    if (survivors.length > 0) {
-      const clone = isOnlyMember(object.element) && objectAt(object.element.parent as Element);
-      if (clone) remarkOnInherited(editor, clone, remark);
-      remarkOnInherited(editor, object, remark);
-    }
-    for (const member of survivors) remarkOnPatterns(editor, topmost(object.element).id ?? object.id, member, remark);
-    removeWithEmptyParents(editor, object, remark);
-  }
-}
-
-function remarkOnInherited(editor: ConfigurationEditor, container: ConfiguredObject, remark: Remark): void {
-  const lost = inheritedSettings(editor, container.element);
-  if (lost.length > 0) remark(`the members of ${describe(container)} no longer inherit ${lost.join(', ')}`);
+  for (const object of inDisplayOrder(found).reverse()) removeWithEmptyParents(editor, object, remark);
 }
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;

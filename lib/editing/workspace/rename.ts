@@ -14,7 +14,6 @@ import { resourceView } from '../../../cib/view/resource.js';
 import { FENCING_TOPOLOGY, NODE, type ObjectKind } from '../kinds.js';
 import { enclosingObject, noSuchObject } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { remarkOnPatterns } from './patterns.js';
 import { describe, type Remark } from './remove.js';
 
 /**
@@ -43,7 +42,6 @@ export function rename(
   const renaming = { from, to, kinds: kindsOf(element) };
   const rewrites = rewritesFor(editor, [renaming]);
   for (const text of new Set(rewrites.flatMap((rewrite) => remarkOn(rewrite, renaming)))) remark(text);
-  if (element.parent?.name === 'resources') remarkOnPatterns(editor, from, to, remark, renamerOf([renaming]));
   const isHostName = (): boolean =>
     !resourceView(element)
       .parameters.names()

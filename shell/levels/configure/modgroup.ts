@@ -1,8 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { positionOf } from '../../../cib/xml/element.js';
-import { topmost } from '../../../lib/editing/objects.js';
 import { constraintsOn } from '../../../lib/editing/workspace/constraints.js';
-import { inheritedBans, inheritedPermissions } from '../../../lib/editing/workspace/inherited.js';
 import { isOnlyMember } from '../../../lib/editing/workspace/remove.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources } from '../../grammar/expectation.js';
@@ -53,11 +51,6 @@ export const MODGROUP = command({
           throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
         }
         editor.insert(editor.section('resources'), member.element);
-        const lost = [...new Set([found.element, topmost(found.element)])].flatMap((container) => [
-          ...inheritedPermissions(editor, container),
-          ...inheritedBans(editor, container),
-        ]);
-        if (lost.length > 0) session.say('warning', `${primitive} no longer inherits ${lost.join(', ')}`);
         return [group, primitive];
       }
       if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`, { object: group });

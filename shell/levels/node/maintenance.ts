@@ -31,10 +31,10 @@ export const MAINTENANCE = command({
       const cleared = await redundantMaintenance(session, workspace, [name]);
       workspace.edit((editor) => {
         const used = editor.ids;
-        clearRedundant(editor, cleared);
+        const ids = clearRedundant(editor, cleared);
         const element = editor.findNode(name)?.element ?? (nodeNamed(editor.cib, name) as Element);
         setAttribute(element, 'instance_attributes', ['maintenance', 'true'], used, `nodes-${element.id}`);
-        return [name];
+        return [name, ...ids];
       });
       const owner = workspace.findNode(name)?.element as Element;
       const setting = { owner, kind: 'instance_attributes', name: 'maintenance', value: 'true' };

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { changedObjects, countChangedObjects } from '../../../lib/editing/changes.js';
+import { changedObjects, differingObjects } from '../../../lib/editing/changes.js';
 import { cibWith } from '../../harness/cib.js';
 import { scaled } from '../../harness/scale.js';
 import { bench } from '../../shell/harness.js';
@@ -22,7 +22,7 @@ t.test("the prompt's count is that of the changed objects", async (t) => {
       state = await file.read();
       const [before, after] = [parseXml(base.xml), parseXml(state.xml)];
       const { length } = changedObjects(before, after);
-      t.equal(countChangedObjects(before, after), length, `SEED=${seed}`);
+      t.equal(differingObjects(before, after).length, length, `SEED=${seed}`);
       total += length;
     }
   }
@@ -48,6 +48,6 @@ t.test('the count follows edits in place, undo and redo', async (t) => {
   for (const [line, count] of steps) {
     t.ok(await run(line), line);
     const { base, cib, isUnedited } = await session.workspace();
-    t.equal(countChangedObjects(base, cib, isUnedited), count, line);
+    t.equal(differingObjects(base, cib, isUnedited).length, count, line);
   }
 });

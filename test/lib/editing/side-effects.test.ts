@@ -62,16 +62,17 @@ const CASES: Readonly<Record<string, Case>> = {
     prints: /o -inf: a c d colocation o-b -inf: b c d/,
   },
   'deleting a group reports the loss of an ACL denial': {
-    commands: 'group g a b; role r deny ref:g write cib; delete g',
-    prints: /no longer inherit the deny permission of role r/,
+    commands: 'group g a b; role r deny ref:g write cib; commit; delete g; commit',
+    prints: /on a, b: the deny permission of role r no longer applies/,
   },
   'deleting a group reports the loss of a denial by XPath': {
-    commands: `group g a b; role r deny xpath:"//group[@id='g']" write cib; delete g`,
-    prints: /no longer inherit the deny permission of role r/,
+    commands: `group g a b; role r deny xpath:"//group[@id='g']" write cib; commit; delete g; commit`,
+    prints: /on a, b: the deny permission of role r no longer applies/,
   },
   'leaving a group reports the loss of its bans and denials': {
-    commands: 'group g a b; clone k g; location l k -inf: n1; role r deny ref:g write cib; modgroup g remove b',
-    prints: /b no longer inherits the deny permission of role r, constraint l/,
+    commands:
+      'group g a b; clone k g; location l k -inf: n1; role r deny ref:g write cib; commit; modgroup g remove b; commit',
+    prints: /on b: location l no longer applies .* on b: the deny permission of role r no longer applies/,
   },
   'one member of a deleted group does not satisfy a set of alternatives': {
     commands: 'group g a b; order o Mandatory: [ g c ] d; delete g; show type:order',
@@ -83,8 +84,8 @@ const CASES: Readonly<Record<string, Case>> = {
     omits: /rsc="[ab]"/,
   },
   'deleting a cloned group reports what its members inherited from the clone': {
-    commands: 'group g a b; clone k g meta target-role=Stopped; role r deny ref:k write cib; delete g',
-    prints: /clone:k no longer inherit target-role=Stopped, the deny permission of role r/,
+    commands: 'group g a b; clone k g meta target-role=Stopped; role r deny ref:k write cib; commit; delete g; commit',
+    prints: /on a, b: target-role=Stopped no longer applies .* the deny permission of role r no longer applies/,
   },
   'an edit that deletes a group adds no copy of a constraint that it rewrites': {
     commands: 'group g a b; colocation o -inf: g c d; filter "sed -f FILE"; show type:colocation',

@@ -7,14 +7,14 @@ import { needsAssign, removableDefinition, withoutRuleBased } from '../../../cib
 import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 import { assignTo, changeElement, findConfigured, unnamedOwner } from './element.js';
-import { changeAndReleaseHolds } from './holds.js';
+import { changeAttribute } from './holds.js';
 import { pairsPath, search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 export async function deleteCommand(job: ResourceJob): Promise<undefined> {
   const { request, resource } = job;
   const { attribute, force } = request;
-  if (attribute.set !== 'element') return changeAndReleaseHolds(job, (each) => deleteAttribute(each, resource));
+  if (attribute.set !== 'element') return changeAttribute(job, (each) => deleteAttribute(each, resource));
   if (attribute.pairId === undefined && !force) {
     await search(job, topResource(resource).id, { name: attribute.name });
   }

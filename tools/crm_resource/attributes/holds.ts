@@ -4,11 +4,26 @@ import { holdsEndedBy } from '../../../cib/view/write.js';
 import type { ResourceJob } from '../job.js';
 import { findConfigured } from './element.js';
 
+/** Change an attribute, and warn of side effects. Other resources can share it only by a template or `id-ref`. */
+export async function changeAttribute(
+  job: ResourceJob,
+  change: (job: ResourceJob) => Promise<void>,
+): Promise<undefined> {
+  await changeAndReleaseHolds(job, change);
+  const { cib: base, client, context, report, request, resource } = job;
+  if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
+  const { readCurrent } = await import('../../../lib/editing/workspace/current.js');
+  const { sideEffectWarnings } = await import('../../../lib/editing/effects/warnings.js');
+  const named = request.recursive ? undefined : new Set([resource.xml.id ?? '']);
+  const edits = { base, cib: (await readCurrent(client)).cib };
+  for (const text of await sideEffectWarnings(edits, client, context.now(), named)) report.error(`warning: ${text}`);
+}
+
 /**
  * Change an attribute. If the change releases a hold on the resource, both are written in one commit, so that the
  * resource cannot start in between.
  */
-export async function changeAndReleaseHolds(
+async function changeAndReleaseHolds(
   job: ResourceJob,
   change: (job: ResourceJob) => Promise<void>,
 ): Promise<undefined> {

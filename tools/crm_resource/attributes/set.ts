@@ -9,7 +9,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
 import { assignTo, changeElement, configured, findConfigured, unnamedOwner } from './element.js';
-import { changeAndReleaseHolds } from './holds.js';
+import { changeAttribute } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
@@ -45,7 +45,7 @@ export async function setCommand(job: ResourceJob): Promise<undefined> {
     const { unpackConstraints } = await import('../../../lib/scheduler/constraints/constraints.js');
     unpackConstraints(cluster);
   }
-  await changeAndReleaseHolds(job, (each) => setAttribute(each, resource, newValue));
+  await changeAttribute(job, (each) => setAttribute(each, resource, newValue));
   await warnOfOverrides(job, newValue);
 }
 

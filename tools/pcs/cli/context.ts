@@ -120,6 +120,10 @@ export class PcsContext {
     this.reports.check();
     try {
       const client = await this.cib();
+      const { sideEffectWarnings } = await import('../../../lib/editing/effects/warnings.js');
+      const named = new Set([...this.world.argv, ...this.reports.mentioned, ...workspace.changed]);
+      for (const text of await sideEffectWarnings(workspace, client, this.world.now(), named))
+        this.reports.warning(text);
       if (removal)
         await (await import('../../../lib/editing/commit/reviewed.js')).commitInOrder(client, workspace, removal);
       else await commit(client, workspace);

@@ -19,6 +19,8 @@ const LABELS: Readonly<Record<Report['severity'], string>> = {
  */
 export class Reports {
   private errors = 0;
+  /** The words of the notices so far, which include the ids that they name. */
+  readonly mentioned = new Set<string>();
 
   /**
    * @param forced whether --force was given, which turns forceable errors into warnings
@@ -59,6 +61,7 @@ export class Reports {
   }
 
   info(text: string): void {
+    for (const word of text.split(/[\s',]+/)) this.mentioned.add(word);
     this.emit({ severity: 'info', text });
   }
 

@@ -163,8 +163,8 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
   },
   'a stopped group releases its members': {
     given: ['group g a b meta target-role=Stopped'],
-    run: ['delete g'],
-    says: /no longer inherit target-role=Stopped/,
+    run: ['commit', 'delete g', 'commit'],
+    says: /target-role=Stopped no longer applies/,
   },
   'a level loses a device': { given: ['fencing_topology n1: a,b'], run: ['delete b'], says: /level 1 of n1 .* only a/ },
   'a group ends an anti-colocation': {

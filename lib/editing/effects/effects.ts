@@ -1,0 +1,152 @@
+/** Computes the side effects of an edit: what it changes besides the objects that the command names. */
+import { permissionsOf } from '../../../cib/acl/acl.js';
+import { Marks } from '../../../cib/acl/marks.js';
+import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
+import { type Element, rootOf } from '../../../cib/xml/element.js';
+import type { ObjectChange } from '../changes.js';
+import { type ConfiguredObject, enclosingObject, topmost } from '../objects.js';
+import { Configuration } from '../workspace/configuration.js';
+import type { Edits } from '../workspace/merge.js';
+import {
+  constraintFacts,
+  type Fact,
+  limitsPlacement,
+  lineageOf,
+  operationFacts,
+  permissionOn,
+  settingFacts,
+} from './facts.js';
+
+interface Difference {
+  /** A setting, operation, constraint or permission. */
+  readonly label: string;
+  readonly change: 'now applies' | 'no longer applies' | 'changes';
+}
+
+export interface SideEffect extends Difference {
+  /** The affected object, after the edit. */
+  readonly subject: Element;
+}
+
+/** An object before and after the edit. */
+export type Versions = readonly [old: ResourceView, now: ResourceView];
+
+/**
+ * Reads only the changed objects and those that use them. The XPath engine must be loaded if there are ACLs.
+ * @param named the ids that the command names; by default those of all changed objects
+ * @returns the side effects, and all surviving objects that the edit affects
+ */
+export function sideEffects(
+  { base, cib, renames = [] }: Edits,
+  changes: readonly ObjectChange[],
+  named: ReadonlySet<string> = new Set(changes.map(({ id }) => id)),
+): { readonly effects: SideEffect[]; readonly affected: Versions[] } {
+  const [before, after] = [new Configuration(base), new Configuration(cib)];
+  const newIds = new Map([...changes.map(({ id, earlier }) => [earlier?.id, id] as const), ...renames]);
+  const newId = (id: string): string => newIds.get(id) ?? id;
+  const versionsOf = ({ kind, id, element }: ConfiguredObject): Versions[] => {
+    const later = after.findAs(kind, newId(id));
+    return later ? [[resourceView(element), resourceView(later.element)]] : [];
+  };
+  const affected = affectedBy(changes, before).flatMap(versionsOf);
+  if (affected.length === 0) return { effects: [], affected };
+  // A command on a container may edit its members, and the reverse.
+  const trees = new Set([...named].flatMap((id) => after.named(id)).map(({ element }) => topmost(element)));
+  const edited = new Set(changes.map(({ element }) => element).filter((element) => trees.has(topmost(element))));
+  const effects = affected.flatMap(([old, now]) => {
+    const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
+    const isNamed = ids.some((id) => named.has(id)) || edited.has(now.element);
+    // A container's settings are meant for its members, and those of a new one are part of the command.
+    const unexpected = [
+      ...(isNamed ? [] : [old.id, now.id]),
+      ...oldIds.slice(1).filter((id) => !ids.includes(newId(id))),
+      ...ids.slice(1).filter((id) => before.findResource(id) && !oldIds.includes(id)),
+    ];
+    const isMoved = now.kind === 'primitive' && oldIds.join() !== ids.join();
+    return [
+      ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
+      ...(isNamed ? hiddenOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
+      ...(isMoved ? constraintDifferences([old, now], before, after, named) : []),
+    ].map((difference) => ({ ...difference, subject: now.element }));
+  });
+  const roles = before.ofKind('role').flatMap(versionsOf);
+  return { effects: [...effects, ...roles.flatMap((role) => accessEffects(role, affected))], affected };
+}
+
+/** The earlier versions of the changed objects, of their members, and of all that use a part of them. */
+function affectedBy(changes: readonly ObjectChange[], before: Configuration): ConfiguredObject[] {
+  const found = new Map<Element, ConfiguredObject>();
+  const add = (object: ConfiguredObject | undefined): unknown => object && found.set(object.element, object);
+  for (const { earlier, element } of changes) {
+    add(earlier);
+    for (const { id } of resourceView(element).members) add(before.findResource(id));
+  }
+  for (const element of found.keys()) {
+    for (const part of element.walk()) {
+      const users = before.referrersOf(part.id ?? '').filter((user) => user.has('id-ref') || user.name === 'primitive');
+      for (const each of [part, ...users]) add(enclosingObject(each));
+    }
+  }
+  return [...found.values()];
+}
+
+/** @param sources report only the facts that come from these, before or after */
+function differences(before: Iterable<Fact>, after: Iterable<Fact>, sources?: readonly string[]): Difference[] {
+  const byLabel = (facts: Iterable<Fact>): Map<string, Fact> => new Map([...facts].map((fact) => [fact.label, fact]));
+  const [old, now] = [byLabel(before), byLabel(after)];
+  return [...new Set([...old.keys(), ...now.keys()])].flatMap((label) => {
+    const [was, is] = [old.get(label), now.get(label)];
+    if (was?.value === is?.value || sources?.every((id) => id !== was?.source && id !== is?.source)) return [];
+    return { label, change: was && is ? 'changes' : was ? 'no longer applies' : 'now applies' };
+  });
+}
+
+/** A primitive's operation hides all of its template's that have the same name and role, whatever their interval. */
+function hiddenOperations([old, now]: Versions): Difference[] {
+  const ids = now.template
+    ?.child('operations')
+    ?.elements('op')
+    .map(({ id = '' }) => id);
+  const found = ids ? differences(operationFacts(old), operationFacts(now), ids) : [];
+  return found.filter(({ change }) => change === 'no longer applies');
+}
+
+/**
+ * The constraints that a resource loses or gains by a new id or container. Preferences are expected to change, and so
+ * are colocations and orderings unless they are deleted.
+ */
+function constraintDifferences(
+  [old, now]: Versions,
+  before: Configuration,
+  after: Configuration,
+  named: ReadonlySet<string>,
+): Difference[] {
+  const [was, is] = [constraintFacts(before, old), constraintFacts(after, now)];
+  const copies = new Set(is.filter(({ source }) => !before.findResource(source)).map(({ value }) => value));
+  const isUnexpected = ({ source, value }: Fact): boolean => {
+    const constraint = before.findResource(source)?.element;
+    if (!constraint || copies.has(value)) return false;
+    if (after.findResource(source)) return limitsPlacement(constraint);
+    return !named.has(source) && (constraint.name !== 'rsc_location' || limitsPlacement(constraint));
+  };
+  return differences(was.filter(isUnexpected), is.filter(isUnexpected)).filter(({ change }) => change !== 'changes');
+}
+
+/** The changes of a role's access that it would also undergo without an edit of its own permissions. */
+function accessEffects([oldRole, role]: Versions, affected: readonly Versions[]): SideEffect[] {
+  const marksOf = ({ element }: ResourceView, scope: ResourceView): Marks =>
+    new Marks(rootOf(scope.element), { user: '', permissions: permissionsOf(element) });
+  const [old, unedited, now] = [marksOf(oldRole, oldRole), marksOf(oldRole, role), marksOf(role, role)];
+  return affected.flatMap(([{ element: earlier }, { element: subject }]) => {
+    const twins = new Map([...subject.walk()].map((part) => [`${part.name} ${part.id}`, part]));
+    return [...earlier.walk()].flatMap((part): SideEffect[] => {
+      const twin = part === earlier ? subject : twins.get(`${part.name} ${part.id}`);
+      if (!twin || enclosingObject(part)?.element !== earlier) return [];
+      const [from, to] = [permissionOn(old, part), permissionOn(now, twin)];
+      if (from === to || from === permissionOn(unedited, twin)) return [];
+      const isLost = to === undefined || from === 'deny' || (from === 'write' && to === 'read');
+      const label = `the ${isLost ? from : to} permission of role ${role.id}`;
+      return [{ subject, label, change: isLost ? 'no longer applies' : 'now applies' }];
+    });
+  });
+}

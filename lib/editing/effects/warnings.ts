@@ -1,0 +1,48 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { sectionOf } from '../../../cib/view/cluster.js';
+import type { ResourceView } from '../../../cib/view/resource.js';
+import { settingsOf } from '../../../cib/view/settings.js';
+import { loadEngine } from '../../../cib/xpath/select.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { differingObjects, type ObjectChange } from '../changes.js';
+import { addTo } from '../lists.js';
+import type { Edits } from '../workspace/merge.js';
+import { sideEffects } from './effects.js';
+
+const MAX_LISTED = 10;
+
+function listed(names: readonly (string | undefined)[]): string {
+  const all = [...new Set(names)];
+  return all.slice(0, MAX_LISTED).join(', ') + (all.length > MAX_LISTED ? ` and ${all.length - MAX_LISTED} more` : '');
+}
+
+/** The scheduler counts the parameters of the start operation among those of the resource. */
+const startParameters = ({ operations }: ResourceView): string =>
+  operations
+    .flatMap(({ name, element }) => (name === 'start' ? settingsOf(element, 'instance_attributes').all : []))
+    .map(({ name, value }) => `${name}=${value}`)
+    .join();
+
+/**
+ * The warnings about the side effects of edits. The scheduler runs only if those could restart a resource.
+ * @param named as for `sideEffects`
+ */
+export async function sideEffectWarnings(
+  edits: Edits,
+  client: CibClient,
+  now: Date,
+  named?: ReadonlySet<string>,
+  changes: readonly ObjectChange[] = differingObjects(edits.base, edits.cib),
+): Promise<string[]> {
+  if (sectionOf(edits.base, 'acls')?.child('acl_role')) await loadEngine();
+  const { effects, affected } = sideEffects(edits, changes, named);
+  const subjects = new Map<string, (string | undefined)[]>();
+  for (const { subject, label, change } of effects)
+    addTo(subjects, `${label} ${change}`, subject.get('uname') ?? subject.id);
+  const warnings = [...subjects].map(([text, names]) => `side effect on ${listed(names)}: ${text}`);
+  if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))
+    return warnings;
+  const impact = await (await import('../impact/edits.js')).impactOfEdits(edits, client, now.getTime());
+  const restarted = impact.effects.flatMap(({ what, subject }) => (what === 'Restart' ? withoutInstance(subject) : []));
+  return restarted.length > 0 ? [...warnings, `this change restarts ${listed(restarted)}`] : warnings;
+}

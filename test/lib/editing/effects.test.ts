@@ -1,0 +1,103 @@
+/** The warnings about side effects, through each front end. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import t from 'tap';
+import { runCommandLine } from '../../harness/command-line.js';
+import { bench } from '../../shell/harness.js';
+
+const UP = 'in_ccm="true" crmd="online" join="member" expected="member"';
+const EMPTY = `<cib validate-with="pacemaker-3.9" epoch="1" admin_epoch="0" num_updates="0" have-quorum="1">
+  <configuration><crm_config/><nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources/><constraints/></configuration>
+  <status><node_state id="1" uname="n1" ${UP}/><node_state id="2" uname="n2" ${UP}/></status></cib>`;
+const COMMON = 'property stonith-enabled=false; primitive a ocf:x:y; primitive b ocf:x:y; primitive c ocf:x:y';
+const SHARED = 'primitive p ocf:x:y params $id=s password=MadeUp1; primitive q ocf:x:y params $id-ref=s';
+const TEMPLATE = 'rsc_template t ocf:x:y params x=1 op monitor interval=10; primitive p @t';
+const DENIAL = `role r write cib deny xpath:"//primitive[starts-with(@id,'a')]"`;
+
+/** The statements of a running cluster, a command, and all its warnings about side effects. */
+const CASES: readonly (readonly [given: string, line: string, ...warnings: string[]])[] = [
+  ['order o a b', 'crm resource trace a', 'this change restarts a, b'],
+  ['primitive p ocf:x:y meta target-role=Stopped', 'crm resource trace p'],
+  ['primitive p ocf:x:y op monitor interval=10', 'crm resource trace p monitor'],
+  ['group g a b', 'crm resource stop g'],
+  ['group g a b meta target-role=Started; location l g 100: n1', 'crm configure delete g'],
+  ['group g a b; location l g -inf: n1', 'crm configure delete g'],
+  ['clone k a meta interleave=true clone-max=1', 'crm configure delete k'],
+  ['', 'crm configure group g a b meta target-role=Stopped'],
+  ['', 'crm configure rsc_defaults resource-stickiness=5'],
+  [
+    'group g a b meta is-managed=false',
+    'pcs resource ungroup g',
+    'side effect on a, b: is-managed=false no longer applies',
+  ],
+  ['group g a b meta priority=5', 'pcs resource group add g c', 'side effect on c: priority=5 now applies'],
+  ['group g a b; order o g c', 'crm configure modgroup g remove b'],
+  [
+    'tag t a b; location l t -inf: n1',
+    'pcs resource clone a --force',
+    'side effect on a: location l no longer applies',
+  ],
+  ['group g a b; order o g c', 'pcs resource ungroup g'],
+  [
+    'clone k a; order o k c; location l k 5: n1',
+    'pcs resource unclone k',
+    'side effect on a: order o no longer applies',
+    'this change restarts a',
+  ],
+  [
+    'group g a b; tag t g; rsc_ticket k x: t',
+    'crm configure modgroup g remove b',
+    'side effect on b: rsc_ticket k no longer applies',
+  ],
+  ['location l a -inf: n1', 'crm configure group g a b', 'side effect on b: location l now applies'],
+  ['location l /^a/ 5: n1', 'crm configure rename a z', 'side effect on z: location l no longer applies'],
+  [
+    'property symmetric-cluster=false; group g a b; location l g 5: n1',
+    'crm configure modgroup g remove b',
+    'side effect on b: location l no longer applies',
+  ],
+  [DENIAL, 'crm configure rename a z', 'side effect on z: the deny permission of role r no longer applies'],
+  [DENIAL, 'crm configure rename b ab', 'side effect on ab: the deny permission of role r now applies'],
+  ['role r deny ref:a', 'crm configure rename a z'],
+  [TEMPLATE, 'crm configure set t.x 2', 'side effect on p: parameter x changes', 'this change restarts p'],
+  [
+    TEMPLATE,
+    'pcs resource op add p monitor interval=20',
+    'side effect on p: operation monitor (interval 10s) no longer applies',
+  ],
+  [TEMPLATE, 'pcs resource op add p monitor interval=10 timeout=5'],
+  ...[
+    'crm configure set p.password MadeUp2',
+    'pcs resource update p password=MadeUp2 --force',
+    'crm_resource -r p --set-parameter password -v MadeUp2',
+  ].map((line) => [SHARED, line, 'side effect on q: parameter password changes', 'this change restarts p, q'] as const),
+];
+
+async function running(directory: string, given: string) {
+  const { run, file, output } = bench(directory, { cib: EMPTY });
+  if (!(await run('configure', ...`${COMMON}; ${given}`.split('; '), 'commit'))) throw new Error(output());
+  const env = { HOME: directory, CIB_file: file, OCF_ROOT: directory, CRM_SYSTEM_CONFIG_FILE: `${directory}/crm.conf` };
+  writeFileSync(env.CRM_SYSTEM_CONFIG_FILE, '[core]\nignore_missing_metadata = yes\n');
+  const command = (line: string) => runCommandLine(line.replace(/^pcs /, `pcs -f ${file} `), { env });
+  await command(`crm_simulate -x ${file} --in-place`);
+  return { command, saved: () => readFileSync(file, 'utf8') };
+}
+
+for (const [given, line, ...warnings] of CASES) {
+  t.test(`${given}: ${line}`, async (t) => {
+    const { code, stderr } = await (await running(t.testdir(), given)).command(line);
+    t.equal(code, 0, stderr);
+    t.same(stderr.match(/(?<=warning: )(side effect|this change).*/gi) ?? [], warnings);
+  });
+}
+
+t.test("untrace keeps an own operation that equals the template's", async (t) => {
+  const { command, saved } = await running(t.testdir(), `${TEMPLATE} op monitor interval=10s`);
+  for (const verb of ['trace', 'untrace']) t.equal((await command(`crm resource ${verb} p`)).code, 0);
+  t.match(saved(), '<op name="monitor" interval="10s" id="p-monitor-10s"/>');
+});
+
+t.test('pcs resource update keeps two new monitors of one role', async (t) => {
+  const { command, saved } = await running(t.testdir(), 'primitive p ocf:x:y op monitor interval=10');
+  await command('pcs resource update p op monitor interval=20 op monitor interval=30 OCF_CHECK_LEVEL=10 --force');
+  t.same(saved().match(/(?<=<op [^>]*interval=")\d+/g), ['20', '30']);
+});
