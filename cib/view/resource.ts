@@ -58,6 +58,14 @@ export class ResourceView {
     return this.parent?.top ?? this;
   }
 
+  get isPrimitive(): boolean {
+    return this.kind === 'primitive';
+  }
+
+  get isClone(): boolean {
+    return this.kind === 'clone';
+  }
+
   get members(): ResourceView[] {
     const members = this.element.elements().filter(({ name }) => RESOURCES.has(name));
     return members.map((member) => resourceView(member, this.scope));

@@ -62,7 +62,7 @@ export function sideEffects(
       ...oldIds.slice(1).filter((id) => !ids.includes(newId(id))),
       ...ids.slice(1).filter((id) => before.findResource(id) && !oldIds.includes(id)),
     ];
-    const isMoved = now.kind === 'primitive' && oldIds.join() !== ids.join();
+    const isMoved = now.isPrimitive && oldIds.join() !== ids.join();
     return [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? hiddenOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),

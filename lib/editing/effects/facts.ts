@@ -65,9 +65,8 @@ export const operationFacts = ({ operations }: ResourceView): Fact[] =>
 
 /** The constraints on a resource, also through a container, tag or pattern. The copies of one have the same value. */
 export function constraintFacts(configuration: Configuration, resource: ResourceView): Fact[] {
-  const lineage = lineageOf(resource);
   // The scheduler ignores a constraint that names a member of a clone.
-  const ids = (lineage.at(-1)?.kind === 'clone' ? lineage.slice(-1) : lineage).map(({ id }) => id);
+  const ids = lineageOf(resource.top.isClone ? resource.top : resource).map(({ id }) => id);
   const tags = ids.flatMap((id) => configuration.referrersOf(id)).filter(({ name }) => name === 'obj_ref');
   const named = [...ids, ...tags.map(({ parent }) => parent?.id ?? '')].flatMap((id) =>
     constraintsOn(configuration, id),

@@ -1,4 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionOf } from '../../../cib/view/cluster.js';
 import type { ResourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
@@ -42,7 +43,11 @@ export async function sideEffectWarnings(
   const warnings = [...subjects].map(([text, names]) => `side effect on ${listed(names)}: ${text}`);
   if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))
     return warnings;
-  const impact = await (await import('../impact/edits.js')).impactOfEdits(edits, client, now.getTime());
-  const restarted = impact.effects.flatMap(({ what, subject }) => (what === 'Restart' ? withoutInstance(subject) : []));
+  const { impactOfEdits } = await import('../impact/edits.js');
+  // ACLs may hide the status, which must not stop the edit.
+  const impact = await impactOfEdits(edits, client, now.getTime()).catch(ignoreCibError);
+  const restarted = (impact?.effects ?? [])
+    .filter(({ what }) => what === 'Restart')
+    .map(({ subject }) => withoutInstance(subject));
   return restarted.length > 0 ? [...warnings, `this change restarts ${listed(restarted)}`] : warnings;
 }

@@ -1,5 +1,4 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
-import { resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { assign, plainPairs } from '../../../cib/view/write.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
@@ -89,5 +88,3 @@ export function freeId(wanted: string, used: TakenIds): string {
   used.add(id);
   return id;
 }
-
-export const isPromotable = (resource: Element): boolean => resourceView(resource).isPromotable;

@@ -1,16 +1,15 @@
 import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { isInterval, sameInterval } from '../../../lib/editing/interval.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { isPromotable } from '../../../lib/editing/workspace/meta.js';
 import {
   dropTemplateCopies,
   overrideKey,
   ownOperations,
   templateOperations,
 } from '../../../lib/editing/workspace/operations.js';
-import { withTemplate } from '../../../lib/editing/workspace/template.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
@@ -96,7 +95,7 @@ export const TRACE = command({
     const ok = await editNow(session, (workspace) => {
       const resource = primitive(session, workspace, id);
       if (!resource) return false;
-      type = withTemplate(workspace, resource)?.get('type') ?? '';
+      type = resourceView(resource).agent?.type ?? '';
       workspace.edit((editor) => {
         const edited = editor.findResource(id)?.element as Element;
         enableTracing(
@@ -156,8 +155,7 @@ const isUnshared = (editor: ConfigurationEditor, element: Element): boolean =>
 function missingOperations(resource: Element, selector: Selector): string[] {
   if (selector.name !== undefined) return operationsOf(resource, selector).length > 0 ? [] : [selector.name];
   if (!sameInterval(selector.interval ?? '0', '0')) return [];
-  const promotable = [resource, resource.parent, resource.parent?.parent].some((each) => each && isPromotable(each));
-  const names = ['start', 'stop', ...(promotable ? ['promote', 'demote'] : [])];
+  const names = ['start', 'stop', ...(resourceView(resource).isInPromotable ? ['promote', 'demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);
 }
 

@@ -77,7 +77,8 @@ async function running(directory: string, given: string) {
   if (!(await run('configure', ...`${COMMON}; ${given}`.split('; '), 'commit'))) throw new Error(output());
   const env = { HOME: directory, CIB_file: file, OCF_ROOT: directory, CRM_SYSTEM_CONFIG_FILE: `${directory}/crm.conf` };
   writeFileSync(env.CRM_SYSTEM_CONFIG_FILE, '[core]\nignore_missing_metadata = yes\n');
-  const command = (line: string) => runCommandLine(line.replace(/^pcs /, `pcs -f ${file} `), { env });
+  const command = (line: string, user?: string) =>
+    runCommandLine(line.replace(/^pcs /, `pcs -f ${file} `), { env: { ...env, CIB_user: user } });
   await command(`crm_simulate -x ${file} --in-place`);
   return { command, saved: () => readFileSync(file, 'utf8') };
 }
@@ -100,4 +101,10 @@ t.test('pcs resource update keeps two new monitors of one role', async (t) => {
   const { command, saved } = await running(t.testdir(), 'primitive p ocf:x:y op monitor interval=10');
   await command('pcs resource update p op monitor interval=20 op monitor interval=30 OCF_CHECK_LEVEL=10 --force');
   t.same(saved().match(/(?<=<op [^>]*interval=")\d+/g), ['20', '30']);
+});
+
+t.test('a user who may not read the status can still edit', async (t) => {
+  const acls = 'role r write cib deny xpath:/cib/status; acl_target nobody r; property enable-acl=true';
+  const { code, stderr } = await (await running(t.testdir(), acls)).command('crm resource trace a', 'nobody');
+  t.equal(code, 0, stderr);
 });
