@@ -1,6 +1,6 @@
 import type { OptionList } from '../cib/options/option.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
-import { allEntries, type EntryWithPath, entryOf, isNamed } from './lookup.js';
+import { allEntries, type EntryWithPath, entryOf, isNamed, visibleIn } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
 import { TOPICS, type Topic } from './topics.js';
 
@@ -138,8 +138,9 @@ export const commandHelp = (command: Command): CommandHelp => ({
   needsLive: command.needsLive === true,
 });
 
-function levelHelp({ name, summary, help, entries }: Level): LevelHelp {
-  const visible = entries.filter((entry) => !('hidden' in entry && entry.hidden));
+function levelHelp(level: Level): LevelHelp {
+  const { name, summary, help } = level;
+  const visible = visibleIn(level);
   const named = (list: readonly Entry[]): Named[] => list.map(({ name, summary }) => ({ name, summary }));
   const levels = named(visible.filter(isLevel));
   return { kind: 'level', name, summary, help, levels, commands: named(visible.filter((entry) => !isLevel(entry))) };

@@ -7,12 +7,12 @@ import { DISPLAYS, type Display } from './terminal/colors.js';
 /** The command line of `crm`. */
 export interface CommandLine {
   readonly options: ShellOptions;
-  readonly file?: string;
-  readonly cib?: string;
-  readonly display?: Display;
+  readonly file: string | undefined;
+  readonly cib: string | undefined;
+  readonly display: Display | undefined;
   readonly show?: 'help' | 'version';
   /** File for a profile of the run. */
-  readonly profile?: string;
+  readonly profile: string | undefined;
   /** Words of a command to run. */
   readonly words: readonly string[];
 }
@@ -49,12 +49,7 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
 }
 
 function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
-  const [file, cib, profile, display] = [
-    args.value('file'),
-    args.value('cib'),
-    args.value('profile'),
-    args.value('display'),
-  ];
+  const [cib, display] = [args.value('cib'), args.value('display')];
   // An unset variable in a script must not select the live cluster.
   if (cib?.trim() === '') throw new UsageError('Empty value not allowed for -c/--cib');
   if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);
@@ -83,10 +78,10 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
       history: args.value('history'),
       settings,
     },
-    ...(file === undefined ? {} : { file }),
-    ...(cib === undefined ? {} : { cib }),
-    ...(profile === undefined ? {} : { profile }),
-    ...(display === undefined ? {} : { display: display as Display }),
+    file: args.value('file'),
+    cib,
+    profile: args.value('profile'),
+    display: display as Display | undefined,
     ...(args.has('help') ? { show: 'help' } : args.has('version') ? { show: 'version' } : {}),
     words: args.positional,
   };

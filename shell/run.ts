@@ -8,7 +8,7 @@ import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
-import { entryOf, findEntry, findInOtherLevels } from './lookup.js';
+import { entryOf, findEntry, findInOtherLevels, isNamed } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
 import { linesText } from './result.js';
@@ -127,9 +127,7 @@ const isCommit = ({ command, level }: Session, text: string): boolean =>
 
 /** The current level's name is accepted as a prefix: `cib use live` in `cib`. */
 const namesCurrentLevel = ({ stack, level }: Session, { text }: Word): boolean =>
-  stack.length > 1 &&
-  text === level.name &&
-  !level.entries.some(({ name, aliases }) => name === text || aliases?.includes(text));
+  stack.length > 1 && text === level.name && !level.entries.some((entry) => isNamed(entry, text));
 
 /** Leave the current level, even if its `leave` hook throws. */
 async function forceLeave(session: Session, acceptsInterruption: boolean | undefined): Promise<boolean> {

@@ -1,4 +1,6 @@
 /** The merge rules for each configuration element: how it is identified, and at what granularity it is merged. */
+
+import { ATTRIBUTE_SETS } from '../document/elements.js';
 import { nodeOfLocation } from '../references/names.js';
 import { isRelocation } from '../references/relocation.js';
 import type { Element, Node } from '../xml/element.js';
@@ -247,9 +249,4 @@ export const isWrapper = (node: Node): boolean =>
   node.kind === 'element' && ruleOf(node).unit === 'holder' && isUnconditional(node);
 
 /** Sets of name-value pairs. Among sets with the same element name, document order determines precedence. */
-export const NVSETS: ReadonlySet<string> = new Set([
-  'cluster_property_set',
-  'instance_attributes',
-  'meta_attributes',
-  'utilization',
-]);
+export const NVSETS: ReadonlySet<string> = new Set(['cluster_property_set', ...ATTRIBUTE_SETS]);

@@ -12,8 +12,8 @@ export function parseMetadata(text: string): AgentMetadata {
     version: textOf(root, 'version') || '1.0',
     short: shortOf(root),
     long: textOf(root, 'longdesc'),
-    parameters: [...(root.child('parameters')?.elements('parameter') ?? [])].flatMap(parameterOf),
-    actions: [...(root.child('actions')?.elements('action') ?? [])].flatMap(actionOf),
+    parameters: (root.child('parameters')?.elements('parameter') ?? []).flatMap(parameterOf),
+    actions: (root.child('actions')?.elements('action') ?? []).flatMap(actionOf),
   };
 }
 
@@ -43,7 +43,7 @@ function parameterOf(element: Element): Parameter[] {
       generated: element.get('generated') === '1',
       ...(type ? { type } : {}),
       ...(initial ? { default: initial } : {}),
-      values: [...(content?.elements('option') ?? [])].map((option) => option.get('value') ?? ''),
+      values: (content?.elements('option') ?? []).map((option) => option.get('value') ?? ''),
       short: shortOf(element),
       long: textOf(element, 'longdesc'),
     },
@@ -52,6 +52,6 @@ function parameterOf(element: Element): Parameter[] {
 
 function actionOf(element: Element): Action[] {
   const name = element.get('name');
-  const advice = [...element.attributes()].filter(([key, value]) => key !== 'name' && value !== '');
+  const advice = element.attributes().filter(([key, value]) => key !== 'name' && value !== '');
   return name ? [{ name, advice }] : [];
 }

@@ -11,7 +11,7 @@ export function asData(elements: readonly Element[]): Record<string, unknown> {
     const entry = {
       ...Object.fromEntries(element.attributes()),
       ...(text !== '' && { text }),
-      ...asData([...element.elements()]),
+      ...asData(element.elements()),
     };
     const list = data[element.name] ?? [];
     list.push(entry);

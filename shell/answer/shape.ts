@@ -1,6 +1,6 @@
 /** The type of a command's result. Its JSON Schema, text outline, XML rendering and conformance test derive from it. */
 export type Shape = (Scalar | List | Members | Table | Either | Named) & {
-  readonly about?: string;
+  readonly about?: string | undefined;
   /** As a member, it may be absent. */
   readonly optional?: boolean;
 };
@@ -33,29 +33,18 @@ interface Named {
   of(): Shape;
 }
 
-const withAbout = (about: string | undefined) => (about === undefined ? {} : { about });
-
-export const text = (about?: string): Shape => ({ kind: 'text', ...withAbout(about) });
-export const oneOf = (values: readonly string[], about?: string): Shape => ({
-  kind: 'text',
-  values,
-  ...withAbout(about),
-});
-export const number = (about?: string): Shape => ({ kind: 'number', ...withAbout(about) });
-export const flag = (about?: string): Shape => ({ kind: 'flag', ...withAbout(about) });
-export const anything = (about?: string): Shape => ({ kind: 'anything', ...withAbout(about) });
-export const list = (item: string, of: Shape, about?: string): Shape => ({
-  kind: 'list',
-  item,
-  of,
-  ...withAbout(about),
-});
+export const text = (about?: string): Shape => ({ kind: 'text', about });
+export const oneOf = (values: readonly string[], about?: string): Shape => ({ kind: 'text', values, about });
+export const number = (about?: string): Shape => ({ kind: 'number', about });
+export const flag = (about?: string): Shape => ({ kind: 'flag', about });
+export const anything = (about?: string): Shape => ({ kind: 'anything', about });
+export const list = (item: string, of: Shape, about?: string): Shape => ({ kind: 'list', item, of, about });
 export const object = (members: Readonly<Record<string, Shape>>, about?: string): Shape => ({
   kind: 'object',
   members,
-  ...withAbout(about),
+  about,
 });
-export const byName = (of: Shape, about?: string): Shape => ({ kind: 'byName', of, ...withAbout(about) });
+export const byName = (of: Shape, about?: string): Shape => ({ kind: 'byName', of, about });
 export const either = (...of: readonly Shape[]): Shape => ({ kind: 'either', of });
 export const named = (name: string, of: () => Shape): Shape => ({ kind: 'named', name, of });
 export const maybe = (shape: Shape): Shape => ({ ...shape, optional: true });

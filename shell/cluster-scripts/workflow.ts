@@ -58,10 +58,13 @@ const parsed = (text: string): Element =>
 
 /** The text of all children of that name. */
 const childText = (element: Element, name: string): string =>
-  [...element.elements(name)].map((child) => child.text).join('');
+  element
+    .elements(name)
+    .map((child) => child.text)
+    .join('');
 
 const parametersOf = (element: Element): Source[] =>
-  [...(element.child('parameters')?.elements('parameter') ?? [])].map((parameter) => {
+  (element.child('parameters')?.elements('parameter') ?? []).map((parameter) => {
     const content = parameter.child('content');
     const value = content?.get('default') ?? content?.get('value');
     return {
@@ -77,7 +80,7 @@ const parametersOf = (element: Element): Source[] =>
 
 /** Applies a workflow's override to a template parameter. */
 function overridden(parameter: Source, use: Element): Source {
-  const override = [...use.elements('override')].find((one) => one.get('name') === parameter['name']);
+  const override = use.elements('override').find((one) => one.get('name') === parameter['name']);
   return override ? { ...parameter, value: override.get('value') ?? '', required: false } : parameter;
 }
 

@@ -2,6 +2,7 @@ import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
+import { ON_FAIL } from '../../lib/editing/checks/values.js';
 import type { Word } from '../grammar/words.js';
 
 const option = (name: string, short: string, values?: readonly string[]): Option => ({
@@ -15,16 +16,7 @@ const OPERATION: readonly Option[] = [
   option('interval', 'interval of a recurring operation; 0 runs it once'),
   option('timeout', 'operation timeout'),
   option('start-delay', 'delay before the first run'),
-  option('on-fail', 'recovery action on failure', [
-    'ignore',
-    'block',
-    'demote',
-    'stop',
-    'restart',
-    'fence',
-    'standby',
-    'restart-container',
-  ]),
+  option('on-fail', 'recovery action on failure', ON_FAIL),
   option('role', 'role to which the operation applies', ['Started', 'Stopped', 'Promoted', 'Unpromoted']),
   option('enabled', 'whether the operation is enabled', ['true', 'false']),
   option('record-pending', 'record the operation while it is pending', ['true', 'false']),

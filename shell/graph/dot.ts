@@ -91,7 +91,7 @@ class GraphBuilder {
 
   private group(element: Element): string[] {
     const id = element.id ?? '';
-    const members = [...element.elements('primitive')];
+    const members = element.elements('primitive');
     const wrapperStyle = WRAPPER_STYLES[element.parent?.name ?? ''];
     const style = this.style(['group', ...(wrapperStyle ? [wrapperStyle] : [])]);
     const inner = [
@@ -103,7 +103,7 @@ class GraphBuilder {
   }
 
   private order(element: Element): string[] {
-    const sets = [...element.elements('resource_set')];
+    const sets = element.elements('resource_set');
     const style = element.get('kind') === 'Optional' ? (this.styles['optional_set'] ?? {}) : {};
     const label = { ...(element.get('kind') ? { label: element.get('kind') as string } : {}), ...style };
     if (sets.length === 0) {
@@ -114,7 +114,7 @@ class GraphBuilder {
     const lines: string[] = [];
     let before: string[] = [];
     for (const set of sets) {
-      const ids = [...set.elements('resource_ref')].map((reference) => this.firstPrimitiveId(reference.id));
+      const ids = set.elements('resource_ref').map((reference) => this.firstPrimitiveId(reference.id));
       const parallel = set.get('sequential') === 'false';
       const optional = set.get('require-all') === 'false' ? { ...label, ...this.styles['optional_set'] } : label;
       const heads = parallel ? ids : ids.slice(0, 1);

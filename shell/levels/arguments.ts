@@ -20,3 +20,14 @@ export function refuseUnknown(words: readonly string[], known: readonly string[]
   const hint = near === undefined ? `expected one of ${known.join(', ')}` : `did you mean ${near}?`;
   throw new CibError('EINVAL', `invalid argument '${unknown}' (${hint})`);
 }
+
+export const SIMULATION_WORDS = ['nograph', 'scores', 'utilization', 'actions'];
+
+export const isSimulationWord = (text: string): boolean => SIMULATION_WORDS.includes(text) || /^v+$/.test(text);
+
+/** The options of crm_simulate for the words of a simulation. */
+export const simulationFlags = (words: readonly string[]): string[] => [
+  ...(words.includes('scores') ? ['-s'] : []),
+  ...(words.includes('utilization') ? ['-U'] : []),
+  ...words.filter((text) => /^v+$/.test(text)).map((text) => `-${text.toUpperCase()}`),
+];

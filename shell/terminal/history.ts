@@ -1,7 +1,8 @@
-import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { maskedLine } from '../../lib/editing/secrets.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
 
 const MAX_LINES = 1000;
 /** `resource secret RSC set`, also abbreviated. */
@@ -27,7 +28,7 @@ export function openHistory(env: Environment, secret?: RegExp): HistoryFile {
   const path = pathFor(env);
   let last = '';
   return {
-    lines: path === undefined ? [] : read(path),
+    lines: (readIfReadable(path ?? '') ?? '').split('\n').filter(Boolean).slice(-MAX_LINES).reverse(),
     add(line) {
       if (path === undefined || line === last || line.trim() === '' || hasSecret(line, secret)) return;
       last = line;
@@ -39,12 +40,4 @@ export function openHistory(env: Environment, secret?: RegExp): HistoryFile {
       }
     },
   };
-}
-
-function read(path: string): string[] {
-  try {
-    return readFileSync(path, 'utf8').split('\n').filter(Boolean).slice(-MAX_LINES).reverse();
-  } catch {
-    return [];
-  }
 }

@@ -94,14 +94,15 @@ export class Observer {
 
   private async read(): Promise<ClusterFacts> {
     const { now } = this.session;
-    const client = this.client ?? (await ifAvailable(this.connect()));
+    // The daemons may be unreachable, or deny this user access.
+    const client = this.client ?? (await this.connect().catch(ignoreCibError));
     if (!client) return { isLost: this.wasConnected };
-    if (!this.fencer) void ifAvailable(this.listenToFencer());
+    if (!this.fencer) void this.listenToFencer().catch(ignoreCibError);
     const [root, options, trial, failed] = await Promise.all([
-      ifAvailable(client.call({ operation: 'query', options: { noChildren: true } })),
-      ifAvailable(client.call({ operation: 'query', section: 'crm_config' })),
-      ifAvailable(pendingTrial(client)),
-      ifAvailable(failedRollbacks(client)),
+      client.call({ operation: 'query', options: { noChildren: true } }).catch(ignoreCibError),
+      client.call({ operation: 'query', section: 'crm_config' }).catch(ignoreCibError),
+      pendingTrial(client).catch(ignoreCibError),
+      failedRollbacks(client).catch(ignoreCibError),
     ]);
     const cib = new Element('cib', {}, [new Element('configuration', {}, options?.output ? [options.output] : [])]);
     const quorum = root?.output?.get('have-quorum');
@@ -143,7 +144,7 @@ export class Observer {
     });
     // Quorum is an attribute of the root, so the subscription cannot be filtered.
     this.isSubscribed =
-      (await ifAvailable(client.subscribe((change) => this.handleNotification(change)))) !== undefined;
+      (await client.subscribe((change) => this.handleNotification(change)).catch(ignoreCibError)) !== undefined;
     return client;
   }
 
@@ -198,6 +199,3 @@ function concernsPrompt(change: Element): boolean {
   const attributes = path === '/cib' ? change.child('change-list')?.elements() : [];
   return attributes?.some((each) => ['have-quorum', 'epoch'].includes(each.get('name') ?? '')) ?? true;
 }
-
-/** Returns undefined if the daemon is unreachable or denies this user access. */
-const ifAvailable = <T>(request: Promise<T>): Promise<T | undefined> => request.catch(ignoreCibError);

@@ -44,12 +44,12 @@ const SELECTIONS: Readonly<Record<string, AlertKind>> = {
 
 /** The enabled recipients, in configuration order. */
 export function readRecipients(alerts: Element | undefined, now: Date): Recipient[] {
-  return [...(alerts?.elements('alert') ?? [])].flatMap((alert) => {
+  return (alerts?.elements('alert') ?? []).flatMap((alert) => {
     const path = alert.get('path');
     const common =
       path === undefined ? undefined : applySettings({ ...DEFAULTS, id: alert.id ?? '', path }, alert, now);
     if (!common) return [];
-    const recipients = [...alert.elements('recipient')];
+    const recipients = alert.elements('recipient');
     if (recipients.length === 0) return [common];
     return recipients.flatMap(
       (recipient) => applySettings({ ...common, recipient: recipient.get('value') ?? '' }, recipient, now) ?? [],
@@ -75,9 +75,9 @@ function applySettings(base: Recipient, xml: Element, now: Date): Recipient | un
 }
 
 function selection(select: Element | undefined): Partial<Recipient> {
-  const chosen = [...(select?.elements() ?? [])].filter(({ name }) => name in SELECTIONS);
+  const chosen = (select?.elements() ?? []).filter(({ name }) => name in SELECTIONS);
   if (chosen.length === 0) return {};
-  const names = chosen.flatMap((item) => [...item.elements('attribute')].flatMap((each) => each.get('name') ?? []));
+  const names = chosen.flatMap((item) => item.elements('attribute').flatMap((each) => each.get('name') ?? []));
   return {
     kinds: new Set(chosen.map(({ name }) => SELECTIONS[name] as AlertKind)),
     ...(names.length > 0 && { attributes: new Set(names) }),

@@ -37,14 +37,14 @@ const MAIN_SET = 'cib-bootstrap-options';
 export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
   if (element.name === 'cluster_property_set') return id === MAIN_SET ? checkUnknownNames(id, element, OPTIONS) : [];
   const known = META[element.name];
-  return known ? [...element.elements('meta_attributes')].flatMap((set) => checkUnknownNames(id, set, known)) : [];
+  return known ? element.elements('meta_attributes').flatMap((set) => checkUnknownNames(id, set, known)) : [];
 }
 
 const DURATIONS = ['interval', 'timeout', 'start-delay'];
 
 /** Report invalid durations in operations. The cluster would use defaults instead. */
 export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[] {
-  const operations = [...(element.child('operations')?.elements('op') ?? [])];
+  const operations = element.child('operations')?.elements('op') ?? [];
   return operations.flatMap((op) =>
     DURATIONS.flatMap((name) => {
       const value = op.get(name);
@@ -56,7 +56,7 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
 }
 
 const checkUnknownNames = (id: string, set: Element, known: ReadonlySet<string>): CheckFinding[] =>
-  [...set.elements('nvpair')].flatMap((pair) => {
+  set.elements('nvpair').flatMap((pair) => {
     const name = pair.get('name');
     // Schema validation already reports the names that the schema rejects.
     if (name === undefined || known.has(name) || isRefused(pair)) return [];

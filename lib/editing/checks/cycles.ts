@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { Edits } from '../workspace/merge.js';
@@ -22,14 +22,11 @@ async function cyclesIn(cib: Element, now: number): Promise<string[]> {
     import('../../scheduler/schedule.js'),
     import('../../scheduler/orderings/cycles.js'),
   ]);
-  try {
-    const { root } = await upgradeConfigured(cib);
-    return orderingCycles(schedule(root, { now, noCounts: true, validateOnly: true })).map(({ text }) => text);
-  } catch (error) {
-    // The part of the CIB that an ACL user sees may not describe a cluster.
-    if (error instanceof CibError) return [];
-    throw error;
-  }
+  // The part of the CIB that an ACL user sees may not describe a cluster.
+  const cycles = await upgradeConfigured(cib)
+    .then(({ root }) => orderingCycles(schedule(root, { now, noCounts: true, validateOnly: true })))
+    .catch(ignoreCibError);
+  return cycles?.map(({ text }) => text) ?? [];
 }
 
 /** The ordering cycles that edits create, for commands that do not verify. Most edits need no scheduler run. */

@@ -67,7 +67,7 @@ function checkSubject(workspace: Workspace, id: string, constraint: Element, res
 }
 
 function checkTopology(workspace: Workspace, id: string, topology: Element): CheckFinding[] {
-  const levels = [...topology.elements('fencing-level')];
+  const levels = topology.elements('fencing-level');
   const targets = levels.flatMap((level) => level.get('target') ?? []);
   const devices = levels.flatMap(targetsOf);
   return [

@@ -7,7 +7,7 @@ const BOOLEAN = ['true', 'false'];
 const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'];
 const OLD_ROLES = ['Stopped', 'Started', 'Master', 'Slave'];
 const ACTIONS = ['start', 'promote', 'demote', 'stop'];
-const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
+export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
 
 type Values = Readonly<Record<string, readonly string[]>>;
 const valuesBy = (roles: readonly string[]): Readonly<Record<string, Values>> => ({

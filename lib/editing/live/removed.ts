@@ -5,7 +5,7 @@ import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
@@ -45,13 +45,10 @@ export async function busyResources(ids: readonly string[], cib: Element, now: n
 }
 
 async function unpacked(cib: Element, now: number, read: typeof unpack = unpack): Promise<Cluster | undefined> {
-  try {
-    return read((await upgradeConfigured(cib)).root, { now, noCounts: true });
-  } catch (error) {
-    // The part of the CIB that an ACL user sees may not describe a cluster.
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  // The part of the CIB that an ACL user sees may not describe a cluster.
+  return upgradeConfigured(cib)
+    .then(({ root }) => read(root, { now, noCounts: true }))
+    .catch(ignoreCibError);
 }
 
 /** Ignores unclean nodes: only fencing stops a resource there, and other actions already wait for the fencing. */

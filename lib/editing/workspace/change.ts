@@ -30,7 +30,7 @@ async function writeEdit(client: CibClient, before: Element, edit: (cib: Element
 export function deleteNode(client: CibClient, name: string): Promise<boolean> {
   const edit = (cib: Element): void => {
     const node = nodesOf(cib).find((each) => each.get('uname') === name);
-    for (const state of [...(cib.child('status')?.elements('node_state') ?? [])]) {
+    for (const state of cib.child('status')?.elements('node_state') ?? []) {
       if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
     }
     node?.remove();

@@ -12,11 +12,11 @@ import {
   secretsOf,
   withMaskedParts,
 } from '../../../cib/options/secrets.js';
+import { groupBy } from '../../../cib/order/group.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { kindOf, type ObjectKind } from '../kinds.js';
-import { addTo } from '../lists.js';
 import { normalized } from '../objects.js';
 import type { Configuration } from './configuration.js';
 
@@ -97,12 +97,10 @@ function restoreValue({ name, value, attribute }: Field, original: Field | undef
 
 /** The fields that can hold a secret, without those of a container's members. */
 function fieldsByKey(owner: Element): ReadonlyMap<string, readonly Field[]> {
-  const fields = new Map<string, Field[]>();
   const canHoldSecret = ({ name, value, attribute }: Field): boolean =>
     name !== '' || secretParts(name, value).length > 0 || (attribute !== 'comment' && MASK.test(value));
-  for (const field of fieldsOf(owner, () => true).filter(canHoldSecret))
-    if (ownerOf(field.element) === owner) addTo(fields, keyOf(field), field);
-  return fields;
+  const own = fieldsOf(owner, () => true).filter((field) => canHoldSecret(field) && ownerOf(field.element) === owner);
+  return groupBy(own, keyOf);
 }
 
 /** For a pair: its name, the kind of its set, and the operation that it belongs to. */

@@ -34,7 +34,7 @@ export function modernized<Draft extends DraftObject>(
 }
 
 function upgradeRetiredOptions(set: Element, warn?: Remark): void {
-  for (const pair of [...set.elements('nvpair')]) {
+  for (const pair of set.elements('nvpair')) {
     const setting = (): string => `${pair.get('name')}=${pair.get('value')}`;
     const written = setting();
     if (isRemovedOption(pair.get('name'))) {

@@ -1,5 +1,6 @@
 import { CONFIRM } from '../configure/confirm.js';
 import { level } from '../define.js';
+import { CIBSTATUS_LEVEL } from '../sublevels.js';
 import { COMMIT, REBASE } from './commit.js';
 import { LOG } from './log.js';
 import { DISMISS, REDO } from './redo.js';
@@ -30,10 +31,6 @@ export const CIB = level({
     REDO,
     DISMISS,
     UNDO,
-    {
-      name: 'cibstatus',
-      summary: 'Edit a copy of the status section and simulate the result',
-      load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
-    },
+    CIBSTATUS_LEVEL,
   ],
 });

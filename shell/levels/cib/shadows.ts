@@ -57,7 +57,6 @@ export const USE = command({
     const shadow = name === 'live' ? undefined : name;
     if (shadow !== undefined) requireShadow(checkName(shadow), session);
     await switchCib(session, shadow);
-    return undefined;
   },
 });
 
@@ -109,7 +108,6 @@ export const IMPORT = command({
     await store.write(serializePretty(cib), undefined);
     await switchCib(session, shadow);
     session.temporaryShadow = false;
-    return undefined;
   },
 });
 

@@ -5,7 +5,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { configurationAt } from '../../../lib/editing/journal/past.js';
 import { maskedPatch } from '../../../lib/editing/secrets.js';
 import { list, text } from '../../answer/shape.js';
-import { choice, optional, sequence, word } from '../../grammar/argument.js';
+import { type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
@@ -25,12 +25,14 @@ import { crmShadow } from './shadow.js';
 import { commitPreview } from './status.js';
 
 const REVISION = free('<revision>');
+const XML: Grammar<string | undefined> = { usage: '[xml]', read: (reader) => reader.keyword('xml') };
+
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration as it was at a revision',
   help: 'In crm syntax, or in XML after `xml`. `log` lists the revisions. Defaults to the current configuration.',
   examples: ['show 0.12.0', 'show xml 0.12.0'],
-  grammar: sequence({ xml: optionalWord('xml'), revision: optional(word(REVISION)) }),
+  grammar: sequence({ xml: XML, revision: optional(word(REVISION)) }),
   async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
     const cib = revision === undefined ? await wholeCib(session) : await cibAtRevision(session, revision);
     const secret = await secretNames(session);
@@ -44,12 +46,6 @@ export const SHOW = command({
   output: CONFIGURATION,
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
 });
-
-/** An optional leading keyword. */
-function optionalWord(name: string) {
-  const grammar = choice(name);
-  return { usage: `[${name}]`, read: (reader: Parameters<typeof grammar.read>[0]) => reader.keyword(name) };
-}
 
 const cibAtRevision = async (session: Session, revision: string): Promise<Element> =>
   configurationAt(await journalOf(session), revision);
@@ -83,6 +79,6 @@ export const DIFF = command({
 });
 
 function withoutStatus(cib: Element): Element {
-  for (const element of [...cib.elements('status')]) element.children.length = 0;
+  for (const element of cib.elements('status')) element.children.length = 0;
   return cib;
 }

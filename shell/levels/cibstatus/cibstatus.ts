@@ -15,7 +15,7 @@ import { isBoolean } from '../../preferences/preference.js';
 import { remarks, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
-import { node, resource } from '../arguments.js';
+import { isSimulationWord, node, resource, SIMULATION_WORDS, simulationFlags } from '../arguments.js';
 import { level } from '../define.js';
 import { draftOf, inject, load, pathOf, QUORUM_CHANGE, readCib, setQuorum } from './draft.js';
 
@@ -37,7 +37,6 @@ const LOAD = command({
   skill: 'expert',
   async run(origin, session) {
     await load(session, origin);
-    return undefined;
   },
 });
 
@@ -123,7 +122,6 @@ const QUORUM = command({
   async run(text, session) {
     if (!isBoolean(text)) throw new CibError('EINVAL', `${text}: bad boolean option`);
     await setQuorum(session, isYes(text));
-    return undefined;
   },
 });
 
@@ -137,7 +135,6 @@ const NODE = command({
   skill: 'expert',
   async run({ name, state }, session) {
     await inject(session, [NODE_STATES[state], name], name, state);
-    return undefined;
   },
 });
 
@@ -153,7 +150,6 @@ const TICKET = command({
   skill: 'expert',
   async run({ ticket, state }, session) {
     await inject(session, [TICKET_STATES[state], ticket], ticket, state);
-    return undefined;
   },
 });
 
@@ -205,7 +201,6 @@ const OP = command({
     const spec = `${id}_${found.task}_${found.interval}@${found.node}=${exit}`;
     const change = `rc=${exit}${status === undefined ? '' : `,op-status=${status}`}`;
     await inject(session, ['-i', spec], `${found.node}:${id}:${operation}`, change);
-    return undefined;
   },
 });
 
@@ -214,12 +209,12 @@ async function resolveOperation(session: Session, operation: string, id: string,
   const [, task = operation, given] = /^(monitor):(\d+)$/.exec(operation) ?? [];
   const name = task === 'probe' ? 'monitor' : task;
   const status = (await readCib((await draftOf(session)).file)).child('status');
-  const found = [...(status?.elements('node_state') ?? [])].flatMap((state) => {
+  const found = (status?.elements('node_state') ?? []).flatMap((state) => {
     const uname = state.get('uname') ?? state.get('id') ?? '';
     if (node !== undefined && node !== uname) return [];
     const history = [...state.walk()].filter((each) => each.name === 'lrm_resource' && each.id === id);
     return history
-      .flatMap((each) => [...each.elements('lrm_rsc_op')])
+      .flatMap((each) => each.elements('lrm_rsc_op'))
       .filter((op) => op.get('operation') === name && matchesInterval(op.get('interval') ?? '0', task, given))
       .map((op) => ({ task: name, interval: op.get('interval') ?? '0', node: uname }));
   });
@@ -238,28 +233,21 @@ async function resolveOperation(session: Session, operation: string, id: string,
 const matchesInterval = (interval: string, task: string, given: string | undefined): boolean =>
   given !== undefined ? interval === given : task === 'monitor' ? interval !== '0' : interval === '0';
 
-const RUN_OPTIONS = ['nograph', 'scores', 'utilization', 'actions'];
-
 const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: string): Command<string[]> =>
   command({
     name,
     summary,
     help: 'Each additional v increases the verbosity.',
     examples: [name, `${name} scores`],
-    grammar: { ...many(word(oneOf('<option>', RUN_OPTIONS))), usage: '[nograph] [v...] [scores] [utilization]' },
+    grammar: { ...many(word(oneOf('<option>', SIMULATION_WORDS))), usage: '[nograph] [v...] [scores] [utilization]' },
     skill: 'administrator',
     output: SIMULATION_OUTPUT,
     async run(words: string[], session: Session) {
-      const invalid = words.find((text) => !RUN_OPTIONS.includes(text) && !/^v+$/.test(text));
-      if (invalid !== undefined) throw new CibError('EINVAL', `Bad usage: '${name} ${words.join(' ')}'`);
-      const verbosity = words.filter((text) => /^v+$/.test(text)).map((text) => `-${text.toUpperCase()}`);
+      if (!words.every(isSimulationWord)) throw new CibError('EINVAL', `Bad usage: '${name} ${words.join(' ')}'`);
+
       const { file } = await draftOf(session);
-      const more = [
-        ...(words.includes('scores') ? ['-s'] : []),
-        ...(words.includes('utilization') ? ['-U'] : []),
-        ...verbosity,
-      ];
-      return succeeded(await showTool(session, 'crm_simulate', [flag, '-x', file, ...more]));
+
+      return succeeded(await showTool(session, 'crm_simulate', [flag, '-x', file, ...simulationFlags(words)]));
     },
   });
 

@@ -48,7 +48,6 @@ export const GEO_INIT = command({
   skill: 'administrator',
   async run(request, session) {
     await initGeo(await setupFor(session, request), request);
-    return undefined;
   },
 });
 
@@ -75,7 +74,6 @@ export const GEO_JOIN = command({
   skill: 'administrator',
   async run(request, session) {
     await joinGeo(await setupFor(session, request), request.host, request.clusters);
-    return undefined;
   },
 });
 
@@ -95,6 +93,5 @@ export const GEO_INIT_ARBITRATOR = command({
   skill: 'administrator',
   async run(request, session) {
     await initArbitrator(await setupFor(session, request), request.host);
-    return undefined;
   },
 });

@@ -86,6 +86,5 @@ export const WAIT_FOR_STARTUP = command({
       if (session.now().getTime() >= deadline) throw new CibError('ETIME', 'Timed out waiting for cluster');
       await session.sleep(1000);
     }
-    return undefined;
   },
 });

@@ -43,16 +43,11 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   for (const callback of session.onCommit.values()) callback();
   session.dropWorkspace();
-  if (workspace.isResumed) await discardDraft(session);
+  if (workspace.isResumed) await (await import('../../drafts/offer.js')).discardSavedEdits(session);
   if (version) reportDeadline(session, request);
   else if (request.confirmWithin || isInteractive(session, request))
     session.say('info', 'no change is left to commit; the configuration is unchanged');
   return true;
-}
-
-async function discardDraft(session: Session): Promise<void> {
-  const { discardSavedEdits } = await import('../../drafts/offer.js');
-  await discardSavedEdits(session);
 }
 
 async function reportFailure(session: Session, error: CibError): Promise<void> {

@@ -3,6 +3,7 @@ import type { Session } from '../../session.js';
 import { level } from '../define.js';
 import { AUDIT } from '../root/audit.js';
 import { TEST } from '../root/test.js';
+import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { APPLY } from './apply.js';
 import { BLAME } from './blame.js';
 import { CHANGES } from './changes.js';
@@ -85,26 +86,10 @@ export const CONFIGURE = level({
       summary: 'Assistants for multi-step configuration changes',
       load: async () => (await import('../assist/assist.js')).ASSIST,
     },
-    {
-      name: 'cib',
-      summary: 'Shadow copies and the history of the configuration',
-      load: async () => (await import('../cib/cib.js')).CIB,
-    },
-    {
-      name: 'cibstatus',
-      summary: 'Edit a copy of the status section and simulate the result',
-      load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
-    },
-    {
-      name: 'history',
-      summary: 'Cluster history: logs, transitions and past configurations',
-      load: async () => (await import('../history/history.js')).HISTORY,
-    },
-    {
-      name: 'ra',
-      summary: 'Resource agents and their metadata',
-      load: async () => (await import('../ra/ra.js')).RA,
-    },
+    CIB_LEVEL,
+    CIBSTATUS_LEVEL,
+    HISTORY_LEVEL,
+    RA_LEVEL,
     {
       name: 'template',
       summary: 'Configuration templates',

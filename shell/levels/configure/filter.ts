@@ -28,6 +28,5 @@ export const FILTER = command({
     const reason = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
     if (reason || status !== 0) throw new CibError('error', `${program} failed${reason}`);
     if (stdout !== excerpt.text) await excerpt.take(stdout);
-    return undefined;
   },
 });

@@ -3,12 +3,14 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
-import { Element, equal, positionOf } from '../../../cib/xml/element.js';
+import { sectionOf } from '../../../cib/view/cluster.js';
+import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../lib/editing/changes.js';
 import { discardWarnings, type Edits, Reconciler } from '../../../lib/editing/commit/conflicts.js';
 import { revisionIn } from '../../../lib/editing/journal/past.js';
 import { type ConfiguredObject, objectKey, objectName, objectsOf, topmost } from '../../../lib/editing/objects.js';
 import { overwrittenBy } from '../../../lib/editing/shadow/transfer.js';
+import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { editable } from '../../../lib/editing/workspace/write.js';
 import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
@@ -92,10 +94,10 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
   await loadInto(mine);
   // Add resources created after the save to the base, so that the merge does not see both sides creating them.
   const extended = base.clone();
-  const resourcesIn = (cib: Element) => cib.child('configuration')?.child('resources');
-  for (const resource of resourcesIn(present.base)?.elements() ?? []) {
+
+  for (const resource of sectionOf(present.base, 'resources')?.elements() ?? []) {
     const isAddedSinceSave = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
-    if (isAddedSinceSave && mine.find(resource.id ?? '')) resourcesIn(extended)?.append(resource.clone());
+    if (isAddedSinceSave && mine.find(resource.id ?? '')) sectionOf(extended, 'resources')?.append(resource.clone());
   }
   rebaseStagedObjects(extended, present, mine.cib);
   return { base: extended, cib: mine.cib };
@@ -118,18 +120,14 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
   const topLevelAncestors = new Map(
     objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, topmost(element)]),
   );
-  const configuration = base.child('configuration') as Element;
+  const editor = new ConfigurationEditor(base);
   for (const [key, current] of topLevel(present.base)) {
     if (isSame(current, staged.get(key)) || !isSame(staged.get(key), mine.get(key))) continue;
-    const {
-      element,
-      kind: { section },
-    } = current;
+    const { element, kind } = current;
     const old = saved.get(key)?.element;
     // Skip a resource that moved to another container after the save: the base would contain it twice.
     if (element.some(({ name, id }) => (topLevelAncestors.get(`${name} ${id}`) ?? old) !== old)) continue;
-    const parent =
-      section === '' ? configuration : (configuration.child(section) ?? configuration.append(new Element(section)));
+    const parent = editor.section(kind.section);
     parent.insert(element.clone(), old ? positionOf(old) : parent.children.length);
     old?.remove();
   }

@@ -36,6 +36,5 @@ export const MONITOR = command({
         editor.insert(editor.childOf(primitive, 'operations'), op);
       },
     );
-    return undefined;
   },
 });

@@ -151,7 +151,7 @@ async function conflictingMaintenance(
   session: Session,
   workspace: Workspace,
 ): Promise<RedundantSetting[]> {
-  const [first] = kind === PROPERTY ? [...element.elements('nvpair')] : [];
+  const [first] = kind === PROPERTY ? element.elements('nvpair') : [];
   if (first?.get('name') !== 'maintenance-mode') return [];
   return redundantMaintenance(session, workspace, workspace.nodes, true);
 }

@@ -24,6 +24,5 @@ export const RENAME = command({
       const command = `crm resource secret ${to} set ${name} VALUE`;
       session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start until you run \`${command}\``);
     }
-    return undefined;
   },
 });

@@ -110,9 +110,7 @@ function byPattern(workspace: Workspace, pattern: string): ConfiguredObject[] {
 
 function taggedBy(workspace: Workspace, tag: string): ConfiguredObject[] {
   const tags = workspace.objects.filter(({ kind, id }) => kind === TAG && id === tag);
-  const ids = tags.flatMap(({ element }) =>
-    [...element.elements('obj_ref')].map((reference) => reference.get('id') ?? ''),
-  );
+  const ids = tags.flatMap(({ element }) => element.elements('obj_ref').map((reference) => reference.get('id') ?? ''));
   return ids.flatMap((id) => workspace.findResource(id) ?? []);
 }
 
@@ -120,7 +118,7 @@ function taggedBy(workspace: Workspace, tag: string): ConfiguredObject[] {
 function relatedTo(objects: readonly ConfiguredObject[], id: string): ConfiguredObject[] {
   return objects.filter(({ kind, element }) => {
     if (kind.section === 'constraints') return resourcesOf(element).includes(id);
-    if (kind === TAG) return [...element.elements()].some((reference) => reference.get('id') === id);
+    if (kind === TAG) return element.elements().some((reference) => reference.get('id') === id);
     if (!['group', 'clone', 'master', 'bundle'].includes(element.name)) return false;
     return [...element.walk()].some(
       (inner) => inner !== element && inner.get('id') === id && kind.section === 'resources',

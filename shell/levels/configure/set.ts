@@ -71,7 +71,6 @@ export const SET = command({
     if (places[0]) setValue(session, workspace, id, places[0], [name, value]);
     else if (operation.length > 0) setOption(session, workspace, id, operation, [option, value]);
     else throw new CibError('ENXIO', `Attribute not found: ${path}`);
-    return undefined;
   },
 });
 
@@ -141,7 +140,7 @@ function setOption(
 }
 
 function operationOf(object: Element, id: string, [operation = '', interval]: readonly string[]): Element {
-  const operations = [...(object.child('operations')?.elements('op') ?? [])];
+  const operations = object.child('operations')?.elements('op') ?? [];
   const named = operations.filter((op) => op.get('name') === operation);
   if (interval !== undefined) {
     const found = named.find(

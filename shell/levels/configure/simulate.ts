@@ -9,8 +9,8 @@ import { oneOf } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { askTool, runTool, type ToolResult } from '../../tool.js';
+import { isSimulationWord, SIMULATION_WORDS } from '../arguments.js';
 
-const WORDS = ['nograph', 'scores', 'utilization', 'actions'];
 const FROM_STDIN = ['-x', '-'];
 
 export const SIMULATE = command({
@@ -19,10 +19,12 @@ export const SIMULATE = command({
   summary: 'Simulate the transition that the staged edits would cause',
   help: 'Runs the scheduler on the edited configuration, with the current status or the one set in `cibstatus`. `actions` shows only the actions, `scores` and `utilization` add allocation scores and utilization, and each v increases the verbosity. `impact` gives a summary.',
   examples: ['simulate', 'simulate nograph scores', 'simulate actions'],
-  grammar: { ...many(word(oneOf('<word>', WORDS))), usage: '[nograph] [v...] [scores] [utilization] [actions]' },
+  grammar: {
+    ...many(word(oneOf('<word>', SIMULATION_WORDS))),
+    usage: '[nograph] [v...] [scores] [utilization] [actions]',
+  },
   async run(words, session): Promise<CommandResult> {
-    const unknown = words.find((text) => !WORDS.includes(text) && !/^v+$/.test(text));
-    if (unknown !== undefined) throw new CibError('EINVAL', `bad usage: ${words.join(' ')}`);
+    if (!words.every(isSimulationWord)) throw new CibError('EINVAL', `bad usage: ${words.join(' ')}`);
     const cib = await simulationInput(session);
     const verbosity = words.findLast((text) => /^v+$/.test(text));
     const args = ['-S', ...(verbosity ? [`-${verbosity.toUpperCase()}`] : [])];

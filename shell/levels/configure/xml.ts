@@ -1,6 +1,7 @@
 import { maskedCopy } from '../../../cib/options/secrets.js';
 import { Element } from '../../../cib/xml/element.js';
 import { normalized, objectKey, objectsOf, topmost } from '../../../lib/editing/objects.js';
+import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
 import { selectShown } from './selection.js';
@@ -20,21 +21,16 @@ export function partOf(workspace: Workspace, selectors: readonly string[], secre
   const objects = objectsOf(normalized(workspace.cib));
   const chosen = objects.filter((object) => selectedKeys.has(objectKey(object)));
   const outermost = new Map(objects.map(({ element }) => [`${element.name} ${element.id}`, element]));
-  const configuration = new Element('configuration');
-  for (const name of SECTIONS) configuration.append(new Element(name));
+  const part = new ConfigurationEditor(workspace.cib.cloneShallow());
+  part.cib.append(new Element('configuration'));
+  for (const name of SECTIONS) part.section(name);
   const done = new Set<Element>();
   for (const { element, kind } of chosen) {
     const ancestor = topmost(element);
     const top = ancestor === element ? element : (outermost.get(`${ancestor.name} ${ancestor.id}`) ?? ancestor);
     if (done.has(top)) continue;
     done.add(top);
-    const section =
-      kind.section === ''
-        ? configuration
-        : (configuration.child(kind.section) ?? configuration.append(new Element(kind.section)));
-    section.append(maskedCopy(top, secret));
+    part.section(kind.section).append(maskedCopy(top, secret));
   }
-  const cib = workspace.cib.cloneShallow();
-  cib.append(configuration);
-  return cib;
+  return part.cib;
 }

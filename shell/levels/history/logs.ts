@@ -47,7 +47,6 @@ export const LIMIT = command({
     if (from !== undefined && to !== undefined && to < from) [from, to] = [to, from];
     const explorer = from === undefined ? await explorerOf(session) : await refreshLive(session, { from: from * 1000 });
     [explorer.from, explorer.to] = [from, to];
-    return undefined;
   },
 });
 
@@ -174,7 +173,6 @@ export const DETAIL = command({
     const explorer = await explorerOf(session);
     explorer.detail = Number(level);
     await explorer.scan(true);
-    return undefined;
   },
 });
 

@@ -15,6 +15,7 @@ import { type CommandResult, command } from '../../level.js';
 import { linesText, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
+import { isSimulationWord, SIMULATION_WORDS, simulationFlags } from '../arguments.js';
 import { secretNames } from '../secrets.js';
 import { explorerOf, hasSource } from './state.js';
 
@@ -142,9 +143,6 @@ export const TRANSITIONS = command({
   },
 });
 
-const OPTIONS = ['nograph', 'scores', 'actions', 'utilization'];
-const isOption = (text: string): boolean => OPTIONS.includes(text) || /^v+$/.test(text);
-
 export const TRANSITION = command({
   name: 'transition',
   summary: 'Show the actions and logs of a transition',
@@ -155,7 +153,12 @@ export const TRANSITION = command({
     'the scheduler and shows the result.',
   examples: ['transition', 'transition -1', 'transition 444 scores', 'transition log 49', 'transition save 0 problem'],
   grammar: {
-    ...many(word({ ...PE, complete: () => ['showdot', 'log', 'tags', 'save', ...OPTIONS].map((text) => ({ text })) })),
+    ...many(
+      word({
+        ...PE,
+        complete: () => ['showdot', 'log', 'tags', 'save', ...SIMULATION_WORDS].map((text) => ({ text })),
+      }),
+    ),
     usage:
       '[<number>|<index>|<file>] [nograph] [v...] [scores] [actions] [utilization] | {showdot|log|tags} [<pe>] | save [<pe> [<name>]]',
   },
@@ -164,7 +167,9 @@ export const TRANSITION = command({
     const explorer = await explorerOf(session);
     const [first = ''] = words;
     const action = ['showdot', 'log', 'tags', 'save'].includes(first) ? first : 'show';
-    const rest = (action === 'show' ? words : words.slice(1)).filter((text) => action !== 'show' || !isOption(text));
+    const rest = (action === 'show' ? words : words.slice(1)).filter(
+      (text) => action !== 'show' || !isSimulationWord(text),
+    );
     if (rest.length > (action === 'save' ? 2 : 1))
       throw new CibError('EINVAL', `Bad usage: 'transition ${words.join(' ')}'`);
     const transition = await explorer.find(rest[0]);
@@ -178,7 +183,7 @@ export const TRANSITION = command({
       case 'save':
         return save(session, transition, rest[1]);
       default:
-        return show(session, explorer, transition, words.filter(isOption));
+        return show(session, explorer, transition, words.filter(isSimulationWord));
     }
   },
   output: either(
@@ -223,11 +228,7 @@ function transitionLines({ node, name, start, end, actions, events }: ShownTrans
 async function show(session: Session, explorer: Explorer, transition: Transition, options: readonly string[]) {
   const { path, actions } = transition;
   session.say('info', `running ptest with ${path}`);
-  const outputFlags = [
-    ...(options.includes('scores') ? ['-s'] : []),
-    ...(options.includes('utilization') ? ['-U'] : []),
-    ...options.filter((text) => /^v+$/.test(text)).map((text) => `-${text.toUpperCase()}`),
-  ];
+  const outputFlags = simulationFlags(options);
   const args = ['-x', path, '-S', ...outputFlags];
   const simulates = outputFlags.length > 0 || options.includes('actions');
   if (simulates && !session.answer) await showTool(session, 'crm_simulate', args);
@@ -268,7 +269,7 @@ export const GRAPH = command({
   skill: 'administrator',
   help: 'Opens a window. With `dot`, writes a file in dot(1) format or in the given image format.',
   examples: ['graph 49', 'graph 49 dot cluster.dot', 'graph -1 dot cluster.svg svg'],
-  async run([which, kind, file, format, ...rest], session): Promise<CommandResult<never> | undefined> {
+  async run([which, kind, file, format, ...rest], session) {
     if ((kind !== undefined && kind !== 'dot') || rest.length > 0)
       throw new CibError('EINVAL', `unknown graph type ${kind}`);
     const { path } = await (await explorerOf(session)).find(which);
@@ -281,6 +282,5 @@ export const GRAPH = command({
       file,
       format,
     });
-    return undefined;
   },
 });

@@ -1,55 +1,36 @@
-import { command } from '../../level.js';
+import { type Command, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { labNode, openLab } from './open.js';
 
-export const KILL = command({
-  name: 'kill',
+const nodeCommand = (
+  name: 'kill' | 'freeze' | 'thaw' | 'start' | 'stop',
+  outcome: string,
+  about: Pick<Command, 'summary' | 'help'>,
+): Command<string> =>
+  command({
+    name,
+    ...about,
+    grammar: labNode,
+    async run(node, session) {
+      await openLab(session)[name](node);
+      return remarks(`${node} ${outcome}`);
+    },
+  });
+
+export const KILL = nodeCommand('kill', 'is powered off', {
   summary: 'Power off a node',
   help: 'Kills all its processes and keeps its files. `start` boots it again.',
-  grammar: labNode,
-  run(node, session) {
-    openLab(session).kill(node);
-    return remarks(`${node} is powered off`);
-  },
 });
 
-export const FREEZE = command({
-  name: 'freeze',
-  summary: 'Freeze a node to simulate a hang',
-  grammar: labNode,
-  run(node, session) {
-    openLab(session).freeze(node);
-    return remarks(`${node} is frozen`);
-  },
-});
+export const FREEZE = nodeCommand('freeze', 'is frozen', { summary: 'Freeze a node to simulate a hang' });
 
-export const THAW = command({
-  name: 'thaw',
-  summary: 'Resume a frozen node',
-  grammar: labNode,
-  run(node, session) {
-    openLab(session).thaw(node);
-    return remarks(`${node} has resumed`);
-  },
-});
+export const THAW = nodeCommand('thaw', 'has resumed', { summary: 'Resume a frozen node' });
 
-export const START = command({
-  name: 'start',
+export const START = nodeCommand('start', 'starts', {
   summary: 'Start the cluster on a node',
   help: 'If Corosync is not running on the node, the node is rebooted, which kills any leftover processes.',
-  grammar: labNode,
-  async run(node, session) {
-    await openLab(session).start(node);
-    return remarks(`${node} starts`);
-  },
 });
 
-export const STOP = command({
-  name: 'stop',
+export const STOP = nodeCommand('stop', 'has stopped', {
   summary: 'Stop the cluster on a node, after its resources have moved away',
-  grammar: labNode,
-  async run(node, session) {
-    await openLab(session).stop(node);
-    return remarks(`${node} has stopped`);
-  },
 });

@@ -84,7 +84,7 @@ export const CLEARSTATE = command({
 });
 
 const stateOf = (cib: Element, name: string): Element | undefined =>
-  [...(cib.child('status')?.elements('node_state') ?? [])].find((state) => state.get('uname') === name);
+  (cib.child('status')?.elements('node_state') ?? []).find((state) => state.get('uname') === name);
 
 async function runFencerCommand(
   session: Session,

@@ -38,7 +38,7 @@ function summarizeNode(element: Element, online: ReadonlySet<string>): NodeSumma
     id: element.get('id') ?? '',
     type: element.get('type') || 'member',
     online: online.has(name),
-    further: Object.fromEntries([...element.attributes()].filter(([key]) => !STANDARD_ATTRIBUTES.includes(key))),
+    further: Object.fromEntries(element.attributes().filter(([key]) => !STANDARD_ATTRIBUTES.includes(key))),
     sets: element.elements('instance_attributes').flatMap((set) => {
       const pairs = reachable.filter((each) => each.set === resolved(set));
       return pairs.length > 0 || set.children.length === 0 ? [pairs.map(({ name, value }) => ({ name, value }))] : [];

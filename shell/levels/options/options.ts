@@ -75,7 +75,6 @@ const SAVE = command({
   grammar: nothing,
   async run(_, session) {
     (await session.preferences()).save({ withOverrides: true });
-    return undefined;
   },
 });
 
@@ -86,7 +85,6 @@ const RESET = command({
   async run(_, session) {
     (await session.preferences()).reset();
     await session.applyPreferences();
-    return undefined;
   },
 });
 
@@ -106,11 +104,7 @@ function shorthandCommand(
     summary,
     help: `The same as \`set ${option}\`.`,
     grammar: word(expectation),
-    async run(value: string | undefined, session: Session) {
-      (await session.preferences()).set(option, value ?? '');
-      await session.applyPreferences();
-      return undefined;
-    },
+    run: (value: string | undefined, session: Session) => SET.run({ name: option, value: value ?? '' }, session),
     ...overrides,
   });
 }

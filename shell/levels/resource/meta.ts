@@ -57,9 +57,9 @@ export function resourcesOf(
     return matches.flatMap((match) => resourcesOf(workspace, match.id));
   }
   if (object.kind.name === 'tag') {
-    return [...object.element.elements('obj_ref')].flatMap((reference) =>
-      resourcesOf(workspace, reference.get('id') ?? '', [...enclosingTags, id]),
-    );
+    return object.element
+      .elements('obj_ref')
+      .flatMap((reference) => resourcesOf(workspace, reference.get('id') ?? '', [...enclosingTags, id]));
   }
   return RESOURCES_AND_TEMPLATES.has(object.element.name) ? [object] : [];
 }

@@ -1,5 +1,6 @@
 import type { Sublevel } from '../../level.js';
 import { level } from '../define.js';
+import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { AUDIT } from './audit.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
@@ -10,16 +11,8 @@ import { WATCH } from './watch.js';
 import { WEB } from './web.js';
 
 const LEVELS: readonly Sublevel[] = [
-  {
-    name: 'cib',
-    summary: 'Shadow copies and the history of the configuration',
-    load: async () => (await import('../cib/cib.js')).CIB,
-  },
-  {
-    name: 'cibstatus',
-    summary: 'Edit a copy of the status section and simulate the result',
-    load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
-  },
+  CIB_LEVEL,
+  CIBSTATUS_LEVEL,
   {
     name: 'cluster',
     summary: 'Set up a cluster, start and stop it',
@@ -35,11 +28,7 @@ const LEVELS: readonly Sublevel[] = [
     summary: 'Corosync configuration',
     load: async () => (await import('../corosync/corosync.js')).COROSYNC,
   },
-  {
-    name: 'history',
-    summary: 'Cluster history: logs, transitions and past configurations',
-    load: async () => (await import('../history/history.js')).HISTORY,
-  },
+  HISTORY_LEVEL,
   {
     name: 'lab',
     summary: 'A test cluster on this host',
@@ -60,11 +49,7 @@ const LEVELS: readonly Sublevel[] = [
     summary: 'User preferences',
     load: async () => (await import('../options/options.js')).OPTIONS,
   },
-  {
-    name: 'ra',
-    summary: 'Resource agents and their metadata',
-    load: async () => (await import('../ra/ra.js')).RA,
-  },
+  RA_LEVEL,
   {
     name: 'resource',
     summary: 'Resource management: start, stop, move, clean up',

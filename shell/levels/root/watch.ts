@@ -17,6 +17,5 @@ export const WATCH = command({
   async run(line, session) {
     if (!session.isOnTerminal) throw new CibError('ENOTSUP', 'this command needs a terminal');
     await (await import('../../terminal/watch.js')).watch(session, line);
-    return undefined;
   },
 });

@@ -32,6 +32,5 @@ export const WEB = command({
     createInterface(server.stdout).on('line', (link) => session.say('info', `Web UI: ${link}`));
     const [errors, [status]] = await Promise.all([text(server.stderr), once(server, 'exit')]);
     if (status) throw new CibError('EIO', errors.trim());
-    return undefined;
   },
 });

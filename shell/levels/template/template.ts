@@ -96,7 +96,6 @@ const LOAD = command({
   run(name, session) {
     if (name === undefined) loaded.delete(session);
     else loaded.set(session, resolveConfigName(session, name));
-    return undefined;
   },
 });
 
