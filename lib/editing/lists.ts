@@ -10,3 +10,9 @@ export function repeated<Value>(values: readonly Value[]): Value[] {
   const seen = new Set<Value>();
   return values.filter((value) => seen.size === seen.add(value).size);
 }
+
+/** The first names, and the number of the others: `a, b and 3 more`. */
+export function firstOf(names: readonly (string | undefined)[], limit: number, separator = ', '): string {
+  const shown = names.slice(0, limit).join(separator);
+  return names.length > limit ? `${shown} and ${names.length - limit} more` : shown;
+}

@@ -168,12 +168,6 @@ const isMember = (node: Node): boolean => node.kind === 'element' && MEMBERS.has
 export const commentsOf = (element: Element): string[] =>
   element.children.flatMap((child) => (child instanceof Comment ? [child.text] : []));
 
-/** The outermost container of a resource, or the resource itself. */
-export function topmost(element: Element): Element {
-  const { parent } = element;
-  return parent && CONTAINERS.has(parent.name) ? topmost(parent) : element;
-}
-
 export type CompareObjects = (a: ConfiguredObject, b: ConfiguredObject) => number;
 
 const byId: CompareObjects = (a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);

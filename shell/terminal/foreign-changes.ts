@@ -4,6 +4,7 @@ import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
+import { firstOf } from '../../lib/editing/lists.js';
 import { Configuration } from '../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 
@@ -62,10 +63,7 @@ export class ForeignChanges {
       const summary = `${change.author} ${verbOf(change, before !== undefined)}`;
       groups.set(summary, [...(groups.get(summary) ?? []), before?.element.get('uname') ?? id]);
     }
-    return [...groups].map(([summary, ids]) => {
-      const more = ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '';
-      return `${summary} ${ids.slice(0, MAX_NAMED).join(', ')}${more}, which you have staged`;
-    });
+    return [...groups].map(([summary, ids]) => `${summary} ${firstOf(ids, MAX_NAMED)}, which you have staged`);
   }
 
   private ancestorDeletion(element: Element | undefined): Change | undefined {

@@ -4,7 +4,7 @@ import { Marks } from '../../../cib/acl/marks.js';
 import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
 import type { ObjectChange } from '../changes.js';
-import { type ConfiguredObject, enclosingObject, topmost } from '../objects.js';
+import { type ConfiguredObject, enclosingObject } from '../objects.js';
 import { Configuration } from '../workspace/configuration.js';
 import type { Edits } from '../workspace/merge.js';
 import {
@@ -51,8 +51,12 @@ export function sideEffects(
   const affected = affectedBy(changes, before).flatMap(versionsOf);
   if (affected.length === 0) return { effects: [], affected };
   // A command on a container may edit its members, and the reverse.
-  const trees = new Set([...named].flatMap((id) => after.named(id)).map(({ element }) => topmost(element)));
-  const edited = new Set(changes.map(({ element }) => element).filter((element) => trees.has(topmost(element))));
+  const trees = new Set(
+    [...named].flatMap((id) => after.named(id)).map(({ element }) => resourceView(element).top.element),
+  );
+  const edited = new Set(
+    changes.map(({ element }) => element).filter((element) => trees.has(resourceView(element).top.element)),
+  );
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
     const isNamed = ids.some((id) => named.has(id)) || edited.has(now.element);

@@ -6,16 +6,13 @@ import { settingsOf } from '../../../cib/view/settings.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { differingObjects, type ObjectChange } from '../changes.js';
-import { addTo } from '../lists.js';
+import { addTo, firstOf } from '../lists.js';
 import type { Edits } from '../workspace/merge.js';
 import { sideEffects } from './effects.js';
 
 const MAX_LISTED = 10;
 
-function listed(names: readonly (string | undefined)[]): string {
-  const all = [...new Set(names)];
-  return all.slice(0, MAX_LISTED).join(', ') + (all.length > MAX_LISTED ? ` and ${all.length - MAX_LISTED} more` : '');
-}
+const listed = (names: readonly (string | undefined)[]): string => firstOf([...new Set(names)], MAX_LISTED);
 
 /** The scheduler counts the parameters of the start operation among those of the resource. */
 const startParameters = ({ operations }: ResourceView): string =>

@@ -11,6 +11,7 @@ import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
 import { changedObjects } from '../changes.js';
+import { firstOf } from '../lists.js';
 import { type ConfiguredObject, enclosingObject, objectAt, objectKey, objectName, objectsOf } from '../objects.js';
 
 /** Two versions of a CIB. */
@@ -102,15 +103,11 @@ function outcomeOf(trial: Change, change: LaterChange, touched: readonly Configu
   const kept = added('kept');
   const losses = [
     ...(lost.length > 0 ? [`will remove ${namesOf(lost)}`] : []),
-    ...(parts.length > 0 ? [`will undo this change to ${formatList(parts)}`] : []),
+    ...(parts.length > 0 ? [`will undo this change to ${firstOf(parts, MAX_NAMES)}`] : []),
   ];
   const outcome = losses.join(', and ') || 'will keep this change';
-  return kept.length > 0 ? `${outcome}, and will not revert ${formatList(kept)}` : outcome;
+  return kept.length > 0 ? `${outcome}, and will not revert ${firstOf(kept, MAX_NAMES)}` : outcome;
 }
 
-const namesOf = (objects: readonly ConfiguredObject[]): string => formatList([...new Set(objects.map(objectName))]);
-
-function formatList(names: readonly string[]): string {
-  const shown = names.slice(0, MAX_NAMES).join(', ');
-  return names.length > MAX_NAMES ? `${shown} and ${names.length - MAX_NAMES} more` : shown;
-}
+const namesOf = (objects: readonly ConfiguredObject[]): string =>
+  firstOf([...new Set(objects.map(objectName))], MAX_NAMES);

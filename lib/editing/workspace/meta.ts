@@ -1,9 +1,10 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { assign, plainPairs } from '../../../cib/view/write.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../identity.js';
-import { enclosingObject, topmost } from '../objects.js';
+import { enclosingObject } from '../objects.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */
@@ -40,7 +41,7 @@ export function unshareMeta(editor: ConfigurationEditor, resource: Element, name
   return parts.flatMap((shared) =>
     editor.referrersOf(shared.id ?? '').flatMap((referrer) => {
       const user = referrer.has('id-ref') && enclosingObject(referrer);
-      if (!user || topmost(user.element) === topmost(resource)) return [];
+      if (!user || resourceView(user.element).top.element === resourceView(resource).top.element) return [];
       const copy = withoutIds(shared);
       if (referrer.has('name')) copy.set('name', referrer.get('name') as string);
       editor.swap(referrer, withIds(editor, copy, referrer.parent?.id ?? user.kind.name));

@@ -1,4 +1,6 @@
 /** The text output of `cib log`. */
+
+import { firstOf } from '../../../lib/editing/lists.js';
 import type { Session } from '../../session.js';
 import { table } from '../../terminal/table.js';
 import type { LoggedChange, LoggedObject } from './log.js';
@@ -10,11 +12,6 @@ const MAX_LISTED_OBJECTS = 8;
 
 const objectText = ({ change, id, name = id, renamedFrom }: LoggedObject): string =>
   `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${name}`;
-
-function objectsText(objects: readonly LoggedObject[] = []): string {
-  const more = objects.length - MAX_LISTED_OBJECTS;
-  return [...objects.slice(0, MAX_LISTED_OBJECTS).map(objectText), ...(more > 0 ? [`and ${more} more`] : [])].join(' ');
-}
 
 const firstColumns = ({ revision, time, node, user, client, command }: LoggedChange): string[] => [
   revision,
@@ -33,7 +30,8 @@ export function logText(changes: readonly LoggedChange[], { isOnTerminal, consol
   const headings = rows.splice(0, rows.length - 1 - changes.length);
   const { ok, error } = console.paint.state;
   const lines = changes.flatMap((change, at) => {
-    const summary = [objectsText(change.objects), shadowText(change)].filter(Boolean).join('  ');
+    const objects = firstOf(change.objects?.map(objectText) ?? [], MAX_LISTED_OBJECTS, ' ');
+    const summary = [objects, shadowText(change)].filter(Boolean).join('  ');
     if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
     const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
     return [rows[at], ...[commentText(change), summary, ...diff].filter(Boolean).map((line) => `    ${line}`)];

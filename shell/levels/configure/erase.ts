@@ -1,5 +1,5 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import { NODE } from '../../../lib/editing/kinds.js';
-import { topmost } from '../../../lib/editing/objects.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 
@@ -13,7 +13,7 @@ export const ERASE = command({
     workspace.edit((editor) => {
       for (const { kind, element, id } of editor.objects) {
         if ((kind === NODE) !== (nodes !== undefined)) continue;
-        if (topmost(element) === element) element.remove();
+        if (!resourceView(element).parent) element.remove();
         editor.markRemoved(id);
       }
       return [];

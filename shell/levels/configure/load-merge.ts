@@ -4,11 +4,12 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { sectionOf } from '../../../cib/view/cluster.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../lib/editing/changes.js';
 import { discardWarnings, type Edits, Reconciler } from '../../../lib/editing/commit/conflicts.js';
 import { revisionIn } from '../../../lib/editing/journal/past.js';
-import { type ConfiguredObject, objectKey, objectName, objectsOf, topmost } from '../../../lib/editing/objects.js';
+import { type ConfiguredObject, objectKey, objectName, objectsOf } from '../../../lib/editing/objects.js';
 import { overwrittenBy } from '../../../lib/editing/shadow/transfer.js';
 import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
@@ -111,14 +112,14 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
   const topLevel = (cib: Element): Map<string, ConfiguredObject> =>
     new Map(
       objectsOf(cib)
-        .filter(({ element }) => topmost(element) === element)
+        .filter(({ element }) => !resourceView(element).parent)
         .map((each) => [objectKey(each), each]),
     );
   const isSame = (a?: ConfiguredObject, b?: ConfiguredObject): boolean =>
     a && b ? equal(a.element, b.element) : a === b;
   const [saved, staged, mine] = [topLevel(base), topLevel(present.cib), topLevel(loaded)];
   const topLevelAncestors = new Map(
-    objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, topmost(element)]),
+    objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, resourceView(element).top.element]),
   );
   const editor = new ConfigurationEditor(base);
   for (const [key, current] of topLevel(present.base)) {

@@ -1,9 +1,10 @@
 /** Reads the statements of a file, an edited text or a script. */
 
 import { CibError, inFile } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { inDisplayOrder, normalized, objectsOf, type PlacedDraft, topmost } from '../../../lib/editing/objects.js';
+import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf } from '../../../lib/editing/workspace/drafts.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import type { Session } from '../../session.js';
@@ -39,7 +40,7 @@ export function draftsOfXml(text: string, file?: string): PlacedDraft[] {
   checkXmlLimits(text);
   const root = parseXml(text);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB');
-  const objects = objectsOf(normalized(root)).filter(({ element }) => topmost(element) === element);
+  const objects = objectsOf(normalized(root)).filter(({ element }) => !resourceView(element).parent);
   return objects.map(({ kind, element }) => ({ kind, element: element.clone(), line: element.line }));
 }
 

@@ -1,6 +1,7 @@
 import { maskedCopy } from '../../../cib/options/secrets.js';
+import { resourceView } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
-import { normalized, objectKey, objectsOf, topmost } from '../../../lib/editing/objects.js';
+import { normalized, objectKey, objectsOf } from '../../../lib/editing/objects.js';
 import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
@@ -26,7 +27,7 @@ export function partOf(workspace: Workspace, selectors: readonly string[], secre
   for (const name of SECTIONS) part.section(name);
   const done = new Set<Element>();
   for (const { element, kind } of chosen) {
-    const ancestor = topmost(element);
+    const ancestor = resourceView(element).top.element;
     const top = ancestor === element ? element : (outermost.get(`${ancestor.name} ${ancestor.id}`) ?? ancestor);
     if (done.has(top)) continue;
     done.add(top);

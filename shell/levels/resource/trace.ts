@@ -10,7 +10,6 @@ import {
   ownOperations,
   templateOperations,
 } from '../../../lib/editing/workspace/operations.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -55,13 +54,24 @@ function operationsOf(resource: Element, { name, interval }: Selector): Element[
   );
 }
 
-/** Look up a primitive. Reports an error if there is none. */
-function primitive(session: Session, workspace: Workspace, id: string): Element | undefined {
-  const object = workspace.findResource(id);
-  if (object?.element.name === 'primitive') return object.element;
-  session.say('error', object ? `element ${id} is not a primitive resource` : `resource ${id} does not exist`);
-  return undefined;
-}
+/** Edits a primitive and commits. Reports an error if there is none. */
+const editPrimitive = (
+  session: Session,
+  id: string,
+  change: (editor: ConfigurationEditor, primitive: Element) => void,
+): Promise<boolean> =>
+  editNow(session, (workspace) => {
+    const object = workspace.findResource(id);
+    if (object?.element.name !== 'primitive') {
+      session.say('error', object ? `element ${id} is not a primitive resource` : `resource ${id} does not exist`);
+      return false;
+    }
+    workspace.edit((editor) => {
+      change(editor, editor.findResource(id)?.element as Element);
+      return [id];
+    });
+    return true;
+  });
 
 export const TRACE = command({
   name: 'trace',
@@ -92,21 +102,10 @@ export const TRACE = command({
     }
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
     let type = '';
-    const ok = await editNow(session, (workspace) => {
-      const resource = primitive(session, workspace, id);
-      if (!resource) return false;
-      type = resourceView(resource).agent?.type ?? '';
-      workspace.edit((editor) => {
-        const edited = editor.findResource(id)?.element as Element;
-        enableTracing(
-          editor,
-          ownOperations(editor, edited, selector.name, (text) => session.say('info', text)),
-          selector,
-          directory,
-        );
-        return [id];
-      });
-      return true;
+    const ok = await editPrimitive(session, id, (editor, primitive) => {
+      type = resourceView(primitive).agent?.type ?? '';
+      const operations = ownOperations(editor, primitive, selector.name, (text) => session.say('info', text));
+      enableTracing(editor, operations, selector, directory);
     });
     if (!ok) return { failed: true };
     const { name } = selector;
@@ -179,14 +178,7 @@ export const UNTRACE = command({
       throw new CibError('EINVAL', `invalid operation ${operation}`);
     }
     const selector = selectorOf(operation, interval);
-    const ok = await editNow(session, (workspace) => {
-      if (!primitive(session, workspace, id)) return false;
-      workspace.edit((editor) => {
-        disableTracing(editor, editor.findResource(id)?.element as Element, selector);
-        return [id];
-      });
-      return true;
-    });
+    const ok = await editPrimitive(session, id, (editor, primitive) => disableTracing(editor, primitive, selector));
     if (!ok) return { failed: true };
     return remarks(`Stop tracing ${id}${selector.name === undefined ? '' : ` for operation ${selector.name}`}`);
   },
