@@ -3,6 +3,7 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal/dropped.js';
+import { tryParseJson } from '../lib/os/json.js';
 import type { Clock } from '../lib/os/time/clock.js';
 import type { AccessLevel } from '../lib/pcsd/access.js';
 import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
@@ -163,11 +164,6 @@ export const ROUTES: Readonly<Record<string, Route>> = {
 
 /** The request's JSON body, or an empty object if it is invalid. */
 export async function jsonBodyOf(exchange: Exchange, maxBytes?: number): Promise<object> {
-  try {
-    const sent: unknown = JSON.parse(await exchange.body(maxBytes));
-    return typeof sent === 'object' && sent !== null ? sent : {};
-  } catch (error) {
-    if (error instanceof SyntaxError) return {};
-    throw error;
-  }
+  const sent = tryParseJson(await exchange.body(maxBytes));
+  return typeof sent === 'object' && sent !== null ? sent : {};
 }

@@ -4,6 +4,7 @@ import { FrameGatherer } from '../ipc/gather.js';
 import { helloId } from '../ipc/handshake.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
 import { readError } from '../ipc/message.js';
+import { tryParseJson } from '../os/json.js';
 import { nextSerial } from '../os/serial.js';
 import type { Stream } from './daemon-stream.js';
 import { connectToDaemon } from './listener.js';
@@ -150,11 +151,7 @@ class StreamConnection implements Connection {
 
 /** @throws FrameError */
 function parseBody(text: string, mustBeObject: boolean): unknown {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (!mustBeObject || (typeof value === 'object' && value !== null)) return value;
-  } catch {
-    // Reported below
-  }
+  const value = tryParseJson(text);
+  if (mustBeObject ? typeof value === 'object' && value !== null : value !== undefined) return value;
   throw new FrameError('malformed message from the daemon');
 }

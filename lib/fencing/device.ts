@@ -1,6 +1,6 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { CibError } from '../../cib/result/error.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
@@ -114,15 +114,8 @@ export const listsStatically = ({ parameters, aliases }: Device, target: string)
   includesName([...aliases.values()], target);
 
 /** Parses a duration. @returns undefined if it is absent or invalid */
-function milliseconds(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  try {
-    return parseInterval(text);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+const milliseconds = (text: string | undefined): number | undefined =>
+  text === undefined ? undefined : tryOrUndefined(() => parseInterval(text));
 
 /** The device's `pcmk_ACTION_timeout` in seconds, if it is set. */
 export function configuredTimeout(device: Device, action: string): number | undefined {

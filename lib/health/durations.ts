@@ -1,5 +1,6 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { groupBy } from '../../cib/order/group.js';
 import type { NodeFacts, RecordedDuration } from './facts.js';
 
 /** OCF_SUCCESS and OCF_RUNNING_PROMOTED. */
@@ -7,16 +8,12 @@ const SUCCESS: ReadonlySet<string | undefined> = new Set(['0', '8']);
 
 /** How long operations took, by the CIB's resource history and the nodes' event logs. */
 export class Durations {
-  private readonly bySubject = new Map<string, RecordedDuration[]>();
+  private readonly bySubject: ReadonlyMap<string, readonly RecordedDuration[]>;
 
   constructor(cluster: Cluster, nodes: readonly NodeFacts[]) {
     const all = [...inHistory(cluster), ...nodes.flatMap(({ durations }) => durations ?? [])];
-    for (const each of all.sort((a, b) => b.at - a.at)) {
-      const subject = withoutInstance(each.subject);
-      const known = this.bySubject.get(subject);
-      if (known) known.push(each);
-      else this.bySubject.set(subject, [each]);
-    }
+    all.sort((a, b) => b.at - a.at);
+    this.bySubject = groupBy(all, ({ subject }) => withoutInstance(subject));
   }
 
   /** Newest first. The instances of a clone share their records. */

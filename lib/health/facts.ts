@@ -3,6 +3,7 @@
 import type { NodeSbd } from '../clients/sbd/description.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import { type Check, isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import { tryParseJson } from '../os/json.js';
 import type { DeviceRehearsal } from '../protection/protection.js';
 import { QUORUM_VOTES } from '../protection/read-votes.js';
 import type { HealthFinding } from './codes.js';
@@ -183,10 +184,6 @@ const NODE_FACTS = record({
 
 /** Undefined if the text is not a node's facts. A login script may have printed lines before them. */
 export function parseFacts(text: string): NodeFacts | undefined {
-  try {
-    const value: unknown = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '');
-    return NODE_FACTS(value) ? (value as NodeFacts) : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = tryParseJson(text.trimEnd().split('\n').at(-1) ?? '');
+  return NODE_FACTS(value) ? (value as NodeFacts) : undefined;
 }

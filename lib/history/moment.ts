@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { stampText } from './timeline/time.js';
 
 /** Parses the time arguments of `crm report` and `crm history`. */
 
@@ -106,9 +107,4 @@ function validDay(year: number, month: number, date: number): Day | undefined {
 }
 
 /** `2026-11-22 16:00:00`, local. */
-export function momentText(time: number): string {
-  const at = new Date(time);
-  const two = (value: number) => String(value).padStart(2, '0');
-  const day = [at.getFullYear(), two(at.getMonth() + 1), two(at.getDate())].join('-');
-  return `${day} ${[at.getHours(), at.getMinutes(), at.getSeconds()].map(two).join(':')}`;
-}
+export const momentText = (time: number): string => stampText(time / 1000);

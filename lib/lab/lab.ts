@@ -7,6 +7,7 @@ import { type ControllerStatus, connectController } from '../clients/controller/
 import { connectLauncher } from '../clients/launcher/launcher.js';
 import { IGNORED_NODES } from '../clients/membership/administration.js';
 import { openAdministration } from '../clients/membership/open.js';
+import { withClient } from '../clients/with-client.js';
 import { valueIn } from '../corosync/document.js';
 import { readConfiguration } from '../hosts/corosync/file.js';
 import { nodeNamed } from '../hosts/corosync/nodes.js';
@@ -259,14 +260,11 @@ export class Lab {
   /** Makes a node's engine drop packets from these nodes. A restart clears the list. */
   private async ignore(node: string, change: (before: readonly string[]) => readonly string[]): Promise<void> {
     if (!this.runs(node)) return;
-    const engine = await openAdministration(this.layout.environment(node, this.env), 'crm');
-    try {
+    await withClient(openAdministration(this.layout.environment(node, this.env), 'crm'), async (engine) => {
       const before = (await engine.get(IGNORED_NODES))?.value ?? '';
       const value = change(before.split(' ').filter(Boolean)).join(' ');
       await engine.set(IGNORED_NODES, { type: 'str', value });
-    } finally {
-      engine.close();
-    }
+    });
   }
 
   /** Serves the lab's web UI. @returns a single-use login link */

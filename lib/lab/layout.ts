@@ -21,6 +21,7 @@ import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 import type { Environment } from '../os/environment.js';
 import { logFile } from '../os/fs/directories.js';
 import { COPY_FILES } from '../os/lab.js';
+import { isScript } from '../os/processes/subdaemon.js';
 import { checkStoreFormat, STORE_FORMAT } from '../os/versions.js';
 
 export interface LabKind {
@@ -247,8 +248,6 @@ logging {
 }
 `;
 
-/** Whether this runs as JavaScript, and not as the executable. */
-const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
 /** The `dist` directory, or the installation directory. */
 const distribution = (): string =>
   isScript() ? join(dirname(process.argv[1] ?? ''), '..') : dirname(process.execPath);

@@ -8,14 +8,17 @@ const KILL_TIMEOUT_MS = 30_000;
 const EXEC_TIMEOUT_MS = 1000;
 const PID = /^\d+$/;
 
-function pidNamespaceOf(pid: number | 'self'): string | undefined {
+/** Undefined if the process has exited, or belongs to another user. */
+function fromProc<Value>(read: () => Value): Value | undefined {
   try {
-    return readlinkSync(`/proc/${pid}/ns/pid`);
+    return read();
   } catch {
-    // The process has exited, or belongs to another user.
     return undefined;
   }
 }
+
+const pidNamespaceOf = (pid: number | 'self'): string | undefined =>
+  fromProc(() => readlinkSync(`/proc/${pid}/ns/pid`));
 
 const sleepOneMs = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
 
@@ -26,29 +29,23 @@ function wasInExec(pid: number): boolean {
   return size !== '0' && (codeStart === '0' || start !== end);
 }
 
-function environmentOf(pid: number): readonly string[] {
-  try {
-    for (let waitedMs = 0; ; waitedMs++) {
-      const text = readFileSync(`/proc/${pid}/environ`, 'utf8');
-      if (text !== '' || waitedMs === EXEC_TIMEOUT_MS || !wasInExec(pid)) return text.split('\0');
-      sleepOneMs();
-    }
-  } catch {
-    // The process has exited, or belongs to another user.
-    return [];
+function readEnvironment(pid: number): readonly string[] {
+  for (let waitedMs = 0; ; waitedMs++) {
+    const text = readFileSync(`/proc/${pid}/environ`, 'utf8');
+    if (text !== '' || waitedMs === EXEC_TIMEOUT_MS || !wasInExec(pid)) return text.split('\0');
+    sleepOneMs();
   }
 }
+
+const environmentOf = (pid: number): readonly string[] => fromProc(() => readEnvironment(pid)) ?? [];
 
 /** Any user can set a node's mark, and root must not enter that user's namespaces. */
 const isOwn = (pid: number): boolean => statusField(pid, 'Uid') === process.getuid?.();
 
 /** NaN if the process has exited. */
 function statusField(pid: number, name: 'Uid' | 'PPid'): number {
-  try {
-    return Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
-  } catch {
-    return Number.NaN;
-  }
+  const status = fromProc(() => readFileSync(`/proc/${pid}/status`, 'latin1')) ?? '';
+  return Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1]);
 }
 
 const allProcesses = (): number[] =>
@@ -88,12 +85,8 @@ function membersOf(directory: string): { readonly marked: number[]; readonly nam
 
 /** Whether one of the first three words of a process's command line names one of these programs. */
 function isProgram(pid: number, programs: readonly string[]): boolean {
-  try {
-    const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0', 3);
-    return words.some((word) => programs.includes(basename(word)));
-  } catch {
-    return false;
-  }
+  const words = fromProc(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'))?.split('\0', 3) ?? [];
+  return words.some((word) => programs.includes(basename(word)));
 }
 
 export const runsProgram = (directory: string, program: string): boolean =>

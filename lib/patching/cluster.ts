@@ -64,45 +64,22 @@ export class ClusterAccess {
   }
 
   async save(record: PatchRecord): Promise<void> {
-    const xml = serialize(new Element('crm_config', {}, [recordXml(record)]));
-    await runOrThrow(
-      this.setup,
-      this.contactNode,
-      ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'],
-      xml,
-    );
+    await this.change('--modify', 'crm_config', new Element('crm_config', {}, [recordXml(record)]));
   }
 
   async removeRecord(): Promise<void> {
     const xml = serialize(new Element('cluster_property_set', { id: RECORD }));
-    await runOrThrow(this.setup, this.contactNode, [
-      'cibadmin',
-      '--delete',
-      '--scope',
-      'crm_config',
-      '--xml-text',
-      xml,
-    ]);
+    await this.run('cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml);
   }
 
   async changeConstraints(change: '--create' | '--delete', constraints: readonly Element[]): Promise<void> {
-    for (const constraint of constraints)
-      await runOrThrow(
-        this.setup,
-        this.contactNode,
-        ['cibadmin', change, '--scope', 'constraints', '--xml-pipe'],
-        serialize(constraint),
-      );
+    for (const constraint of constraints) await this.change(change, 'constraints', constraint);
   }
 
   /** @param value null deletes the attribute */
   async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
     const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];
-    await runOrThrow(this.setup, this.contactNode, [
-      'crm_attribute',
-      ...attribute,
-      value ? `--update=${value}` : '--delete',
-    ]);
+    await this.run('crm_attribute', ...attribute, value ? `--update=${value}` : '--delete');
   }
 
   /** @param role null deletes the meta attribute */
@@ -111,12 +88,15 @@ export class ClusterAccess {
       ? ['--set-parameter=target-role', `--parameter-value=${role}`]
       : ['--delete-parameter=target-role'];
     // --force keeps it from changing the group that the resource may be in.
-    await runOrThrow(this.setup, this.contactNode, [
-      'crm_resource',
-      `--resource=${resource}`,
-      '--meta',
-      '--force',
-      ...change,
-    ]);
+    await this.run('crm_resource', `--resource=${resource}`, '--meta', '--force', ...change);
+  }
+
+  private run(...argv: readonly string[]): Promise<string> {
+    return runOrThrow(this.setup, this.contactNode, argv);
+  }
+
+  private change(option: string, scope: string, xml: Element): Promise<string> {
+    const argv = ['cibadmin', option, '--scope', scope, '--xml-pipe'];
+    return runOrThrow(this.setup, this.contactNode, argv, serialize(xml));
   }
 }

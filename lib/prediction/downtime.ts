@@ -1,10 +1,12 @@
 /** Predicts how long resources are down after a node fails, from the critical path of the recovery transition. */
+
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
+import { groupBy } from '../../cib/order/group.js';
 import type { Outcome } from './engine/predict.js';
 
 export interface FencingTime {
@@ -51,9 +53,7 @@ export function predictDowntime({ before, placement, transitions }: Outcome, tim
   let elapsed = INSTANT;
   for (const { cluster, operations } of transitions) {
     const paths = criticalPaths(cluster.graph ?? { synapses: [] }, timing, elapsed);
-    const instances = new Map<string | undefined, Primitive[]>();
-    for (const each of primitivesOf(cluster).filter(servesClients))
-      instances.set(serviceOf(each), [...(instances.get(serviceOf(each)) ?? []), each]);
+    const instances = groupBy(primitivesOf(cluster).filter(servesClients), serviceOf);
     const succeeded = new Set(
       operations.flatMap(({ primitive, task, fault }) => (fault ? [] : `${primitive.id} ${task}`)),
     );

@@ -1,11 +1,12 @@
 /** Collects a prediction's inputs other than the CIB. It only reads, and contacts no other node. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { openAdministration } from '../clients/membership/open.js';
+import { withClient } from '../clients/with-client.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import { withStatus } from '../editing/impact/edits.js';
 import { heldCopy } from '../editing/live/held.js';
@@ -22,22 +23,12 @@ import { infrastructureOf } from './infrastructure.js';
 export async function votesOf(context: SetupContext, cluster: Cluster): Promise<QuorumVotes | undefined> {
   const saved = savedVotes(cluster.cib);
   if (saved || context.env['CIB_file']) return saved;
-  try {
-    const engine = await openAdministration(context.env, 'crm');
-    try {
-      // A shadow copy may have been imported from another cluster.
-      const members = membersOf(cluster);
-      const isSameCluster = (await engine.quorum()).members.every((id) =>
-        members.some((node) => Number(node.id) === id),
-      );
-      return isSameCluster ? await quorumVotes(engine, members) : undefined;
-    } finally {
-      engine.close();
-    }
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return withClient(openAdministration(context.env, 'crm'), async (engine) => {
+    // A shadow copy may have been imported from another cluster.
+    const members = membersOf(cluster);
+    const isSameCluster = (await engine.quorum()).members.every((id) => members.some((node) => Number(node.id) === id));
+    return isSameCluster ? await quorumVotes(engine, members) : undefined;
+  }).catch(ignoreCibError);
 }
 
 export async function baselineFor(context: SetupContext, cib: Element): Promise<Outcome> {

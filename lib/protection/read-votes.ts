@@ -1,4 +1,5 @@
 /** Reads a cluster's votes from a snapshot or from the running membership engine. */
+
 import type { Node } from '../../cib/cluster/model/node.js';
 import { snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError } from '../../cib/result/error.js';
@@ -6,6 +7,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Administration, Votes } from '../clients/membership/administration.js';
 import { deviceAlgorithmOf, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
 import { isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import { tryParseJson } from '../os/json.js';
 
 export type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
 export type Member = Pick<Node, 'id' | 'name'>;
@@ -26,12 +28,8 @@ export const QUORUM_VOTES = record({
 export function savedVotes(cib: Element): QuorumVotes | undefined {
   const json = snapshotIn(cib)?.votes;
   if (json === undefined) return undefined;
-  try {
-    const votes: unknown = JSON.parse(json);
-    if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
+  const votes = tryParseJson(json);
+  if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
   throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 

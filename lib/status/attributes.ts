@@ -1,7 +1,9 @@
 import { parameters } from '../../cib/cluster/meta.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { int } from '../../cib/number/int.js';
+import { includesNode, type Names } from './view.js';
 
 /** Attributes that are internal or shown elsewhere. */
 const HIDDEN = /^(?:fail-count|last-failure|shutdown|terminate|standby|#)/;
@@ -20,6 +22,13 @@ export function shownAttributes(node: Node): ShownAttribute[] {
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => ({ name, value, expected: expectedScore(node, node.running, name) }));
 }
+
+/** The selected online nodes that have attributes to show. */
+export const attributesByNode = ({ nodes }: Cluster, only: Names): { node: Node; attributes: ShownAttribute[] }[] =>
+  nodes
+    .filter((node) => node.online && includesNode(only, node))
+    .map((node) => ({ node, attributes: shownAttributes(node) }))
+    .filter(({ attributes }) => attributes.length > 0);
 
 function expectedScore(node: Node, resources: readonly Resource[], attribute: string): number | undefined {
   for (const resource of resources) {

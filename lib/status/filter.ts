@@ -1,8 +1,9 @@
 import { isActive, replicaParts } from '../../cib/cluster/kinds/status.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { outermost, printableId, topResource } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { includes, includesNode, isNamed, type Names } from './view.js';
+import { includes, includesNode, isNamed, type Names, type View } from './view.js';
 
 /** Whether the filter excludes a resource, because it names neither the resource nor a descendant. */
 export function isFiltered(resource: Resource, only: Names, checkParent: boolean): boolean {
@@ -29,7 +30,7 @@ export function isFiltered(resource: Resource, only: Names, checkParent: boolean
 export const isElsewhere = (resource: Resource, only: Names): boolean =>
   isActive(resource, false) && !runsOnAny(resource, only);
 
-export const runsOnAny = (resource: Resource, only: Names): boolean =>
+const runsOnAny = (resource: Resource, only: Names): boolean =>
   resource.activeNodes.some((node: Node) => includesNode(only, node));
 
 /** The resources that the filter names directly or by their parent, in reverse order as in Pacemaker. */
@@ -47,3 +48,12 @@ export function holds(resource: Resource, test: (resource: Resource) => boolean,
   for (const child of resource.children) if (holds(child, test, any) === any) return any;
   return !any;
 }
+
+/** The top-level resources of the resource list. When grouping by node, the active ones are listed with their nodes. */
+export const shownResources = ({ resources }: Cluster, { show, onlyNodes }: View): Resource[] =>
+  resources.filter((resource) => {
+    const isFullyActive = isActive(resource, true);
+    if (resource.removed && !isFullyActive) return false;
+    if (show.byNode) return !isFullyActive;
+    return isActive(resource, false) ? runsOnAny(resource, onlyNodes) : show.inactive;
+  });

@@ -3,8 +3,8 @@ import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView, NodeView, Pair } from '../view/view.js';
 import { Changes, useCommands } from './change.js';
 import { Panel } from './panel.js';
+import { StartButton } from './post-button.js';
 import { linkTo } from './route.js';
-import { StartButton } from './start.js';
 
 interface Props {
   readonly view: ClusterView;

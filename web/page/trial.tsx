@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { timeLeft } from '../../cib/time/left.js';
 import type { ClusterView, FailedRollbackView, TrialView } from '../view/view.js';
-import { post } from './request.js';
+import { PostButton } from './post-button.js';
 
 const TICK_MS = 1000;
 
@@ -29,7 +29,7 @@ function PendingTrial({ trial: { id, user, deadline } }: { readonly trial: Trial
         <b>Unconfirmed commit</b> {id} by {user} will be rolled back at {new Date(deadline).toLocaleString()} (
         {timeLeft(deadline, now)}).
       </p>
-      <Action label="Confirm" path="confirm" revision={id} />
+      <PostButton label="Confirm" path="confirm" body={{ revision: id }} />
     </section>
   );
 }
@@ -40,31 +40,6 @@ const FailedRollback = ({ failure: { revision, user, time, reason } }: { readonl
       <b>Rollback failed.</b> Commit {revision} by {user} is still in effect: {reason} (
       {new Date(time).toLocaleString()}).
     </p>
-    <Action label="Dismiss" path="dismiss" revision={revision} />
+    <PostButton label="Dismiss" path="dismiss" body={{ revision }} />
   </section>
 );
-
-interface ActionProps {
-  readonly label: string;
-  readonly path: string;
-  readonly revision: string;
-}
-
-function Action({ label, path, revision }: ActionProps) {
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
-  const act = async (): Promise<void> => {
-    setBusy(true);
-    setProblem('');
-    await post(path, { revision }).catch((error: Error) => setProblem(error.message));
-    setBusy(false);
-  };
-  return (
-    <>
-      <button type="button" class="primary" disabled={busy} onClick={act}>
-        {label}
-      </button>
-      {problem !== '' && <p class="problem lines">{problem}</p>}
-    </>
-  );
-}

@@ -1,3 +1,4 @@
+import { groupBy } from '../../order/group.js';
 import type { Element } from '../../xml/element.js';
 import { equal } from '../../xml/element.js';
 import { mapAttributes, type Rewriter, type Rule, rewrite } from '../rewrite.js';
@@ -10,17 +11,8 @@ const COPY_ID_PREFIX = '_cibtr-2_';
 
 const forKinds = (rule: Rule): Record<string, Rule> => Object.fromEntries(KINDS.map((kind) => [kind, rule]));
 
-function index(root: Element): Map<string, Element[]> {
-  const byId = new Map<string, Element[]>();
-  for (const element of root.walk()) {
-    if (element.id === undefined || !KINDS.includes(element.name)) continue;
-    const key = `${element.name} ${element.id}`;
-    const same = byId.get(key);
-    if (same) same.push(element);
-    else byId.set(key, [element]);
-  }
-  return byId;
-}
+const index = (root: Element): Map<string, Element[]> =>
+  groupBy(root.walk(), ({ name, id }) => (id !== undefined && KINDS.includes(name) ? `${name} ${id}` : undefined));
 
 /**
  * Replaces each reference with a copy of its set, so that each use can be upgraded separately. The copy's ids encode

@@ -1,3 +1,4 @@
+import { groupBy } from '../../order/group.js';
 import { Element, type Node } from '../../xml/element.js';
 import { type Rewriter, rewrite } from '../rewrite.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
@@ -95,11 +96,7 @@ function split(location: Element, rewriter: Rewriter, provenance: Provenance): E
 
 /** Maps the id of each split location constraint to the ids of its parts. */
 function splitLocations(root: Element): Map<string, string[]> {
-  const locations = new Map<string, Element[]>();
-  for (const element of root.walk()) {
-    if (element.name !== 'rsc_location' || element.id === undefined) continue;
-    locations.set(element.id, [...(locations.get(element.id) ?? []), element]);
-  }
+  const locations = groupBy(root.walk(), ({ name, id }) => (name === 'rsc_location' ? id : undefined));
   const parts = new Map<string, string[]>();
   for (const [id, same] of locations) {
     if (!same.some((location) => rulesOf(location).length > 1)) continue;

@@ -1,3 +1,4 @@
+import { groupBy } from '../../order/group.js';
 import { Element, type Node } from '../../xml/element.js';
 import { type Rewriter, rewrite } from '../rewrite.js';
 import type { ReportChange } from '../step.js';
@@ -52,14 +53,8 @@ function droppedRules(section: Element, provenance: Provenance): Element[] {
     .filter((rule) => !provenance.isDerived(rule));
 }
 
-function rulesById(root: Element): Map<string, Element[]> {
-  const rules = new Map<string, Element[]>();
-  for (const element of root.walk()) {
-    if (element.name !== 'rule' || element.id === undefined) continue;
-    rules.set(element.id, [...(rules.get(element.id) ?? []), element]);
-  }
-  return rules;
-}
+const rulesById = (root: Element): Map<string, Element[]> =>
+  groupBy(root.walk(), ({ name, id }) => (name === 'rule' ? id : undefined));
 
 /** A rule also counts as used elsewhere if a single lifetime contains it twice. */
 function isUsedElsewhere(rule: Element, rules: ReadonlyMap<string, Element[]>): boolean {

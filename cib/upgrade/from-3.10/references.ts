@@ -1,3 +1,4 @@
+import { groupBy } from '../../order/group.js';
 import { Element, type Node } from '../../xml/element.js';
 import { rewrite } from '../rewrite.js';
 import type { ReportChange } from '../step.js';
@@ -5,18 +6,8 @@ import { CopyBudget, TransformError } from '../transform.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';
 
 /** Elements by id, in document order, limited to the `wanted` ids. */
-function index(root: Element, wanted: ReadonlySet<string | undefined>): Map<string, Element[]> {
-  const byId = new Map<string, Element[]>();
-  if (wanted.size === 0) return byId;
-  for (const element of root.walk()) {
-    const { id } = element;
-    if (id === undefined || !wanted.has(id)) continue;
-    const same = byId.get(id);
-    if (same) same.push(element);
-    else byId.set(id, [element]);
-  }
-  return byId;
-}
+const index = (root: Element, wanted: ReadonlySet<string | undefined>): Map<string, Element[]> =>
+  groupBy(wanted.size > 0 ? root.walk() : [], ({ id }) => (wanted.has(id) ? id : undefined));
 
 function attributeValues(root: Element, name: string): Set<string> {
   const values = new Set<string>();

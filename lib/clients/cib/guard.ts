@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Caller, Service } from '../../ipc/service.js';
 import { isSameName } from '../membership/registry.js';
+import { withClient } from '../with-client.js';
 import type { ClientEnvironment, LiveClient } from './client.js';
 import { findElements } from './find.js';
 import { openLive } from './live.js';
@@ -28,9 +29,8 @@ const MAX_QUEUED = 256;
  */
 export function guarded(service: Service, equivalent: Equivalent, env: ClientEnvironment, program: string): Service {
   const queues = new Map<string, Queue>();
-  const check = async (body: unknown, user: string): Promise<void> => {
-    const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
-    try {
+  const check = (body: unknown, user: string): Promise<void> =>
+    withClient(openLive({ ...env, CIB_user: user }, program, { command: program }), async (client) => {
       const isRestricted = await isSubjectToAcls(client);
       const nodes = isRestricted ? await readAllNodes(client, program) : [];
       // Even without ACLs, this rejects a request that is malformed or requires root.
@@ -38,10 +38,7 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
       if (!isRestricted) return;
       for (const request of requests)
         for (const resolved of resolveNode(request, nodes)) await dryRun(client, resolved);
-    } finally {
-      await client.close();
-    }
-  };
+    });
   /** A user's checks run one at a time, because they open CIB connections that count as root's. */
   const enqueue = (body: unknown, { user }: Caller): Promise<void> => {
     const queue = queues.get(user) ?? { length: 0, last: Promise.resolve() };
@@ -128,12 +125,8 @@ export function resolveNode(request: Request, nodes: readonly Element[]): Reques
  * The `node` and `node_state` elements of a client's CIB, read with this process's rights because ACLs may hide them
  * from the user.
  */
-export async function readAllNodes({ location }: LiveClient, program: string): Promise<Element[]> {
-  const client = await openLive({ PCMK_cib_socket: location }, program, { command: program });
-  try {
+export const readAllNodes = ({ location }: LiveClient, program: string): Promise<Element[]> =>
+  withClient(openLive({ PCMK_cib_socket: location }, program, { command: program }), async (client) => {
     const paths = ['/cib/configuration/nodes/node', '/cib/status/node_state'];
     return (await Promise.all(paths.map((path) => findElements(client, path, true)))).flat();
-  } finally {
-    await client.close();
-  }
-}
+  });

@@ -4,6 +4,7 @@ import { isPrivileged } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { isJsonObject } from '../../os/json.js';
 import { printable } from '../../os/logging/printable.js';
 import type { HistoryRange, Interest, JournalEntry } from './client.js';
 
@@ -117,9 +118,9 @@ function joinCommand(command: string, subcommand: string): string {
 }
 
 function withNote(origin: Origin, header: unknown): Origin {
-  const note = isRecord(header) ? header['note'] : undefined;
+  const note = isJsonObject(header) ? header['note'] : undefined;
   if (note === undefined) return origin;
-  if (!isRecord(note)) throw malformed('note');
+  if (!isJsonObject(note)) throw malformed('note');
   if ((optionalString(note, 'comment')?.length ?? 0) > MAX_COMMENT_LENGTH) {
     throw new CibError('EINVAL', `a comment must not exceed ${MAX_COMMENT_LENGTH} characters`);
   }
@@ -146,7 +147,7 @@ function readHeader(
   parse: (text: string) => Element,
   depth: number,
 ): Request {
-  if (!isRecord(header)) throw malformed('header is not an object');
+  if (!isJsonObject(header)) throw malformed('header is not an object');
   const { operation } = header;
   if (typeof operation !== 'string' || !OPERATIONS.has(operation)) throw malformed(`unknown operation '${operation}'`);
   const request: { -readonly [K in keyof Request]: Request[K] } = { operation: operation as Operation };
@@ -167,14 +168,14 @@ function readHeader(
   if (header['requests'] !== undefined) {
     if (depth > 0 || !Array.isArray(header['requests'])) throw malformed('requests');
     request.requests = header['requests'].map((item: unknown) =>
-      readHeader(item, isRecord(item) ? optionalString(item, 'input') : undefined, parse, depth + 1),
+      readHeader(item, isJsonObject(item) ? optionalString(item, 'input') : undefined, parse, depth + 1),
     );
   }
   return request;
 }
 
 function readOptions(given: unknown): CallOptions {
-  if (!isRecord(given)) throw malformed('options');
+  if (!isJsonObject(given)) throw malformed('options');
   const options: Partial<Record<keyof CallOptions, boolean>> = {};
   for (const name of OPTIONS) if (given[name] === true) options[name] = true;
   return options;
@@ -187,7 +188,7 @@ export function writeHello(hello: Hello): string {
 /** @throws CibError `EPROTO` */
 export function readHello(body: string): Hello {
   const hello = parseJson(body);
-  if (!isRecord(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
+  if (!isJsonObject(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
   return {
     protocol: hello['protocol'],
     program: printableField(hello, 'program', MAX_NAME_LENGTH) ?? '',
@@ -209,7 +210,7 @@ function printableField(hello: Record<string, unknown>, name: string, maxLength:
 /** @throws CibError `EPROTO` */
 export function readRange(body: string): HistoryRange {
   const range = parseJson(body);
-  if (!isRecord(range)) throw malformed('range');
+  if (!isJsonObject(range)) throw malformed('range');
   const { last } = range;
   const since = optionalString(range, 'since');
   return {
@@ -228,7 +229,7 @@ export function readInterest(body: string): Interest | undefined {
   const interest = parseJson(body);
   const isList = (value: unknown): value is string[] =>
     Array.isArray(value) && value.length <= MAX_INTEREST_NAMES && value.every((item) => typeof item === 'string');
-  if (!isRecord(interest)) throw malformed('interest');
+  if (!isJsonObject(interest)) throw malformed('interest');
   const { parts, options = [] } = interest;
   if ((parts !== undefined && !isList(parts)) || !isList(options)) throw malformed('interest');
   const flags = { skipsRoutine: interest['skipsRoutine'] === true, replaces: interest['replaces'] === true };
@@ -258,9 +259,6 @@ export function getVersion(from: Buffer): Version {
 }
 
 const malformed = (what: string): CibError => new CibError('EPROTO', `malformed message: ${what}`);
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function optionalString(from: Record<string, unknown>, name: string): string | undefined {
   const value = from[name];

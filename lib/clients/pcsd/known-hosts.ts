@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../os/json.js';
 import { checkStoreFormat } from '../../os/versions.js';
 
 /** An entry of `known-hosts`: the addresses of a host's pcsd, and the token for it. */
@@ -19,12 +20,8 @@ const EMPTY: KnownHosts = { format_version: 1, data_version: 0, known_hosts: {} 
 
 /** @returns no hosts if the text is damaged */
 export function parseKnownHosts(text: string | undefined): KnownHosts {
-  try {
-    const found = JSON.parse(text ?? '') as Partial<KnownHosts>;
-    return { ...EMPTY, ...found, known_hosts: { ...found.known_hosts } };
-  } catch {
-    return EMPTY;
-  }
+  const found = tryParseJson(text ?? '') as Partial<KnownHosts> | undefined;
+  return { ...EMPTY, ...found, known_hosts: { ...found?.known_hosts } };
 }
 
 export const isKnownHost = (value: unknown): value is KnownHost => {

@@ -1,4 +1,5 @@
 /** Collects the facts of this node. A failure is recorded in `gaps`, and collection continues. */
+
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -13,7 +14,8 @@ import { openAdministration } from '../../clients/membership/open.js';
 import { findPacemaker } from '../../clients/pacemaker/commands.js';
 import { readSbd, setupIn } from '../../clients/sbd/node.js';
 import { readSettings, settingOf } from '../../clients/sbd/sysconfig.js';
-import { type QuorumVotes, votesIn } from '../../corosync/votes.js';
+import { withClient } from '../../clients/with-client.js';
+import { votesIn } from '../../corosync/votes.js';
 import { hostFenceAgents } from '../../fencing/agents.js';
 import { readConfiguration } from '../../fencing/configuration.js';
 import { UNKNOWN_AGENT } from '../../fencing/device.js';
@@ -85,20 +87,13 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
 }
 
 async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
-  const engine = await openAdministration(env, 'crm');
-  try {
+  return withClient(openAdministration(env, 'crm'), async (engine) => {
     const facts = await membershipFacts(engine, membersOf(cluster));
     const isCorosync = facts.hasSingleLink !== undefined;
     const disconnected = isCorosync ? await disconnectedLinks(engine, membersOf(cluster)) : undefined;
-    return { ...facts, disconnected, configuredVotes: configuredVotes(env) };
-  } finally {
-    engine.close();
-  }
-}
-
-/** Undefined if corosync.conf is unreadable, which the basic checks report. */
-function configuredVotes(env: SetupContext['env']): QuorumVotes | undefined {
-  return tryOrUndefined(() => votesIn(readCorosyncConf(env)));
+    // The basic checks report an unreadable corosync.conf.
+    return { ...facts, disconnected, configuredVotes: tryOrUndefined(() => votesIn(readCorosyncConf(env))) };
+  });
 }
 
 async function queryFenceDevices(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {
@@ -107,18 +102,15 @@ async function queryFenceDevices(context: SetupContext, cluster: Cluster, node: 
   const traits = new Map(
     [...new Set(devices.map(({ agent }) => agent))].map((agent) => [agent, agents.describe(agent)]),
   );
-  const fencer = await connectFencer(context.env, 'crm');
-  try {
-    return await rehearse({
+  return withClient(connectFencer(context.env, 'crm'), (fencer) =>
+    rehearse({
       fencer,
       devices,
       targets: fencingTargets(cluster).flatMap(({ name }) => (name === node ? [] : [name])),
       describe: async (agent) => (await traits.get(agent)) ?? UNKNOWN_AGENT,
       now: () => context.now().getTime(),
-    });
-  } finally {
-    fencer.close();
-  }
+    }),
+  );
 }
 
 async function sbdFacts(context: SetupContext, runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
@@ -137,16 +129,11 @@ async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {
   if (process.getuid?.() !== 0) throw new CibError('EACCES', 'only root can inspect sbd');
   const settings = await readSettings(await context.runner(), undefined);
   const inquisitor = findSbd(context.env);
-  const launcher = await connectLauncher(context.env, 'crm');
-  try {
-    return {
-      pacemaker: booleanValue(settingOf(settings, 'SBD_PACEMAKER')) !== false,
-      hasWatcher: (await launcher.status()).hasSbdWatcher,
-      hasWatchdog: inquisitor !== undefined && holdsWatchdog(inquisitor),
-    };
-  } finally {
-    launcher.close();
-  }
+  return withClient(connectLauncher(context.env, 'crm'), async (launcher) => ({
+    pacemaker: booleanValue(settingOf(settings, 'SBD_PACEMAKER')) !== false,
+    hasWatcher: (await launcher.status()).hasSbdWatcher,
+    hasWatchdog: inquisitor !== undefined && holdsWatchdog(inquisitor),
+  }));
 }
 
 async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {

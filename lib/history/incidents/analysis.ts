@@ -2,6 +2,7 @@
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
+import { groupBy } from '../../../cib/order/group.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
@@ -57,7 +58,7 @@ export class Analysis {
   private readonly fencing: readonly Span[];
   private readonly operations: ReadonlyMap<Operation, Span>;
   /** The non-recurring operations of each resource. */
-  private readonly byResource = new Map<string, Operation[]>();
+  private readonly byResource: ReadonlyMap<string, readonly Operation[]>;
   private readonly orderingClosures = new Map<Transition | undefined, (resource: string) => OrderingClosure>();
 
   /** @param secrets the names of the attributes whose values are masked */
@@ -74,10 +75,7 @@ export class Analysis {
     this.fencing = fencingSpans(evidence.facts.filter(({ kind }) => kind !== 'action'));
     const operations = ofKind(evidence.facts, 'action').filter(({ isIsolated }) => !isIsolated);
     this.operations = new Map(operations.map((each) => [each, operationSpan(each)]));
-    for (const operation of operations) {
-      const { resource, interval } = operation;
-      if (interval === 0 && !this.byResource.get(resource)?.push(operation)) this.byResource.set(resource, [operation]);
-    }
+    this.byResource = groupBy(operations, ({ resource, interval }) => (interval === 0 ? resource : undefined));
   }
 
   /** Oldest first. */

@@ -1,4 +1,4 @@
-import { clockText, dateText } from '../timeline/time.js';
+import { clockText, stampText } from '../timeline/time.js';
 import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from './format.js';
 import type { Incident, Interruption } from './incident.js';
 
@@ -6,7 +6,7 @@ import type { Incident, Interruption } from './incident.js';
 const MAX_RESOURCES = 8;
 
 const clockOf = (time: string): string => clockText(Date.parse(time) / 1000);
-const momentOf = (time: string): string => `${dateText(Date.parse(time) / 1000)} ${clockOf(time)}`;
+const momentOf = (time: string): string => stampText(Date.parse(time) / 1000);
 
 export function interruptionText(interruption: Interruption): string {
   const { resource, start, partial, cause } = interruption;

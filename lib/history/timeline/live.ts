@@ -95,10 +95,12 @@ async function collect(
   }
   const options = await defaults();
   const made = context.now().getTime();
+  const known = nodes ?? (options.nodes.length > 0 ? options.nodes : await clusterNodes(context).catch(ignoreCibError));
   const request = {
     ...options,
     ...(from === undefined ? {} : { from }),
-    nodes: nodes ?? (options.nodes.length > 0 ? options.nodes : await nodesOr(context, [context.host])),
+    // The local logs are useful even if the cluster's nodes are unknown.
+    nodes: known ?? [context.host],
     destination: directory,
     directory: true,
     overwrite: true,
@@ -115,9 +117,4 @@ async function collect(
   }
   writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: cacheKey, nodes }));
   return { from: request.from, made, of: cacheKey };
-}
-
-/** The local logs are useful even if the cluster's nodes are unknown. */
-async function nodesOr(context: ReportContext, otherwise: string[]): Promise<string[]> {
-  return (await clusterNodes(context).catch(ignoreCibError)) ?? otherwise;
 }

@@ -5,7 +5,7 @@ import { readValues, type Values, writeValues } from '../../command/ini-file.js'
 import { parseMoment } from '../moment.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
-import { clockText, dateText } from './time.js';
+import { stampText } from './time.js';
 
 /** Saved history sessions: a source and its filters, stored under a name. */
 
@@ -27,7 +27,7 @@ export function sessionNames(cache: string): string[] {
   }
 }
 
-const stamp = (time: number | undefined): string => (time === undefined ? '' : `${dateText(time)} ${clockText(time)}`);
+const stamp = (time: number | undefined): string => (time === undefined ? '' : stampText(time));
 
 /** @throws CibError `EEXIST` if the session exists and `overwrite` is false */
 export function saveSession(cache: string, explorer: Explorer, name: string, overwrite: boolean): void {

@@ -59,3 +59,5 @@ export function clockText(seconds: number): string {
   const date = new Date(seconds * 1000);
   return [date.getHours(), date.getMinutes(), date.getSeconds()].map(twoDigits).join(':');
 }
+
+export const stampText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;

@@ -1,22 +1,19 @@
 /** Short-lived connections to the daemons of a lab's node. */
+
 import type { Request } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { connectAttributes } from '../../clients/attributes/live.js';
 import { openLive } from '../../clients/cib/live.js';
+import { withClient } from '../../clients/with-client.js';
 import type { Lab } from '../lab.js';
 
-export async function withDaemon<Client extends { close(): unknown }, Result>(
+export function withDaemon<Client extends { close(): unknown }, Result>(
   lab: Lab,
   node: string,
   connect: (env: { METRONOME_DIR: string }, program: string) => Promise<Client>,
   use: (client: Client) => Promise<Result>,
 ): Promise<Result> {
-  const client = await connect({ METRONOME_DIR: lab.layout.nodeDirectory(node) }, 'crm');
-  try {
-    return await use(client);
-  } finally {
-    await client.close();
-  }
+  return withClient(connect({ METRONOME_DIR: lab.layout.nodeDirectory(node) }, 'crm'), use);
 }
 
 export const callCib = (lab: Lab, node: string, request: Request): Promise<Element | undefined> =>

@@ -2,6 +2,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { addScores } from '../../../cib/number/score.js';
+import { groupBy } from '../../../cib/order/group.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
 import { ruleFacts } from './rule.js';
@@ -13,11 +14,8 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
   const ledger = subject.resource.cluster.scoreTrace;
   const known = new Map<Primitive, Contribution[]>();
   const entriesOf = (primitive: Primitive): Contribution[] => {
-    let entries = known.get(primitive);
-    if (!entries) {
-      entries = ledger?.of(primitive) ?? [];
-      known.set(primitive, entries);
-    }
+    const entries = known.get(primitive) ?? ledger?.of(primitive) ?? [];
+    known.set(primitive, entries);
     return entries;
   };
   return nodes.flatMap((node) => {
@@ -28,10 +26,8 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
 
 /** The primitive whose score explains a node: the first that will have no instance there. */
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {
-  const byConfig = new Map<unknown, Primitive[]>();
-  for (const each of primitives) byConfig.set(definitionOf(each), [...(byConfig.get(definitionOf(each)) ?? []), each]);
-  const decisive = [...byConfig.values()].find((all) => !all.some((each) => willRunOn(each, node)));
-  const all = decisive ?? [...byConfig.values()][0] ?? [];
+  const byConfig = [...groupBy(primitives, (each) => definitionOf(each) ?? '').values()];
+  const all = byConfig.find((same) => !same.some((each) => willRunOn(each, node))) ?? byConfig[0] ?? [];
   return (
     all.find(({ assigned }) => assigned === node) ??
     all.find((each) => isActiveOn(each, node)) ??

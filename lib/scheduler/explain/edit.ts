@@ -2,7 +2,9 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { moveIds } from '../../../cib/references/relocation.js';
+import { sectionEntries } from '../../../cib/view/cluster.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { assign } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -19,13 +21,6 @@ export interface Edit {
 }
 
 const configuration = (cib: Element): Element | undefined => cib.child('configuration');
-
-function resourceElement(cib: Element, id: string): Element | undefined {
-  for (const each of configuration(cib)?.child('resources')?.walk() ?? []) {
-    if (each.id === id && /^(?:primitive|group|clone|master|bundle)$/.test(each.name)) return each;
-  }
-  return undefined;
-}
 
 function setPair(owner: Element, kind: string, name: string, value: string): void {
   assign(owner, kind, name, value, {
@@ -45,19 +40,16 @@ export const setMeta = (
   text: `set ${name} of ${resource} to ${value}`,
   corrections: [kind ? { kind, resource } : { kind: 'meta', resource, name, value }],
   apply(cib) {
-    const element = resourceElement(cib, resource);
+    const all = [...(configuration(cib)?.child('resources')?.walk() ?? [])];
+    const element = all.find((each) => each.id === resource && RESOURCES.has(each.name));
     if (element) setPair(element, 'meta_attributes', name, value);
     return element !== undefined;
   },
 });
 
 /** The constraint with this ID, or the one that contains a rule or set with it. */
-export function constraintOf(cib: Element, id: string): Element | undefined {
-  for (const constraint of configuration(cib)?.child('constraints')?.elements() ?? []) {
-    for (const each of constraint.walk()) if (each.id === id) return constraint;
-  }
-  return undefined;
-}
+export const constraintOf = (cib: Element, id: string): Element | undefined =>
+  sectionEntries(cib, 'constraints').find((constraint) => constraint.some((each) => each.id === id));
 
 const NAMES: Readonly<Record<string, string>> = {
   rsc_location: 'location',
@@ -84,12 +76,10 @@ export const clearFailures = (resource: string, node: string | undefined): Edit 
   text: `clean up ${resource}${node === undefined ? '' : ` on ${node}`} after fixing the cause of the failure`,
   corrections: [{ kind: 'cleanup', resource, node }],
   apply(cib) {
-    let changed = false;
-    for (const state of cib.child('status')?.elements('node_state') ?? []) {
-      if (node !== undefined && state.get('uname') !== node && state.id !== node) continue;
-      for (const each of [...state.walk()]) if (isFailure(each, resource)) changed = remove(each) || changed;
-    }
-    return changed;
+    const states = (cib.child('status')?.elements('node_state') ?? []).filter(
+      (state) => node === undefined || state.get('uname') === node || state.id === node,
+    );
+    return removeAll(states.flatMap((state) => [...state.walk()]).filter((each) => isFailure(each, resource)));
   },
 });
 
@@ -101,9 +91,10 @@ function isFailure(element: Element, resource: string): boolean {
   return element.get('rc-code') !== (expected ?? '0') && !/_monitor_0$/.test(element.get('operation_key') ?? '');
 }
 
-function remove(element: Element): boolean {
-  element.remove();
-  return true;
+/** @returns whether there was any */
+function removeAll(elements: readonly Element[]): boolean {
+  for (const element of elements) element.remove();
+  return elements.length > 0;
 }
 
 /** Deletes a permanent or transient node attribute. */
@@ -111,16 +102,11 @@ export const clearNodeAttribute = (node: string, name: string, text: string, cor
   text,
   corrections: [correction],
   apply(cib) {
-    let changed = false;
-    const places = [configuration(cib)?.child('nodes'), cib.child('status')];
-    for (const place of places) {
-      for (const each of place?.elements() ?? []) {
-        if (each.get('uname') !== node) continue;
-        const owner = each.child('transient_attributes') ?? each;
-        for (const { entry } of settingsOf(owner, 'instance_attributes').definitions(name)) changed = remove(entry);
-      }
-    }
-    return changed;
+    const owners = [...sectionEntries(cib, 'nodes'), ...(cib.child('status')?.elements() ?? [])]
+      .filter((each) => each.get('uname') === node)
+      .map((each) => each.child('transient_attributes') ?? each);
+    const definitions = owners.flatMap((owner) => settingsOf(owner, 'instance_attributes').definitions(name));
+    return removeAll(definitions.map(({ entry }) => entry));
   },
 });
 

@@ -90,10 +90,9 @@ function* deadlocks(cluster: Cluster, primitives: readonly Primitive[]): Iterabl
 function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   const { id, managed, blocked, maintenance, removed, meta, activeNodes, cluster } = primitive;
   const limit = targetRole(primitive);
-  if (limit !== undefined && limit <= Role.unpromoted) {
-    const text =
-      limit === Role.stopped ? `target-role of ${id} is Stopped` : `target-role of ${id} is ${meta.get('target-role')}`;
-    if (limit === Role.stopped || limit === Role.unpromoted) yield { kind: 'target-role', resource: id, text };
+  if (limit === Role.stopped || limit === Role.unpromoted) {
+    const role = limit === Role.stopped ? 'Stopped' : meta.get('target-role');
+    yield { kind: 'target-role', resource: id, text: `target-role of ${id} is ${role}` };
   }
   if (removed) yield { kind: 'removed', resource: id, text: removedText(primitive) };
   if (blocked) yield { kind: 'blocked', resource: id, text: blockedText(primitive) };

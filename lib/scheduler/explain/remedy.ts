@@ -80,11 +80,7 @@ function altersResult({ runs, node, subject }: Findings, after: Subject): boolea
 }
 
 function resultOf(after: Subject): string {
-  const places = new Set<string>();
-  for (const each of after.primitives) {
-    const name = destinationOf(each)?.node.name;
-    if (name !== undefined) places.add(name);
-  }
+  const places = new Set(after.primitives.flatMap((each) => destinationOf(each)?.node.name ?? []));
   return places.size === 0 ? `${after.id} would be stopped` : `${after.id} would run on ${[...places].join(', ')}`;
 }
 

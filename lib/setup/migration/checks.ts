@@ -1,7 +1,6 @@
 /** The checks before a migration. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { ignoredSettings } from '../../clients/pacemaker/ignored.js';
 import { everywhere } from '../../hosts/fanout.js';
@@ -32,7 +31,7 @@ export async function checkStacks(setup: Setup, old: StackTools, next: StackTool
 
 /** @throws CibError if the next stack cannot schedule the CIB, with `crm_feature_set` set to that stack's version */
 async function checkConfiguration(setup: Setup, old: StackTools, next: StackTools): Promise<void> {
-  const cib = parseXml(await old.must('cibadmin', '--query'));
+  const cib = await old.cib();
   cib.set('crm_feature_set', await next.featureSet(undefined));
   const simulate = next.command('crm_simulate', '--xml-pipe', '--run');
   const { status, stderr } = await setup.runner.run(undefined, simulate, serializePretty(cib));

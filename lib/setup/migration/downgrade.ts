@@ -79,6 +79,6 @@ export async function downgradeStoredCib(directory: string, version: string, isD
     detachCibFile(directory);
     return warnings;
   } catch (error) {
-    throw error instanceof CibError ? error : fromSystemError(error, (error as Error).message);
+    throw fromSystemError(error, (error as Error).message);
   }
 }

@@ -2,7 +2,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { int } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type ShownAttribute, shownAttributes } from '../attributes.js';
+import { attributesByNode, type ShownAttribute } from '../attributes.js';
 import { briefList } from '../brief.js';
 import { filterByName } from '../filter.js';
 import { displayName, featureSetOf, healthOf } from '../node-state.js';
@@ -38,10 +38,9 @@ function nodeItem(cluster: Cluster, node: Node, view: View): Element {
 /** The node's state flags, each with its CSS class. */
 function stateSpans(cluster: Cluster, node: Node, { show }: View): Spans {
   const spans: Spans = [node.online ? [' online', 'online'] : [' OFFLINE', 'offline']];
-  const active = node.running.length > 0;
-  if (node.standbyOnFail) {
-    spans.push([` (in standby due to on-fail${active ? ', with active resources' : ''})`, 'standby']);
-  } else if (node.standby) spans.push([` (in standby${active ? ', with active resources' : ''})`, 'standby']);
+  const cause = node.standbyOnFail ? ' due to on-fail' : '';
+  const active = node.running.length > 0 ? ', with active resources' : '';
+  if (node.standbyOnFail || node.standby) spans.push([` (in standby${cause}${active})`, 'standby']);
   if (node.maintenance) spans.push([' (in maintenance mode)', 'maint']);
   const health = healthOf(cluster, node);
   if (health !== 'green') spans.push([` (health is ${health.toUpperCase()})`, `health_${health}`]);
@@ -51,12 +50,9 @@ function stateSpans(cluster: Cluster, node: Node, { show }: View): Spans {
 }
 
 export function attributesHtml(cluster: Cluster, { onlyNodes, show }: View): Element[] {
-  const nodes = cluster.nodes.flatMap((node) => {
-    if (!node.online || !includesNode(onlyNodes, node)) return [];
-    const attributes = shownAttributes(node);
-    if (attributes.length === 0) return [];
-    return [subsection(`${displayName(node, show.nodeId)}:`, attributes.map(attributeItem))];
-  });
+  const nodes = attributesByNode(cluster, onlyNodes).map(({ node, attributes }) =>
+    subsection(`${displayName(node, show.nodeId)}:`, attributes.map(attributeItem)),
+  );
   return nodes.length > 0 ? section('Node Attributes', nodes) : [];
 }
 

@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { displayName } from '../node-state.js';
 import { stackText } from '../stack-state.js';
 import { type Summary, summaryOf } from '../summary.js';
-import { NO_QUORUM, plural, writtenText } from '../text/summary.js';
+import { optionsText, plural, writtenText } from '../text/summary.js';
 import type { View } from '../view.js';
 import { listItem, section } from './outline.js';
 import { tag } from './write.js';
@@ -59,14 +59,12 @@ function instancesItem({ instanceCount, disabledCount, blockedCount }: Cluster):
 }
 
 function optionItems({ options }: Cluster): Element[] {
-  const { fencingEnabled, symmetric, noQuorumPolicy, maintenanceMode, stopAll } = options;
+  const { maintenanceMode, stopAll } = options;
   const plain = (text: string): Element => tag('li', {}, text);
   const management = 'Resource management: ';
   const idle = ' (the cluster will not attempt to start, stop, or recover services)';
   return [
-    plain(`Fencing of failed nodes ${fencingEnabled ? 'enabled' : 'disabled'}`),
-    plain(`Cluster is ${symmetric ? 'symmetric' : 'asymmetric'}`),
-    plain(`No quorum policy: ${NO_QUORUM[noQuorumPolicy]}`),
+    ...optionsText(options).map(plain),
     maintenanceMode
       ? listItem([management], ['DISABLED', 'bold'], [idle])
       : stopAll

@@ -17,13 +17,15 @@ export function cloneText(clone: Clone, selection: Selection, describe: Describe
   const promoted: Node[] = [];
   const started: Node[] = [];
   let stopped = false;
-  for (const instance of shownInstances(clone, selection)) {
+  const instances = shownInstances(clone, selection);
+  for (const instance of instances) {
     const display = presentation(clone, instance, show);
     if (display === 'alone') below.push(...describe(instance, { ...selection, resources: ALL }));
     else if (display === 'stopped') stopped = true;
     else if (display !== 'hidden') (display.role > Role.unpromoted ? promoted : started).push(display.node);
   }
-  const alone = below.length > 0 || anyAlone(clone, selection);
+  // The heading is shown if any instance is listed individually, even if its entry is empty.
+  const alone = instances.some((instance) => presentation(clone, instance, show) === 'alone');
   if (show.cloneDetail) return alone ? [list(header(clone, show), below)] : [];
 
   const active = [
@@ -38,14 +40,10 @@ export function cloneText(clone: Clone, selection: Selection, describe: Describe
   return alone || below.length > 0 ? [list(header(clone, show), below)] : [];
 }
 
-const shownInstances = (clone: Clone, { nodes, resources }: Selection): Resource[] => {
+export const shownInstances = (clone: Clone, { nodes, resources }: Selection): Resource[] => {
   const named = isNamed(resources, clone);
   return clone.children.filter((instance) => !isElsewhere(instance, nodes) && !isFiltered(instance, resources, named));
 };
-
-/** The heading is shown if any instance is listed individually, even if its entry is empty. */
-const anyAlone = (clone: Clone, selection: Selection): boolean =>
-  shownInstances(clone, selection).some((instance) => presentation(clone, instance, selection.show) === 'alone');
 
 type Presentation = 'alone' | 'stopped' | 'hidden' | { readonly node: Node; readonly role: Role };
 

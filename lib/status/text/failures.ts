@@ -7,7 +7,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseOperationKey } from '../operation-key.js';
 import type { Show } from '../view.js';
 
-const nonNegativeInt = (text: string | undefined): number => Math.max(0, int(text, 0));
+export const nonNegativeInt = (text: string | undefined): number => Math.max(0, int(text, 0));
 
 /** Describes a failed operation, briefly or in detail. */
 export function failureText(operation: Element, { failedDetail }: Show): string {

@@ -1,16 +1,15 @@
-import { isActive } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { item, list, type Outline, outlineText } from '../../command/outline.js';
-import { connectivityText, type ShownAttribute, shownAttributes } from '../attributes.js';
+import { attributesByNode, connectivityText, type ShownAttribute } from '../attributes.js';
 import { shownBans } from '../bans.js';
 import { briefList } from '../brief.js';
 import { shownFailures } from '../failures.js';
 import { type FencingList, failedFencing, otherFencing } from '../fencing.js';
-import { filterByName, runsOnAny } from '../filter.js';
+import { filterByName, shownResources } from '../filter.js';
 import { shownHistory } from '../history.js';
 import { displayName } from '../node-state.js';
 import { shownTickets } from '../tickets.js';
@@ -74,15 +73,8 @@ export function resourceList(cluster: Cluster, view: View, summary: boolean): Ou
   const entries: Outline[] = [];
   const brief = show.brief && !show.byNode;
   if (brief) entries.push(...briefList(filterByName(cluster.resources, onlyResources), show));
-  for (const resource of cluster.resources) {
-    const active = isActive(resource, true);
-    if (resource.removed && !active) continue;
-    if (show.byNode) {
-      if (active) continue;
-    } else if (brief && isPrimitive(resource)) continue;
-    else if (!isActive(resource, false)) {
-      if (!show.inactive) continue;
-    } else if (!runsOnAny(resource, onlyNodes)) continue;
+  for (const resource of shownResources(cluster, view)) {
+    if (brief && isPrimitive(resource)) continue;
     entries.push(...resourceText(resource, { show, nodes: onlyNodes, resources: onlyResources }));
   }
   if (entries.length === 0 && summary) {
@@ -93,23 +85,15 @@ export function resourceList(cluster: Cluster, view: View, summary: boolean): Ou
 }
 
 function attributeList(cluster: Cluster, { onlyNodes, show }: View): Outline[] {
-  const nodes = cluster.nodes.flatMap((node) => {
-    if (!node.online || !includesNode(onlyNodes, node)) return [];
-    const attributes = shownAttributes(node);
-    if (attributes.length === 0) return [];
-    return [
-      list(
-        `Node: ${displayName(node, show.nodeId)}`,
-        attributes.map((each) => item(attributeText(each))),
-      ),
-    ];
-  });
+  const nodes = attributesByNode(cluster, onlyNodes).map(({ node, attributes }) =>
+    list(`Node: ${displayName(node, show.nodeId)}`, attributes.map(attributeItem)),
+  );
   return nodes.length > 0 ? [list('Node Attributes', nodes)] : [];
 }
 
-function attributeText(attribute: ShownAttribute): string {
+function attributeItem(attribute: ShownAttribute): Outline {
   const note = connectivityText(attribute);
-  return `${attribute.name.padEnd(32)}\t: ${attribute.value.padEnd(10)}${note === '' ? '' : `\t: ${note}`}`;
+  return item(`${attribute.name.padEnd(32)}\t: ${attribute.value.padEnd(10)}${note === '' ? '' : `\t: ${note}`}`);
 }
 
 function historyList(cluster: Cluster, view: View): Outline[] {

@@ -45,7 +45,7 @@ export function instancesText({ instanceCount, disabledCount, blockedCount }: Cl
   return `${plural(instanceCount, 'resource instance')} configured${which}`;
 }
 
-export const NO_QUORUM = {
+const NO_QUORUM = {
   freeze: 'Freeze resources',
   stop: 'Stop ALL resources',
   demote: 'Demote promotable resources and stop all other resources',
@@ -53,7 +53,7 @@ export const NO_QUORUM = {
   fence: 'Fence nodes in partition',
 };
 
-const optionsText = ({ fencingEnabled, symmetric, noQuorumPolicy }: ClusterOptions): string[] => [
+export const optionsText = ({ fencingEnabled, symmetric, noQuorumPolicy }: ClusterOptions): string[] => [
   `Fencing of failed nodes ${fencingEnabled ? 'enabled' : 'disabled'}`,
   `Cluster is ${symmetric ? 'symmetric' : 'asymmetric'}`,
   `No quorum policy: ${NO_QUORUM[noQuorumPolicy]}`,

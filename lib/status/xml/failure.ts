@@ -5,14 +5,13 @@ import { formatDate } from '../../../cib/time/format.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { escapeText } from '../../../cib/xml/serialize.js';
+import { nonNegativeInt } from '../text/failures.js';
 import { element } from './make.js';
-
-const nonNegativeInt = (text: string | undefined): number => Math.max(0, int(text, 0));
 
 export function failureXml(operation: Element): Element {
   const rc = nonNegativeInt(operation.get('rc-code'));
   const changed = int(operation.get('last-rc-change'), 0);
-  const xml = element('failure', {
+  return element('failure', {
     [operation.has('operation_key') ? 'op_key' : 'id']: historyKey(operation),
     node: operation.get('uname'),
     exitstatus: exitText(rc),
@@ -20,17 +19,14 @@ export function failureXml(operation: Element): Element {
     exitcode: rc,
     call: operation.get('call-id'),
     status: executionText(nonNegativeInt(operation.get('op-status'))),
+    ...(changed > 0 && {
+      'last-rc-change': formatDate(localTime(new Date(changed * 1000)), { zone: true }),
+      queued: operation.get('queue-time'),
+      exec: operation.get('exec-time'),
+      interval: nonNegativeInt(operation.get('interval')),
+      task: operation.get('operation'),
+    }),
   });
-  if (changed <= 0) return xml;
-  const more = element('failure', {
-    'last-rc-change': formatDate(localTime(new Date(changed * 1000)), { zone: true }),
-    queued: operation.get('queue-time'),
-    exec: operation.get('exec-time'),
-    interval: nonNegativeInt(operation.get('interval')),
-    task: operation.get('operation'),
-  });
-  for (const [name, value] of more.attributes()) xml.set(name, value);
-  return xml;
 }
 
 /** Pacemaker escapes the exit reason twice. */

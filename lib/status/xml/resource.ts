@@ -5,9 +5,9 @@ import { isDisabled } from '../../../cib/cluster/target-role.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isElsewhere, isFiltered } from '../filter.js';
 import { pendingAction, stateText } from '../primitive.js';
-import { targetRoleText } from '../text/clone.js';
+import { shownInstances, targetRoleText } from '../text/clone.js';
 import { shownMembers } from '../text/group.js';
-import { ALL, includes, isNamed, type Selection } from '../view.js';
+import { ALL, includes, type Selection } from '../view.js';
 import { element } from './make.js';
 
 /** Renders a resource, unless the filter excludes it. */
@@ -75,10 +75,7 @@ function groupXml(group: Group, selection: Selection): Element[] {
 }
 
 function cloneXml(clone: Clone, selection: Selection): Element[] {
-  const named = isNamed(selection.resources, clone);
-  const instances = clone.children.filter(
-    (instance) => !isElsewhere(instance, selection.nodes) && !isFiltered(instance, selection.resources, named),
-  );
+  const instances = shownInstances(clone, selection);
   if (instances.length === 0) return [];
   const attributes = {
     id: clone.id,

@@ -1,5 +1,4 @@
 import { exitText } from '../../../cib/cluster/history/text.js';
-import { isActive } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import { printableId } from '../../../cib/cluster/model/relations.js';
@@ -8,16 +7,16 @@ import { int } from '../../../cib/number/int.js';
 import { hashOrder } from '../../../cib/order/hash.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { shownAttributes } from '../attributes.js';
+import { attributesByNode } from '../attributes.js';
 import { shownBans } from '../bans.js';
 import { shownFailures } from '../failures.js';
 import { shownFencing } from '../fencing.js';
 import { fencingXml } from '../fencing-history.js';
-import { runsOnAny } from '../filter.js';
+import { shownResources } from '../filter.js';
 import { type ShownHistory, shownHistory } from '../history.js';
 import { taskText } from '../text/history.js';
 import { shownTickets } from '../tickets.js';
-import { includesNode, type View } from '../view.js';
+import type { View } from '../view.js';
 import { failureXml } from './failure.js';
 import { around, element } from './make.js';
 import { nodesXml } from './node.js';
@@ -44,28 +43,15 @@ export function resourcesXml(cluster: Cluster, view: View): Element[] {
   const { show, onlyNodes, onlyResources } = view;
   if (show.byNode && !show.inactive) return [];
   const selection = { show, nodes: onlyNodes, resources: onlyResources };
-  let any = false;
-  const resources = cluster.resources.flatMap((resource) => {
-    const active = isActive(resource, true);
-    if (resource.removed && !active) return [];
-    if (show.byNode) {
-      if (active) return [];
-    } else if (!isActive(resource, false)) {
-      if (!show.inactive) return [];
-    } else if (!runsOnAny(resource, onlyNodes)) return [];
-    any = true;
-    return resourceXml(resource, selection);
-  });
-  return any ? [element('resources', {}, resources)] : [];
+  const shown = shownResources(cluster, view);
+  const resources = shown.flatMap((resource) => resourceXml(resource, selection));
+  return shown.length > 0 ? [element('resources', {}, resources)] : [];
 }
 
 function attributesXml(cluster: Cluster, { onlyNodes }: View): Element[] {
-  const nodes = cluster.nodes.flatMap((node) => {
-    if (!node.online || !includesNode(onlyNodes, node)) return [];
-    const attributes = shownAttributes(node).map(({ name, value, expected }) =>
-      element('attribute', { name, value, expected }),
-    );
-    return attributes.length > 0 ? [element('node', { name: node.name }, attributes)] : [];
+  const nodes = attributesByNode(cluster, onlyNodes).map(({ node, attributes }) => {
+    const entries = attributes.map(({ name, value, expected }) => element('attribute', { name, value, expected }));
+    return element('node', { name: node.name }, entries);
   });
   return around('node_attributes', nodes);
 }

@@ -1,10 +1,13 @@
 /** How resources depend on each other in a scheduled cluster. */
+
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
 import { groupOf, isPrimitive, within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { groupBy } from '../../../../cib/order/group.js';
+import { withAncestors } from '../../../scheduler/explain/subject.js';
 
 export interface Link {
   readonly other: Resource;
@@ -23,9 +26,7 @@ function constrained(resource: Resource): Resource[] {
   return resource.parent && !isLater ? [resource, ...constrained(resource.parent)] : [resource];
 }
 
-export function lineage(resource: Resource): Resource[] {
-  return resource.parent ? [resource, ...lineage(resource.parent)] : [resource];
-}
+export const lineage = (resource: Resource): Resource[] => [...withAncestors(resource)];
 
 const MANDATORY =
   OrderingFlag.firstImpliesThen | OrderingFlag.firstImpliesSameNodeThen | OrderingFlag.unrunnableFirstBlocks;
@@ -36,12 +37,9 @@ export interface Order extends Link {
 
 /** @returns a function that gives a primitive's direct predecessors */
 export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order[] {
-  const byThen = new Map<Resource, Cluster['orderings']>();
-  for (const ordering of orderings) {
-    const { constraint, thenResource: then, thenTask } = ordering;
-    if (constraint === undefined || !then || (thenTask !== 'start' && thenTask !== 'promote')) continue;
-    if (!byThen.get(then)?.push(ordering)) byThen.set(then, [ordering]);
-  }
+  const byThen = groupBy(orderings, ({ constraint, thenResource, thenTask }) =>
+    constraint !== undefined && (thenTask === 'start' || thenTask === 'promote') ? thenResource : undefined,
+  );
   return (primitive) => {
     const name = loggedName(primitive);
     const orders = constrained(primitive)
