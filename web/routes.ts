@@ -2,6 +2,7 @@ import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
+import { withClient } from '../lib/clients/with-client.js';
 import { dismissNotices } from '../lib/editing/journal/dropped.js';
 import { tryParseJson } from '../lib/os/json.js';
 import type { Clock } from '../lib/os/time/clock.js';
@@ -49,23 +50,19 @@ const queryRoute = (
 ): Route => ({
   method: 'GET',
   run: (context) =>
-    withClient(context, 'web page', async (client) => json(await find(client, context.exchange.query, context))),
+    respond(context, 'web page', async (client) => json(await find(client, context.exchange.query, context))),
 });
 
-async function withClient(
+async function respond(
   { access, as }: RouteContext,
   command: string,
   use: (client: LiveClient) => Promise<HttpResponse>,
 ): Promise<HttpResponse> {
-  let client: LiveClient | undefined;
   try {
-    client = await access.cib(as, command);
-    return await use(client);
+    return await withClient(access.cib(as, command), use);
   } catch (error) {
     if (error instanceof CibError) return failure(error.code === 'EACCES' ? 403 : 400, textOf(error));
     throw error;
-  } finally {
-    await client?.close();
   }
 }
 
@@ -79,7 +76,7 @@ const changeRoute = (
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return withClient(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context));
+    return respond(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context));
   },
 });
 
@@ -89,7 +86,7 @@ const revisionRoute = (command: string, use: (client: LiveClient, revision: stri
   async run(context) {
     const { revision } = (await jsonBodyOf(context.exchange)) as { revision?: unknown };
     if (!isRevision(revision)) return failure(400, 'Invalid revision.');
-    return withClient(context, command, async (client) => {
+    return respond(context, command, async (client) => {
       await use(client, revision);
       context.feeds.changed();
       return json({});
@@ -137,7 +134,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   rehearse: {
     method: 'POST',
     run: (context) =>
-      withClient(context, 'health check', async (client) =>
+      respond(context, 'health check', async (client) =>
         (await isSubjectToAcls(client))
           ? failure(403, 'The full check is not available to users whom ACLs restrict.')
           : json(await healthOf(context.exchange.host, context.as, 'nodes')),

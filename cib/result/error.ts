@@ -87,6 +87,13 @@ export function ignoreCibError(error: unknown): undefined {
   if (!(error instanceof CibError)) throw error;
 }
 
+/** Like `ignoreCibError`, for one error code only. */
+export const ignoreCode =
+  (code: ErrorCode) =>
+  (error: unknown): undefined => {
+    if (!(error instanceof CibError) || error.code !== code) throw error;
+  };
+
 /** The result of a synchronous function; undefined if it throws a CibError. */
 export function tryOrUndefined<T>(run: () => T): T | undefined {
   try {

@@ -2,6 +2,7 @@
  * Reads and changes the cluster by running commands on an online node. So the local node can be stopped, the
  * patch can replace the cluster stack, and the stack can be Pacemaker.
  */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
@@ -13,7 +14,7 @@ import { namesInConfiguration } from '../hosts/members.js';
 import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';
 import { runOrThrow, type Setup } from '../hosts/setup.js';
-import { membersOf } from './nodes.js';
+import { membersOf } from '../protection/protection.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 
 export class ClusterAccess {

@@ -1,6 +1,6 @@
 /** Controls the services of the node being patched, and reboots it. */
 import type { Node } from '../../cib/cluster/model/node.js';
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCode } from '../../cib/result/error.js';
 import { parseLeniently } from '../corosync/document.js';
 import { COMPONENTS, unitsToStart } from '../corosync/stack.js';
 import type { SetupContext } from '../hosts/context.js';
@@ -53,12 +53,9 @@ export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void
 
 /** Returns once the reboot is requested. */
 export async function reboot(setup: Setup, node: Node): Promise<void> {
-  try {
-    if (runsInLab(setup.context))
-      await runOrThrow(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`]);
-    else await runOrThrow(setup, addressOf(node), ['sh', '-c', REBOOT]);
-  } catch (error) {
-    // The node may close the connection before it answers.
-    if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
-  }
+  const ran = runsInLab(setup.context)
+    ? runOrThrow(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`])
+    : runOrThrow(setup, addressOf(node), ['sh', '-c', REBOOT]);
+  // The node may close the connection before it answers.
+  await ran.catch(ignoreCode('ENOTCONN'));
 }

@@ -7,9 +7,8 @@ import { isRemoteNode } from '../../cib/cluster/model/relations.js';
 import { settingsOf } from '../../cib/view/settings.js';
 import type { Element } from '../../cib/xml/element.js';
 import { nodesOf } from '../editing/workspace/nodes.js';
+import { membersOf } from '../protection/protection.js';
 import { isDisabled } from './services.js';
-
-export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');
 
 /** The scheduler counts a remote node as online even before its connection has started. */
 export const isUp = ({ online, unclean, pending, remote }: Node): boolean =>

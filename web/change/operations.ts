@@ -92,10 +92,9 @@ function requestFencing(cib: Element, node: string): void {
     .find((each) => each.get('uname') === node);
   const pair = new Element('nvpair', { id: 'terminate', name: 'terminate', value: 'true' });
   const block = new Element('instance_attributes', { id: 'terminate-set' }, [pair]);
-  const attributes =
-    state?.child('transient_attributes') ?? new Element('transient_attributes', { id: state?.id ?? '' });
-  attributes.append(block);
-  if (!attributes.parent) state?.append(attributes);
+  const attributes = state?.child('transient_attributes');
+  if (attributes) attributes.append(block);
+  else state?.append(new Element('transient_attributes', { id: state.id ?? '' }, [block]));
 }
 
 /**

@@ -14,6 +14,16 @@ export const useCommands = (): ((...lines: readonly string[]) => void) => {
   return (...lines) => propose({ kind: 'commands', lines });
 };
 
+/** Proposes one pcs command. */
+export function CommandButton({ label, line }: { readonly label: string; readonly line: string }) {
+  const run = useCommands();
+  return (
+    <button type="button" onClick={() => run(line)}>
+      {label}
+    </button>
+  );
+}
+
 interface Props {
   readonly request: ChangeRequest;
   /** @param revision the new revision, if the change was applied */

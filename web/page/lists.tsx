@@ -1,5 +1,5 @@
 import type { ClusterView } from '../view/view.js';
-import { useCommands } from './change.js';
+import { CommandButton } from './change.js';
 import { ConstraintForm } from './constraint-form.js';
 import { ConstraintGraph } from './graph.js';
 import { Pairs } from './node.js';
@@ -8,7 +8,6 @@ import { linkTo } from './route.js';
 /** Constraints, tickets and cluster options. */
 export function Constraints({ view }: { readonly view: ClusterView }) {
   const { constraints, tickets, summary } = view;
-  const run = useCommands();
   return (
     <>
       <ConstraintGraph view={view} />
@@ -23,9 +22,7 @@ export function Constraints({ view }: { readonly view: ClusterView }) {
                 {temporary && ', until it is cleared'}
               </p>
             </div>
-            <button type="button" onClick={() => run(`constraint delete ${id}`)}>
-              Delete
-            </button>
+            <CommandButton label="Delete" line={`constraint delete ${id}`} />
           </li>
         ))}
         {constraints.length === 0 && <li class="soft">No constraints are configured.</li>}

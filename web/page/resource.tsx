@@ -1,6 +1,6 @@
 import { useContext } from 'preact/hooks';
 import type { ClusterView, FailureView, ResourceView } from '../view/view.js';
-import { Changes, useCommands } from './change.js';
+import { Changes, CommandButton, useCommands } from './change.js';
 import { NodeChoice, Panel } from './panel.js';
 import { Settings } from './settings.js';
 import { Why } from './why.js';
@@ -52,13 +52,9 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
         </button>
       )}
       {flags.includes('disabled') ? (
-        <button type="button" onClick={() => run(`${noun} enable ${id}`)}>
-          Start
-        </button>
+        <CommandButton label="Start" line={`${noun} enable ${id}`} />
       ) : (
-        <button type="button" onClick={() => run(`${noun} disable ${id}`)}>
-          Stop
-        </button>
+        <CommandButton label="Stop" line={`${noun} disable ${id}`} />
       )}
       {noun === 'resource' && (
         <button type="button" onClick={operation('restart')}>
@@ -71,23 +67,13 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
         onSelect={(node) => run(`resource move-with-constraint ${id} ${node}`)}
       />
       <NodeChoice label="Ban from …" nodes={nodes} onSelect={(node) => run(`resource ban ${id} ${node}`)} />
-      {isMoved && (
-        <button type="button" onClick={() => run(`resource clear ${id}`)}>
-          Clear move and ban constraints
-        </button>
-      )}
+      {isMoved && <CommandButton label="Clear move and ban constraints" line={`resource clear ${id}`} />}
       {flags.includes('unmanaged') ? (
-        <button type="button" onClick={() => run(`resource manage ${id}`)}>
-          Manage
-        </button>
+        <CommandButton label="Manage" line={`resource manage ${id}`} />
       ) : (
-        <button type="button" onClick={() => run(`resource unmanage ${id}`)}>
-          Unmanage
-        </button>
+        <CommandButton label="Unmanage" line={`resource unmanage ${id}`} />
       )}
-      <button type="button" onClick={() => run(`${noun} delete ${id}`)}>
-        Delete
-      </button>
+      <CommandButton label="Delete" line={`${noun} delete ${id}`} />
     </div>
   );
 }

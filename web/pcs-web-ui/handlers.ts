@@ -6,9 +6,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { unpack } from '../../cib/cluster/unpack.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { withClient } from '../../lib/clients/with-client.js';
 import { effectivePermissions, type User } from '../../lib/pcsd/access.js';
 import { handleApi } from '../../lib/pcsd/api/api.js';
 import { configurationOf } from '../../lib/pcsd/cluster.js';
@@ -95,17 +96,11 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
 }
 
 async function statusFor(services: SiteServices, host: PcsdHost, user: User) {
-  let client: LiveClient | undefined;
-  try {
-    client = await services.cib(user);
+  const status = await withClient(services.cib(user), async (client) => {
     const { root } = await upgradeConfigured(await readCib(client));
     return clusterStatus(unpack(root, { now: services.now() }), user.name);
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENOTCONN') return unknownStatus(configurationOf(host));
-    throw error;
-  } finally {
-    await client?.close();
-  }
+  }).catch(ignoreCode('ENOTCONN'));
+  return status ?? unknownStatus(configurationOf(host));
 }
 
 const labelledCode = (code: string, label: string, description = '') => ({ code, label, description });

@@ -74,7 +74,5 @@ export const hasRule = (set: Element): boolean => set.child('rule') !== undefine
 export const unconditional = (parent: Element, name: string): Element[] =>
   [...parent.elements(name)].filter((set) => !hasRule(set));
 
-export function hasPair(set: Element, name: string): boolean {
-  for (const pair of set.elements('nvpair')) if (pair.get('name') === name) return true;
-  return false;
-}
+export const hasPair = (set: Element, name: string): boolean =>
+  set.elements('nvpair').some((pair) => pair.get('name') === name);

@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
@@ -8,25 +8,14 @@ export async function findElements(
   xpath: string,
   noChildren = false,
 ): Promise<Element[]> {
-  try {
-    const { output } = await cib.call({ operation: 'query', xpath, options: { noChildren } });
-    if (!output) return [];
-    return output.name === 'xpath-query' ? [...output.elements()] : [output];
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENXIO') return [];
-    throw error;
-  }
+  const reply = await cib.call({ operation: 'query', xpath, options: { noChildren } }).catch(ignoreCode('ENXIO'));
+  if (!reply?.output) return [];
+  return reply.output.name === 'xpath-query' ? reply.output.elements() : [reply.output];
 }
 
 /** The matching elements, or none if ACLs deny access. */
-export async function findReadable(client: CibClient, xpath: string): Promise<Element[]> {
-  try {
-    return await findElements(client, xpath);
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'EACCES') return [];
-    throw error;
-  }
-}
+export const findReadable = async (client: CibClient, xpath: string): Promise<Element[]> =>
+  (await findElements(client, xpath).catch(ignoreCode('EACCES'))) ?? [];
 
 /** The whole CIB, with its status. @throws CibError */
 export async function queryCib(client: Pick<CibClient, 'call'>): Promise<Element> {

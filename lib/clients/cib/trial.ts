@@ -1,5 +1,5 @@
 import type { Trial } from '../../../cib/document/trial.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
@@ -34,11 +34,6 @@ const parseTrial = (reply: Element): Trial => ({
 
 async function queryTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
   if (client.backend !== 'live') return undefined;
-  try {
-    return (await client.call({ operation: 'trial', options: { noChildren } })).output;
-  } catch (error) {
-    // A daemon of protocol version 1 does not know the request.
-    if (error instanceof CibError && error.code === 'EPROTO') return undefined;
-    throw error;
-  }
+  // A daemon of protocol version 1 does not know the request.
+  return (await client.call({ operation: 'trial', options: { noChildren } }).catch(ignoreCode('EPROTO')))?.output;
 }

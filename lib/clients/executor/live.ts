@@ -73,6 +73,8 @@ export async function connectExecutor(env: ClientEnvironment, program: string): 
 /** An executor at the other end of a connection. */
 export function executorOver(connection: Connection): Executor {
   const send = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
+  const onEvent = (listener: (event: ExecutorEvent) => void): void =>
+    connection.onEvent((event) => listener(event as ExecutorEvent));
   return {
     execute: (action, options = {}) => send({ kind: 'execute', action, options }),
     cancel: (resource, action, interval, node) => send({ kind: 'cancel', resource, action, interval, node }),
@@ -85,22 +87,19 @@ export function executorOver(connection: Connection): Executor {
       await send({ kind: 'alert', alert });
     },
     onResult(listener) {
-      connection.onEvent((event) => {
-        const received = event as ExecutorEvent;
+      onEvent((received) => {
         if (received.kind === 'result') listener(received.result);
       });
       // A lost connection is reported by `onClosed`.
       send({ kind: 'listen' }).catch(() => {});
     },
     onQueued(listener) {
-      connection.onEvent((event) => {
-        const received = event as ExecutorEvent;
+      onEvent((received) => {
         if (received.kind === 'queued') listener(received);
       });
     },
     onRemoteEvent(listener) {
-      connection.onEvent((event) => {
-        const received = event as ExecutorEvent;
+      onEvent((received) => {
         if (received.kind === 'leaving' || received.kind === 'disconnected') listener(received.node, received.kind);
       });
     },

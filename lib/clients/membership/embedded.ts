@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Connection } from '../connection.js';
 import { administerEmbedded } from './embedded-administration.js';
 import type { GroupListener, GroupMember, Member, Membership, MembershipView } from './membership.js';
@@ -112,9 +112,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
         leave() {
           groups.delete(channel);
           // If the engine has exited, there is no group to leave.
-          sendRequest({ kind: 'leave', channel }).catch((error) => {
-            if (!(error instanceof CibError)) throw error;
-          });
+          sendRequest({ kind: 'leave', channel }).catch(ignoreCibError);
         },
       };
     },

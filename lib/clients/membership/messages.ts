@@ -1,4 +1,5 @@
 import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
+import { tryParseJson } from '../../os/json.js';
 import type { Log } from '../../os/logging/log.js';
 import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../os/versions.js';
 import { type AbsenceCounts, Absences, type Split } from './absences.js';
@@ -67,12 +68,8 @@ const NEWLINE = 0x0a;
 const MAX_LOGGED_DROPS = 10;
 
 function parseHeader(line: string): Header | undefined {
-  try {
-    const header = JSON.parse(line);
-    return findMismatch(header, HEADER) === undefined ? header : undefined;
-  } catch {
-    return undefined;
-  }
+  const header = tryParseJson(line);
+  return findMismatch(header, HEADER) === undefined ? (header as Header) : undefined;
 }
 
 /** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */

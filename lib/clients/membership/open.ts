@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import type { Environment } from '../../os/environment.js';
 import type { Clock } from '../../os/time/clock.js';
-import { connectDaemon } from '../connection.js';
+import { type Connection, connectDaemon } from '../connection.js';
 import type { Administration } from './administration.js';
 import { aloneMembership } from './alone.js';
 import { embeddedMembership } from './embedded.js';
@@ -14,17 +14,8 @@ import type { Membership } from './membership.js';
  * @throws CibError `ENOTCONN` if it does not run
  */
 export async function openAdministration(env: Environment, program: string): Promise<Administration> {
-  const engine = env['METRONOME_ENGINE'];
-  if (engine !== 'corosync') {
-    try {
-      return await administerEmbedded(await connectDaemon('membership', env, program));
-    } catch (error) {
-      const isMissing = error instanceof CibError && error.code === 'ENOTCONN';
-      if (!isMissing || engine === 'embedded') throw error;
-    }
-  }
-  const { administerCorosync } = await import('./corosync/administration.js');
-  return administerCorosync();
+  const embedded = await viaEmbedded(env, program, administerEmbedded);
+  return embedded ?? (await import('./corosync/administration.js')).administerCorosync();
 }
 
 /**
@@ -33,16 +24,19 @@ export async function openAdministration(env: Environment, program: string): Pro
  * @throws CibError `ENOTCONN` if the engine does not run
  */
 export async function openMembership(env: Environment, clock: Clock): Promise<Membership> {
-  const engine = env['METRONOME_ENGINE'];
-  if (engine === 'alone') return aloneMembership({ id: 1, name: env['METRONOME_NODE'] ?? hostname() }, process.pid);
-  if (engine !== 'corosync') {
-    try {
-      return await embeddedMembership(await connectDaemon('membership', env, 'membership'), process.pid);
-    } catch (error) {
-      const isMissing = error instanceof CibError && error.code === 'ENOTCONN';
-      if (!isMissing || engine === 'embedded') throw error;
-    }
-  }
-  const { openCorosync } = await import('./corosync/corosync.js');
-  return openCorosync(clock);
+  if (env['METRONOME_ENGINE'] === 'alone')
+    return aloneMembership({ id: 1, name: env['METRONOME_NODE'] ?? hostname() }, process.pid);
+  const embedded = await viaEmbedded(env, 'membership', (connection) => embeddedMembership(connection, process.pid));
+  return embedded ?? (await import('./corosync/corosync.js')).openCorosync(clock);
+}
+
+/** @returns undefined if Corosync is to be used instead */
+async function viaEmbedded<Client>(
+  env: Environment,
+  program: string,
+  over: (connection: Connection) => Promise<Client>,
+): Promise<Client | undefined> {
+  if (env['METRONOME_ENGINE'] === 'corosync') return undefined;
+  const client = connectDaemon('membership', env, program).then(over);
+  return env['METRONOME_ENGINE'] === 'embedded' ? client : client.catch(ignoreCode('ENOTCONN'));
 }

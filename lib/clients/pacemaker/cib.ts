@@ -5,7 +5,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { VERSION_ATTRIBUTES, writePatchset } from '../../../cib/patch/patchset.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
@@ -143,9 +143,7 @@ export class PacemakerCib implements LiveClient {
 
   private pollAfter(before: Element): void {
     const timer = setTimeout(async () => {
-      const root = await this.snapshot().catch((error: unknown) => {
-        if (!(error instanceof CibError)) throw error;
-      });
+      const root = await this.snapshot().catch(ignoreCibError);
       if (!root || this.timer !== timer) return;
       this.pollAfter(root);
       if (root === before) return;

@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../os/json.js';
 import type { ClusterEvent, EventRecord } from '../../os/logging/events.js';
 import { clockErrors, type LoggedEvent } from './clocks.js';
 
@@ -73,11 +74,7 @@ const mergeKey = (event: EventRecord): string =>
 /** Parses an event log, skipping lines that a crash or a full disk truncated. */
 export function readEvents(text: string): EventRecord[] {
   return text.split('\n').flatMap((line): EventRecord[] => {
-    try {
-      const record = JSON.parse(line);
-      return typeof record.kind === 'string' && !Number.isNaN(Date.parse(record.time)) ? [record] : [];
-    } catch {
-      return [];
-    }
+    const record = tryParseJson(line) as EventRecord | null | undefined;
+    return typeof record?.kind === 'string' && !Number.isNaN(Date.parse(record.time)) ? [record] : [];
   });
 }

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Setup } from '../../hosts/setup.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
+import { tryParseJson } from '../../os/json.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
 import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
@@ -71,10 +72,7 @@ export const savePreviousBuild = ({ runner }: Setup, node: string, build: NodeBu
 
 /** @throws CibError `ENOENT` */
 export async function previousBuild({ runner }: Setup): Promise<NodeBuild> {
-  const text = await runner.read(undefined, PREVIOUS_BUILD);
-  try {
-    return JSON.parse(String(text)) as NodeBuild;
-  } catch {
-    throw new CibError('ENOENT', `No previous build is recorded in ${PREVIOUS_BUILD}; install it and upgrade to it`);
-  }
+  const build = tryParseJson(String(await runner.read(undefined, PREVIOUS_BUILD)));
+  if (build !== undefined) return build as NodeBuild;
+  throw new CibError('ENOENT', `No previous build is recorded in ${PREVIOUS_BUILD}; install it and upgrade to it`);
 }

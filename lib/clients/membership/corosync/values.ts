@@ -24,71 +24,31 @@ interface Codec {
   write(text: string): Buffer;
 }
 
-const number = (
-  size: number,
-  read: (bytes: Buffer) => number | bigint,
-  write: (into: Buffer, text: string) => void,
-): Codec => ({
-  read: (bytes) => String(read(bytes)),
+/** The suffix of a pair of `Buffer` methods. */
+type Encoding = `${'' | 'U'}Int${'8' | '16LE' | '32LE'}` | `Big${'' | 'U'}Int64LE` | 'FloatLE' | 'DoubleLE';
+
+const number = (size: number, encoding: Encoding): Codec => ({
+  read: (bytes) => String(bytes[`read${encoding}`]()),
   write(text) {
     const bytes = Buffer.alloc(size);
-    write(bytes, text);
+    if (encoding === 'BigInt64LE' || encoding === 'BigUInt64LE') bytes[`write${encoding}`](BigInt(text));
+    else bytes[`write${encoding}`](Number(text));
     return bytes;
   },
 });
 
 /** The memory representation of each value type. */
 export const CODECS: Readonly<Record<MapType, Codec>> = {
-  i8: number(
-    1,
-    (bytes) => bytes.readInt8(),
-    (into, text) => into.writeInt8(Number(text)),
-  ),
-  u8: number(
-    1,
-    (bytes) => bytes.readUInt8(),
-    (into, text) => into.writeUInt8(Number(text)),
-  ),
-  i16: number(
-    2,
-    (bytes) => bytes.readInt16LE(),
-    (into, text) => into.writeInt16LE(Number(text)),
-  ),
-  u16: number(
-    2,
-    (bytes) => bytes.readUInt16LE(),
-    (into, text) => into.writeUInt16LE(Number(text)),
-  ),
-  i32: number(
-    4,
-    (bytes) => bytes.readInt32LE(),
-    (into, text) => into.writeInt32LE(Number(text)),
-  ),
-  u32: number(
-    4,
-    (bytes) => bytes.readUInt32LE(),
-    (into, text) => into.writeUInt32LE(Number(text)),
-  ),
-  i64: number(
-    8,
-    (bytes) => bytes.readBigInt64LE(),
-    (into, text) => into.writeBigInt64LE(BigInt(text)),
-  ),
-  u64: number(
-    8,
-    (bytes) => bytes.readBigUInt64LE(),
-    (into, text) => into.writeBigUInt64LE(BigInt(text)),
-  ),
-  flt: number(
-    4,
-    (bytes) => bytes.readFloatLE(),
-    (into, text) => into.writeFloatLE(Number(text)),
-  ),
-  dbl: number(
-    8,
-    (bytes) => bytes.readDoubleLE(),
-    (into, text) => into.writeDoubleLE(Number(text)),
-  ),
+  i8: number(1, 'Int8'),
+  u8: number(1, 'UInt8'),
+  i16: number(2, 'Int16LE'),
+  u16: number(2, 'UInt16LE'),
+  i32: number(4, 'Int32LE'),
+  u32: number(4, 'UInt32LE'),
+  i64: number(8, 'BigInt64LE'),
+  u64: number(8, 'BigUInt64LE'),
+  flt: number(4, 'FloatLE'),
+  dbl: number(8, 'DoubleLE'),
   str: { read: (bytes) => textAt(bytes, 0, bytes.length), write: (text) => Buffer.from(text) },
   bin: { read: (bytes) => bytes.toString('hex'), write: (text) => Buffer.from(text, 'hex') },
 };
