@@ -26,7 +26,8 @@ export async function listNodes(client: CibClient, types: readonly string[]): Pr
   }
   if (wanted('guest')) {
     const path = "/cib/configuration//primitive//meta_attributes//nvpair[@name='remote-node']";
-    nodes.push(...(await findElements(client, path, true)).map(entry('guest', 'value')));
+    const guests = (await findElements(client, path, true)).map(entry('guest', 'value'));
+    nodes.push(...guests.filter(({ id }) => id));
   }
   if (wanted('remote')) {
     const path = "/cib/configuration//primitive[@type='remote'][@provider='pacemaker']";

@@ -17,6 +17,16 @@ const cib = new CibFile({
 t.teardown(() => cib.remove());
 const run = (line: string) => cib.run(crmadmin, line);
 
+t.test('an empty remote-node names no guest node', async (t) => {
+  const emptied = new CibFile({
+    resources:
+      '<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain">' +
+      '<meta_attributes id="m"><nvpair id="n" name="remote-node" value=""/></meta_attributes></primitive>',
+  });
+  t.teardown(() => emptied.remove());
+  t.same(await emptied.run(crmadmin, '-N guest'), { code: 0, stdout: 'No nodes configured\n', stderr: '' });
+});
+
 t.test('nodes', async (t) => {
   const [one, two] = ['cluster node: one (1)\n', 'cluster node: two (2)\n'];
   const [guest, far] = ['guest node: guest (guest)\n', 'remote node: far (far)\n'];
