@@ -19,15 +19,15 @@ export interface OperationView {
 
 /** A template's operations, without those that the resource replaces by one of the same name and role. */
 export function inheritedOperations(ofTemplate: readonly Element[], own: readonly Element[]): Element[] {
-  const replaced = new Set(own.map(operationKey));
-  return ofTemplate.filter((operation) => !replaced.has(operationKey(operation)));
+  const replaced = new Set(own.map(overrideKey));
+  return ofTemplate.filter((operation) => !replaced.has(overrideKey(operation)));
 }
 
-/** Started and Unpromoted are equivalent to no role. */
-function operationKey(operation: Element): string {
-  const role = operation.get('role');
+/** A resource's operation replaces those of its template that have the same key. */
+export function overrideKey(operation: Element): string {
+  const role = operation.get('role')?.replace('Master', 'Promoted');
   const ordinary = role === undefined || /^(?:started|unpromoted|slave)$/i.test(role);
-  return `${operation.get('name')}-${ordinary ? 'Unknown' : role}`;
+  return `${operation.get('name')} ${ordinary ? '' : role}`;
 }
 
 export function operationsOf({ element, resolve }: Subject, template: Element | undefined): OperationView[] {

@@ -1,17 +1,12 @@
 /** Operations that a primitive takes from a template or shares by `id-ref`, for commands that change one of them. */
 
+import { inheritedOperations, overrideKey } from '../../../cib/view/operation.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { assignIds, withoutIds } from '../identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 import type { Workspace } from './workspace.js';
-
-/** A primitive's operation overrides all template operations with the same key. */
-export function overrideKey(op: Element): string {
-  const role = op.get('role')?.replace('Master', 'Promoted') ?? 'Started';
-  return `${op.get('name')} ${/^(started|unpromoted|slave)$/i.test(role) ? '' : role}`;
-}
 
 const templateListOf = (configuration: Configuration, primitive: Element): Element | undefined =>
   configuration.findResource(primitive.get('template') ?? '')?.element.child('operations');
@@ -36,9 +31,8 @@ export function ownOperations(
   for (const referrer of editor.referrersOf(list.id ?? '')) {
     if (referrer.name === 'operations') unshareOperations(editor, referrer.parent as Element, remark);
   }
-  const hidden = new Set(list.elements('op').map(overrideKey));
-  for (const op of templateOperations(editor, primitive)) {
-    if (!hidden.has(overrideKey(op)) && (name === undefined || op.get('name') === name)) list.append(withoutIds(op));
+  for (const op of inheritedOperations(templateOperations(editor, primitive), list.elements('op'))) {
+    if (name === undefined || op.get('name') === name) list.append(withoutIds(op));
   }
   return list;
 }

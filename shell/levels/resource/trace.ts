@@ -1,15 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
+import { overrideKey } from '../../../cib/view/operation.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 import { assignIds, makeId } from '../../../lib/editing/identity.js';
 import { isInterval, sameInterval } from '../../../lib/editing/interval.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import {
-  dropTemplateCopies,
-  overrideKey,
-  ownOperations,
-  templateOperations,
-} from '../../../lib/editing/workspace/operations.js';
+import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/workspace/operations.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -47,11 +43,13 @@ const selectorOf = (name: string | undefined, interval: string | undefined): Sel
   name === 'probe' ? { name: 'monitor', interval: interval ?? '0' } : { name, interval };
 
 function operationsOf(resource: Element, { name, interval }: Selector): Element[] {
-  return [...(resource.child('operations')?.elements('op') ?? [])].filter(
-    (op) =>
-      (name === undefined || op.get('name') === name) &&
-      (interval === undefined || sameInterval(op.get('interval') ?? '0', interval)),
-  );
+  return resourceView(resource)
+    .operations.map(({ element }) => element)
+    .filter(
+      (op) =>
+        (name === undefined || op.get('name') === name) &&
+        (interval === undefined || sameInterval(op.get('interval') ?? '0', interval)),
+    );
 }
 
 /** Edits a primitive and commits. Reports an error if there is none. */
@@ -194,6 +192,8 @@ function disableTracing(editor: ConfigurationEditor, resource: Element, selector
   const isTrace = (pair: Element): boolean =>
     pair.name === 'nvpair' && [TRACE_PARAMETER, DIRECTORY_PARAMETER].includes(pair.get('name') ?? '');
   const traced = found.filter((op) => op.some(isTrace));
+  const shared = traced.find(({ parent }) => parent !== place)?.parent?.parent;
+  if (shared) throw new CibError('EINVAL', `The trace of ${resource.id} is set in ${shared.id}: remove it there`);
   const inherited = templateOperations(editor, resource);
   for (const op of traced) {
     for (const set of op.elements('instance_attributes')) {

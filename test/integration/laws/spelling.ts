@@ -5,13 +5,13 @@ import { ADDED, respell, type Spelling } from './spellings.js';
 
 /** These print the stored text, or the ids in it. Only their exit status and effect are compared. */
 const PRINTS_STORED_TEXT =
-  /^crm configure show|^pcs (?:config show|cluster cib|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config|node (?:attribute|utilization)(?!.*=)|property (?:config|list|show)$)|^crm_resource --query-xml|^pcs .*--output-format/;
+  /^crm configure show|^pcs (?:config show|cluster (?:cib|node rename-cib)|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config|node (?:attribute|utilization)(?!.*=)|property (?:config|list|show)$)|^crm_resource --query-xml|^pcs .*--output-format/;
 
 /** A message that names the other place of a value: the command has said why its effect differs. */
 const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|is overridden|is still set|Multiple attributes match|own copy`);
 
 /** Remarks on the spelling itself. */
-const REMARK = /deprecated|is another name|cibadmin --upgrade|^Configuration may need attention/;
+const REMARK = /deprecated|is another name|side effect on|cibadmin --upgrade|^Configuration may need attention/;
 
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 const without = (lines: readonly string[], others: readonly string[]): string[] =>
@@ -22,16 +22,16 @@ const differences = (what: string, plain: readonly string[], spelt: readonly str
   ...without(spelt, plain).map((line) => `${what} + ${line}`),
 ];
 
-/** crm_resource and crm_attribute name the ids of the set and pair that they write. */
-const withoutIds = (text: string): string => text.replace(/\b(id|set)=\S+ ?/g, '');
+/** Without the ids of sets and pairs, and the suffixes that make a new id unique. */
+const withoutIds = (text: string): string => text.replace(/\b(id|set)=\S+ ?|(?<=-monitor-\d+s)-\d+/g, '');
 
 /**
  * Commands that are about the spelling. A verification fails for a deprecated one, as Pacemaker's does. `assist template`
- * introduces one. A command on one set of defaults leaves the others, or asks which is meant.
+ * introduces one, and `op add` overrides a template's operation. A command on one set of defaults leaves the others, or asks which is meant.
  */
 const isAboutSpelling = (line: string, spelling: Spelling): boolean =>
   (/^(?:crm verify|crm_verify|pcs cluster verify)/.test(line) && (spelling === 'ms' || spelling === 'a former name')) ||
-  (line.startsWith('crm configure assist template') && spelling === 'a template') ||
+  (/^crm configure assist template|^pcs \w+ op add/.test(line) && spelling === 'a template') ||
   (/^(?:crm configure delete|pcs .* defaults set delete) \w+-options|^pcs .* defaults (?:update )?[\w-]+=/.test(line) &&
     spelling.endsWith(' set'));
 

@@ -1,3 +1,4 @@
+import { resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
@@ -172,6 +173,9 @@ export async function deleteOperation([id, ...words]: readonly string[], context
       return own.length === options.size && own.every(([option, value]) => options.get(option) === value);
     };
     const found = rest.length === 0 ? named : named.filter(matches).slice(0, 1);
+    const { template, operations } = resourceView(primitive);
+    if (named.length === 0 && operations.some((op) => op.name === name))
+      throw new Refused(`Operation ${name} of '${id}' comes from its template '${template?.id}': remove it there`);
     if (found.length === 0) throw new Refused(`Unable to find operation matching: ${words.join(' ')}`);
     for (const op of found) op.remove();
     return [id];

@@ -16,7 +16,6 @@ const CORRECTED: [line: string, meant: string, typed: string][] = [
   ['colocation k inf: g vpi:Started', 'vip', 'vpi'],
   ['order o Mandatory vip g', 'Mandatory:', 'Mandatory'],
   ['order o inf vip g', 'inf:', 'inf'],
-  ['primitive x Thing op start timout=30', 'timeout', 'timout'],
   ['commit confrm', 'confirm', 'confrm'],
   ['resource stop vpi', 'vip', 'vpi'],
   ['resource locate vpi', 'vip', 'vpi'],
@@ -38,6 +37,10 @@ for (const size of SIZES) {
     await terminal.dialogue([`undo${ENTER}`, /\ncrm.*configure# $/]);
     const block = `${ESC}[200~primitive y Thnig\ncommit\n${ESC}[201~`;
     await terminal.dialogue([block, /did you mean ocf:heartbeat:Thing\?.*1 pasted line was not run\ncrm.*# $/s]);
+    t.match(
+      await outputOf(terminal, 'primitive x Thing op start timout=30'),
+      /\(did you mean timeout\?\)\n.*not staged/s,
+    );
     for (const [line, meant, typed] of CORRECTED) {
       t.equal(
         (await outputOf(terminal, line)).split('\n').at(-1),
