@@ -50,13 +50,11 @@ export function sideEffects(
   };
   const affected = affectedBy(changes, before).flatMap(versionsOf);
   if (affected.length === 0) return { effects: [], affected };
-  // A command on a container may edit its members, and the reverse.
-  const trees = new Set(
-    [...named].flatMap((id) => after.named(id)).map(({ element }) => resourceView(element).top.element),
-  );
-  const edited = new Set(
-    changes.map(({ element }) => element).filter((element) => trees.has(resourceView(element).top.element)),
-  );
+  // A command on a container may edit its members, and the reverse. Only resources are always named by their ids.
+  const topOf = ({ element }: ConfiguredObject): Element => resourceView(element).top.element;
+  const trees = new Set([...named].flatMap((id) => after.named(id)).map(topOf));
+  const isMeant = (change: ObjectChange): boolean => change.kind.section !== 'resources' || trees.has(topOf(change));
+  const edited = new Set(changes.filter(isMeant).map(({ element }) => element));
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
     const isNamed = ids.some((id) => named.has(id)) || edited.has(now.element);
@@ -112,7 +110,9 @@ function hiddenOperations([old, now]: Versions): Difference[] {
     ?.elements('op')
     .map(({ id = '' }) => id);
   const found = ids ? differences(operationFacts(old), operationFacts(now), ids) : [];
-  return found.filter(({ change }) => change === 'no longer applies');
+  return found
+    .filter(({ change }) => change === 'no longer applies')
+    .map(({ label, change }) => ({ label: `${label} of template ${now.template?.id}`, change }));
 }
 
 /**

@@ -11,6 +11,7 @@ import type { Edits } from '../workspace/merge.js';
 import { sideEffects } from './effects.js';
 
 const MAX_LISTED = 10;
+const MAX_WARNINGS = 50;
 
 const listed = (names: readonly (string | undefined)[]): string => firstOf([...new Set(names)], MAX_LISTED);
 
@@ -38,6 +39,7 @@ export async function sideEffectWarnings(
   for (const { subject, label, change } of effects)
     addTo(subjects, `${label} ${change}`, subject.get('uname') ?? subject.id);
   const warnings = [...subjects].map(([text, names]) => `side effect on ${listed(names)}: ${text}`);
+  if (warnings.length > MAX_WARNINGS) warnings.push(`and ${warnings.splice(MAX_WARNINGS).length} more side effects`);
   if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))
     return warnings;
   const { impactOfEdits } = await import('../impact/edits.js');

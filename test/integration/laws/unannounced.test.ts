@@ -1,4 +1,5 @@
 import t from 'tap';
+import { fc } from '../../harness/property.js';
 import { scaled } from '../../harness/scale.js';
 import { Random } from '../../simulator/random.js';
 import { openCluster, type Run } from './cluster.js';
@@ -7,7 +8,7 @@ import { ENTANGLEMENTS, entangle } from './entangled.js';
 import { respell, SPELLINGS, type Spelling } from './spellings.js';
 import { UnannouncedLaw } from './unannounced.js';
 
-const SEED = Number(process.env['SEED'] ?? process.env['FIRST_SEED'] ?? 1);
+const { seed: SEED = 0 } = fc.readConfigureGlobal();
 
 t.setTimeout(scaled(300_000));
 const { cib, run } = await openCluster(t.testdir());
@@ -29,6 +30,18 @@ t.test('an edit changes only what it names or warns of', async (t) => {
   }
   t.same(found, [], `SEED=${SEED}`);
   for (const { name, law } of always) t.ok(law.edits > 50, `${law.edits} edits with ${name}`);
+});
+
+t.test('where nothing is shared, only a new container or id, or a trace, has side effects', async (t) => {
+  const random = new Random(SEED);
+  const noisy: string[] = [];
+  for (const command of await tableCommands()) {
+    if (/group|clone|promotable|bundle|configure (?:ms|delete|rename)|trace/.test(command.name)) continue;
+    const lines = linesOf(command, SEED);
+    for (const line of new Set(Array.from({ length: scaled(1) }, () => random.pick(lines))))
+      if (/side effect|this change restarts/.test((await run(line, cib)).stderr)) noisy.push(line);
+  }
+  t.same(noisy, [], `SEED=${SEED}`);
 });
 
 t.test('the law fails without the warnings', async (t) => {

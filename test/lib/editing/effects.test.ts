@@ -19,6 +19,9 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
   ['primitive p ocf:x:y meta target-role=Stopped', 'crm resource trace p'],
   ['primitive p ocf:x:y op monitor interval=10', 'crm resource trace p monitor'],
   ['group g a b', 'crm resource stop g'],
+  ['', 'pcs node standby --all'],
+  ['tag t a b', 'pcs resource unmanage t'],
+  ['tag t a b', 'crm resource stop t'],
   ['group g a b meta target-role=Started; location l g 100: n1', 'crm configure delete g'],
   ['group g a b; location l g -inf: n1', 'crm configure delete g'],
   ['clone k a meta interleave=true clone-max=1', 'crm configure delete k'],
@@ -62,7 +65,7 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
   [
     TEMPLATE,
     'pcs resource op add p monitor interval=20',
-    'side effect on p: operation monitor (interval 10s) no longer applies',
+    'side effect on p: operation monitor (interval 10s) of template t no longer applies',
   ],
   [TEMPLATE, 'pcs resource op add p monitor interval=10 timeout=5'],
   ...[
@@ -107,4 +110,10 @@ t.test('a user who may not read the status can still edit', async (t) => {
   const acls = 'role r write cib deny xpath:/cib/status; acl_target nobody r; property enable-acl=true';
   const { code, stderr } = await (await running(t.testdir(), acls)).command('crm resource trace a', 'nobody');
   t.equal(code, 0, stderr);
+});
+
+t.test("an inherited operation's template is named, and untrace has nothing to do", async (t) => {
+  const { command } = await running(t.testdir(), TEMPLATE);
+  t.match(await command('pcs resource op delete p monitor'), { code: 1, stderr: /comes from its template 't'/ });
+  t.equal((await command('crm resource untrace p monitor')).code, 0);
 });
