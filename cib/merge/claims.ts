@@ -1,5 +1,5 @@
 /** Finds and decides the conflicts in which different units claim one name, identity or setting. */
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { differs, NAME, VALUE } from './aspects.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 import { removeFrom } from '../references/constraints.js';
 import { ownId, referenceAttributes, rewritten } from '../references/names.js';
 import { plainTree, type Tree } from '../references/tree.js';

@@ -1,5 +1,5 @@
 /** Finds and decides the conflicts that leave a container or a reference of the merged tree invalid. */
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { PLACE, VALUE } from './aspects.js';

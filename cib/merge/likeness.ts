@@ -1,5 +1,5 @@
 /** Features that identify an object across a rename. */
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 import { ownId, referenceAttributes, targetsOf } from '../references/names.js';
 import type { Element } from '../xml/element.js';
 import { isObject, objectKeyOf } from './objects.js';

@@ -2,7 +2,7 @@
  * The confidence of an uncertain match, which may really be a deletion plus an unrelated creation. `likely`: most
  * evidence supports the match. `possible`: the match cannot be ruled out.
  */
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 
 export type Doubt = 'likely' | 'possible';
 

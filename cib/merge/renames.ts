@@ -1,5 +1,5 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
-import { groupBy } from '../order/group.js';
+import { groupBy } from '../order/lists.js';
 import { mentionsOf } from '../references/names.js';
 import { type Element, equal } from '../xml/element.js';
 import {

@@ -1,8 +1,8 @@
 import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
+import { addTo } from '../../cib/order/lists.js';
 import { REFERENCE_ELEMENTS } from '../../cib/references/table.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
-import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
 
 /**

@@ -1,6 +1,6 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { groupBy } from '../../cib/order/group.js';
+import { groupBy } from '../../cib/order/lists.js';
 import type { NodeFacts, RecordedDuration } from './facts.js';
 
 /** OCF_SUCCESS and OCF_RUNNING_PROMOTED. */

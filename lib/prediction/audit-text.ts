@@ -2,7 +2,7 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
-import { groupBy } from '../../cib/order/group.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
 import { downtimeText } from './downtime.js';
 

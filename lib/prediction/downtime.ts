@@ -6,7 +6,7 @@ import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js'
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
-import { groupBy } from '../../cib/order/group.js';
+import { groupBy } from '../../cib/order/lists.js';
 import type { Outcome } from './engine/predict.js';
 
 export interface FencingTime {

@@ -2,10 +2,10 @@
 
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import { addTo } from '../../cib/order/lists.js';
 import { resourceView } from '../../cib/view/resource.js';
 import { mayBe } from '../../cib/view/setting.js';
 import type { Element } from '../../cib/xml/element.js';
-import { addTo } from '../../lib/editing/lists.js';
 import type { Configuration } from '../../lib/editing/workspace/configuration.js';
 
 const CLUSTER_STATE = new Set([

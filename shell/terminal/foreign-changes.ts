@@ -1,10 +1,10 @@
 /** Tracks, from CIB patchsets, the objects that other clients have changed since the staged edits began. */
 
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
+import { firstOf } from '../../cib/order/lists.js';
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
-import { firstOf } from '../../lib/editing/lists.js';
 import { Configuration } from '../../lib/editing/workspace/configuration.js';
 import type { Workspace } from '../../lib/editing/workspace/workspace.js';
 

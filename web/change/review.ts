@@ -13,13 +13,13 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { pendingTrialContent } from '../../lib/clients/cib/trial.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verdict } from '../../lib/editing/checks/verify.js';
-import type { Edits } from '../../lib/editing/commit/conflicts.js';
 import type { Reviewer } from '../../lib/editing/commit/review.js';
 import { commitReviewed } from '../../lib/editing/commit/reviewed.js';
 import { configuredSecrets } from '../../lib/editing/crm-conf.js';
 import type { Impact } from '../../lib/editing/impact/impact.js';
 import { maskedPatch } from '../../lib/editing/secrets.js';
 import { overlapWarning } from '../../lib/editing/trial/overlap.js';
+import type { Edits } from '../../lib/editing/workspace/merge.js';
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 

@@ -4,7 +4,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { existingOutages, placementOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
-import { groupBy } from '../../cib/order/group.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';

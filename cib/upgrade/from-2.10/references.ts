@@ -1,4 +1,4 @@
-import { groupBy } from '../../order/group.js';
+import { groupBy } from '../../order/lists.js';
 import type { Element } from '../../xml/element.js';
 import { equal } from '../../xml/element.js';
 import { mapAttributes, type Rewriter, type Rule, rewrite } from '../rewrite.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../order/group.js';
+import { groupBy } from '../../order/lists.js';
 import { Element, type Node } from '../../xml/element.js';
 import { type Rewriter, rewrite } from '../rewrite.js';
 import { ID_PREFIX, type Provenance } from './provenance.js';

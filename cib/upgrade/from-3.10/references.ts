@@ -1,4 +1,4 @@
-import { groupBy } from '../../order/group.js';
+import { groupBy } from '../../order/lists.js';
 import { Element, type Node } from '../../xml/element.js';
 import { rewrite } from '../rewrite.js';
 import type { ReportChange } from '../step.js';

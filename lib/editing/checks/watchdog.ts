@@ -8,7 +8,7 @@ import { clusterOptions } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
-import type { Edits } from '../commit/conflicts.js';
+import type { Edits } from '../workspace/merge.js';
 import type { CheckFinding } from './finding.js';
 
 const OPTION = 'fencing-watchdog-timeout (stonith-watchdog-timeout)';

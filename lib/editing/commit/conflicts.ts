@@ -16,8 +16,6 @@ import {
   withAuthor,
 } from '../workspace/merge-conflict.js';
 
-export type { Edits };
-
 export interface Question extends AttributedConflict {
   /** The other side's changes that are lost if a side is kept. */
   readonly discards: Readonly<Record<Side, readonly Discarded[]>>;

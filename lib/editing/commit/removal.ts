@@ -10,8 +10,8 @@ import { mayBeOutdated } from '../../clients/cib/retry.js';
 import { heldCopy, holdersIn } from '../live/held.js';
 import { Hold } from '../live/hold.js';
 import type { Waiter } from '../live/wait.js';
+import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
-import type { Edits } from './conflicts.js';
 
 /** The front end's options and callbacks for a removal. */
 export interface RemovalPolicy {

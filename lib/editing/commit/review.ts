@@ -4,7 +4,7 @@ import { warning } from '../checks/finding.js';
 import { type CheckSettings, type Verdict, verifyChange } from '../checks/verify.js';
 import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type ExposureFinder, type Impact, impactText } from '../impact/impact.js';
-import type { Edits } from './conflicts.js';
+import type { Edits } from '../workspace/merge.js';
 import type { RemovalPolicy } from './removal.js';
 
 /** The front end's callbacks for a commit: they show findings and ask for consent. Each throws a CibError to cancel. */

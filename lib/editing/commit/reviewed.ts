@@ -6,8 +6,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { type Current, readCurrent } from '../workspace/current.js';
+import type { Edits } from '../workspace/merge.js';
 import { type WriteOptions, writeOver } from '../workspace/write.js';
-import { type ConflictPolicy, discardWarnings, type Edits, Reconciler } from './conflicts.js';
+import { type ConflictPolicy, discardWarnings, Reconciler } from './conflicts.js';
 import { OrderedRemoval, type RemovalPolicy, rollbackWarnings } from './removal.js';
 import { Review, type Reviewer } from './review.js';
 

@@ -2,7 +2,7 @@ import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
-import type { Edits } from '../commit/conflicts.js';
+import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { ExposureFinder, Impact } from './impact.js';
 

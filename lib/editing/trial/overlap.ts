@@ -5,13 +5,13 @@ import { Alignment } from '../../../cib/merge/alignment.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { RecordedAround, Renames } from '../../../cib/merge/recorded.js';
 import { revertChange } from '../../../cib/merge/revert.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
 import { changedObjects } from '../changes.js';
-import { firstOf } from '../lists.js';
 import { type ConfiguredObject, enclosingObject, objectAt, objectKey, objectName, objectsOf } from '../objects.js';
 
 /** Two versions of a CIB. */

@@ -2,11 +2,11 @@
 
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
+import { addTo } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
 import { isOptions } from '../competing-sets.js';
 import { kindOf, NODE, type ObjectKind } from '../kinds.js';
-import { addTo } from '../lists.js';
 import {
   type ConfiguredObject,
   commentsOf,

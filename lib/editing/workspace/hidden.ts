@@ -12,7 +12,7 @@ import {
   secretsOf,
   withMaskedParts,
 } from '../../../cib/options/secrets.js';
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';

@@ -13,7 +13,7 @@ import type { Workspace } from './workspace.js';
 export type XpathMatch = Node | AttributeMatch;
 
 /** The element that a match is, or belongs to. */
-export function ownerOf(match: XpathMatch): Element {
+export function elementOfMatch(match: XpathMatch): Element {
   if (match.kind === 'element') return match;
   return match.kind === 'attribute' ? match.element : (match.parent as Element);
 }
@@ -31,7 +31,7 @@ export function matchesOf(cib: Element, expression: string): XpathMatch[] {
 
 /** @throws CibError if a match is not inside the configuration section */
 export function checkEditable(matches: readonly XpathMatch[]): void {
-  const outside = matches.map(ownerOf).find((element) => !element.parent?.parent);
+  const outside = matches.map(elementOfMatch).find((element) => !element.parent?.parent);
   if (outside)
     throw new CibError('EINVAL', `cannot edit ${pathOf(outside)}: expected a match below /cib/configuration`);
 }

@@ -2,7 +2,7 @@
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';

@@ -2,7 +2,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { addScores } from '../../../cib/number/score.js';
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
 import { ruleFacts } from './rule.js';

@@ -1,7 +1,7 @@
 /** The differences between the status sections of two CIBs. */
 import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Difference, Presence, RecordedOperation } from './difference.js';
 import { historyDifferences, isFailureAttribute, type Progress } from './history.js';

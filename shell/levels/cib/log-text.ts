@@ -1,6 +1,6 @@
 /** The text output of `cib log`. */
 
-import { firstOf } from '../../../lib/editing/lists.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import type { Session } from '../../session.js';
 import { table } from '../../terminal/table.js';
 import type { LoggedChange, LoggedObject } from './log.js';

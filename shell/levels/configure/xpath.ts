@@ -12,9 +12,9 @@ import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import {
   checkEditable,
   deleteByXpath,
+  elementOfMatch,
   matchesOf,
   outermostMatches,
-  ownerOf,
   replaceByXpath,
   setByXpath,
   type XpathMatch,
@@ -163,7 +163,7 @@ async function checkAttributeNames(
   const version = versionOf(cib.get('validate-with'));
   if (version === undefined || names.length === 0) return;
   const { allowedAttributes } = await import('../../../cib/schema/attributes.js');
-  for (const element of new Set(matches.map((match) => ownerOf(match).name))) {
+  for (const element of new Set(matches.map((match) => elementOfMatch(match).name))) {
     const allowed = allowedAttributes(version, element);
     const invalid = allowed && names.find((name) => !allowed.includes(name));
     if (!allowed || invalid === undefined) continue;
@@ -175,7 +175,7 @@ async function checkAttributeNames(
 
 function pathTo(match: XpathMatch): string {
   if (match.kind === 'element') return pathOf(match);
-  return `${pathOf(ownerOf(match))}/${match.kind === 'attribute' ? `@${match.name}` : `${match.kind}()`}`;
+  return `${pathOf(elementOfMatch(match))}/${match.kind === 'attribute' ? `@${match.name}` : `${match.kind}()`}`;
 }
 
 function renderMatch(match: XpathMatch, secret: RegExp | undefined): string {

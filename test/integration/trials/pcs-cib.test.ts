@@ -28,10 +28,10 @@ const UNUSUAL_CIB = cibWith({
 const UNUSUAL: Trials = {
   'the last fence device is guarded behind a template, a tag or a clone': [
     `${PCS} tag create T f`,
-    ...['stonith disable f', 'stonith disable T', 'stonith delete f', 'resource disable f', 'resource delete f'].map(
+    ...['stonith disable f', 'stonith disable T', 'stonith delete f'].map(
       (line): Trial => [`! ${PCS} ${line}`, LAST_DEVICE],
     ),
-    ['! pcs resource safe-disable f', LAST_DEVICE],
+    ...['disable f', 'safe-disable f', 'delete f'].map((line): Trial => [`! pcs resource ${line}`, /stonith resource/]),
     `${PCS} resource enable spares`,
     [`${PCS} stonith delete f`, XML, butNot(/spare/, /id="f"/)],
     [`! ${PCS} resource disable spares`, LAST_DEVICE],

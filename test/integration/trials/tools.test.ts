@@ -35,7 +35,7 @@ const TRIALS: Trials = {
   cibsecret: [
     ['cibsecret set a x secret', ...RENAMED],
     ['cibsecret set b new secret', 'crm_resource -r b -g new', /^lrm:\/\/\n$/],
-    ['cibsecret stash b key', /another value of key remains in the CIB, in nvpair key2/],
+    ['cibsecret stash b key', /another value of key remains in the CIB, in nvpair key1/],
     ['cibsecret stash b pin', 'cibadmin -Q', butNot(/pin2/, /"1234"/)],
     ['cibsecret unstash b pin', 'cibadmin -Q', /"1234".*"1234"/s],
   ],

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
 import { settingsOf } from '../../../cib/view/settings.js';

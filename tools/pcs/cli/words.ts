@@ -1,4 +1,4 @@
-import { addTo, repeated } from '../../../lib/editing/lists.js';
+import { addTo, repeated } from '../../../cib/order/lists.js';
 import { listed, plural } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 

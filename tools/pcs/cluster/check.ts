@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { isLoopback } from '../../../lib/hosts/corosync/loopback.js';
 import type { PcsContext } from '../cli/context.js';
 import { checkGroup, checkText, KNET_LINK, TOTEM, UDP_LINK } from '../corosync/options.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import type { PcsContext } from '../cli/context.js';
 import { largestFirst } from '../output/messages.js';

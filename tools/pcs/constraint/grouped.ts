@@ -1,4 +1,4 @@
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import type { Reports } from '../output/reports.js';
 import { indented, titled } from '../output/text.js';
 import { ruleLines } from '../rules/data.js';

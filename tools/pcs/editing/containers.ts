@@ -1,4 +1,4 @@
-import { repeated } from '../../../lib/editing/lists.js';
+import { repeated } from '../../../cib/order/lists.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 

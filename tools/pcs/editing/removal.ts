@@ -1,9 +1,9 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { addTo } from '../../../cib/order/lists.js';
 import { isConstraint } from '../../../cib/references/constraints.js';
 import { type Deletion, deleteWithDependants } from '../../../cib/references/dependants.js';
 import { plainTree, referrersIn } from '../../../cib/references/tree.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';

@@ -1,10 +1,10 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { addTo } from '../../../cib/order/lists.js';
 import { resourceView } from '../../../cib/view/resource.js';
 import { offValue } from '../../../cib/view/write.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { assignIds } from '../../../lib/editing/identity.js';
-import { addTo } from '../../../lib/editing/lists.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { ownOperations } from '../../../lib/editing/workspace/operations.js';
 import type { Workspace } from '../../../lib/editing/workspace/workspace.js';

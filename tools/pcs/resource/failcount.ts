@@ -1,4 +1,4 @@
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { transientAttributes } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';

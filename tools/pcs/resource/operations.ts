@@ -1,4 +1,4 @@
-import { groupBy } from '../../../cib/order/group.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';

@@ -1,8 +1,8 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { repeated } from '../../../cib/order/lists.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { sectionEntries } from '../../../cib/view/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { repeated } from '../../../lib/editing/lists.js';
 import { finderIn, notFound, notOfType } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';

@@ -1,4 +1,4 @@
-import { repeated } from '../../../lib/editing/lists.js';
+import { repeated } from '../../../cib/order/lists.js';
 import { emptyValue, missingOptions, unknownOptions, wrongValue } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, quoted } from '../output/text.js';
