@@ -2,13 +2,9 @@
 import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
-import { Reconciler } from '../lib/editing/commit/conflicts.js';
-import { revisionIn } from '../lib/editing/journal/past.js';
-import { readCurrent } from '../lib/editing/workspace/current.js';
-import type { Edits } from '../lib/editing/workspace/merge.js';
-import { Conflicting } from '../lib/editing/workspace/merge-conflict.js';
-import { Workspace } from '../lib/editing/workspace/workspace.js';
-import { editable } from '../lib/editing/workspace/write.js';
+import { Reconciler } from '../lib/editing/commit.js';
+import { revisionIn } from '../lib/editing/journal.js';
+import { Conflicting, type Edits, editable, readCurrent, Workspace } from '../lib/editing/workspace.js';
 import type { Message } from './level.js';
 import { conflictPolicy } from './levels/review.js';
 import type { Session } from './session.js';

@@ -1,5 +1,5 @@
 import type { Element } from '../cib/xml/element.js';
-import type { Goal } from '../lib/editing/live/goals.js';
+import type { Goal } from '../lib/editing/live.js';
 import type { Shape } from './answer/shape.js';
 import type { Grammar } from './grammar/argument.js';
 import type { Word } from './grammar/words.js';

@@ -224,7 +224,7 @@ async function recordedArguments(session: Session, [name, ...words]: readonly Wo
   const texts = words.map(({ text }) => text);
   if (name?.text === 'secret') return texts.slice(0, 3);
   const secret = await (await import('./levels/secrets.js')).secretNames(session);
-  const { maskedLine } = await import('../lib/editing/secrets.js');
+  const { maskedLine } = await import('../lib/editing/objects.js');
   // The value may be the next argument.
   const at = texts.map((text) => `${text} value`).findIndex((text) => maskedLine(text, secret) !== text);
   return at < 0 ? texts : [...texts.slice(0, at), '...'];

@@ -3,7 +3,7 @@ import type { Sleep } from '../lib/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
 import { forced, noting } from '../lib/clients/cib/forced.js';
 import { type Daemons, localDaemons } from '../lib/command/daemons.js';
-import type { Workspace } from '../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
@@ -174,7 +174,7 @@ export class Session implements SetupContext {
     const first = await open();
     if (first.backend !== 'live') return first;
     const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
-    const { watchingTrials } = await import('../lib/editing/trial/watch.js');
+    const { watchingTrials } = await import('../lib/editing/commit.js');
     const client = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
     // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
     const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
@@ -257,7 +257,7 @@ export class Session implements SetupContext {
     const messages = mayBeStale ? await this.follow() : [];
     for (const { level, text } of showsConflicts || !this.conflict ? messages : []) this.say(level, text);
     if (!this.space) {
-      const [client, { Workspace }] = await Promise.all([this.cib(), import('../lib/editing/workspace/workspace.js')]);
+      const [client, { Workspace }] = await Promise.all([this.cib(), import('../lib/editing/workspace.js')]);
       this.space = await Workspace.open(client);
       await this.parseContextOf(this.space);
     }
@@ -303,7 +303,7 @@ export class Session implements SetupContext {
 
   /** Resume a saved draft. */
   async resume({ base, cib, changed, renames }: Draft): Promise<void> {
-    const { Workspace } = await import('../lib/editing/workspace/workspace.js');
+    const { Workspace } = await import('../lib/editing/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
     await this.parseContextOf(this.space);
     for (const { level, text } of await this.follow()) this.say(level, text);
@@ -341,7 +341,7 @@ export class Session implements SetupContext {
     await this.switchTo(name);
     if (!edits) return;
     try {
-      const { reapplyEdits } = await import('../lib/editing/workspace/write.js');
+      const { reapplyEdits } = await import('../lib/editing/workspace.js');
       this.space = await reapplyEdits(edits, (await this.workspace()).base);
     } catch (error) {
       await this.switchTo(before);

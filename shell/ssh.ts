@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { splitLogins } from '../lib/editing/crm-conf.js';
+import { splitLogins } from '../lib/command/crm-conf.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import { sshRunner } from '../lib/hosts/ssh.js';
 import { insideLab } from '../lib/lab/reach.js';

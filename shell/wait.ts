@@ -1,7 +1,6 @@
 import type { Cluster } from '../cib/cluster/model/cluster.js';
 import { CibError } from '../cib/result/error.js';
-import type { Goal } from '../lib/editing/live/goals.js';
-import type { Waiter } from '../lib/editing/live/wait.js';
+import type { Goal, Waiter } from '../lib/editing/live.js';
 import { onCancel, throwIfInterrupted } from './interruption.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
@@ -22,18 +21,14 @@ export async function waiterOf(session: Session): Promise<Waiter> {
 
 /** @throws WaitTimeout, NoDc */
 export async function idleCluster(session: Session): Promise<Cluster> {
-  const { waitForIdle } = await import('../lib/editing/live/wait.js');
+  const { waitForIdle } = await import('../lib/editing/live.js');
   return waitForIdle(await session.cib(), await waiterOf(session), { needsDc: true });
 }
 
 /** `--wait`. @returns whether the cluster became idle with all goals reached; if not, the reason was shown */
 export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
   if ((await session.cib()).backend !== 'live') return true;
-  const [{ missedGoal }, { NoDc }, { startDeferredBy }] = await Promise.all([
-    import('../lib/editing/live/goals.js'),
-    import('../lib/editing/live/wait.js'),
-    import('../lib/editing/live/deferred.js'),
-  ]);
+  const { missedGoal, NoDc, startDeferredBy } = await import('../lib/editing/live.js');
   try {
     const cluster = await idleCluster(session);
     const problems = goals.flatMap((goal) => {

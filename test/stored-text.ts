@@ -34,7 +34,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'daemon/controller/driver.ts',
     'lib/agents/alerts/recipients.ts',
   ],
-  ['rewrites or merges the stored text', 'cib/upgrade/', 'cib/merge/', 'lib/editing/masked-cib.ts'],
+  ['rewrites or merges the stored text', 'cib/upgrade/', 'cib/merge/', 'lib/editing/secrets/masked-cib.ts'],
   [
     'parses or prints the stored text',
     'shell/syntax/',
@@ -52,7 +52,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   [
     'puts a statement into the configuration, or compares it with the stored one',
     'lib/agents/advise.ts',
-    'lib/editing/competing-sets.ts',
+    'lib/editing/objects/competing-sets.ts',
     'lib/editing/workspace/add.ts',
     'lib/editing/workspace/lookup.ts',
     'lib/editing/workspace/modern.ts',

@@ -107,6 +107,18 @@ t.test("a tool's folder is private, except for its main.ts", async (t) => {
   );
 });
 
+t.test('lib/editing is used through the entry files at its top', async (t) => {
+  const isEntry = (path: string): boolean => /^lib\/editing\/[\w-]+\.ts$/.test(path);
+  t.same(
+    edges.filter(
+      ({ from, to }) =>
+        to.startsWith('lib/editing/') && isEntry(to) === from.startsWith('lib/editing/') && !isEntry(from),
+    ),
+    [],
+  );
+  t.ok(all.filter(({ path }) => isEntry(path)).length <= 10);
+});
+
 t.test('static imports form no cycle', async (t) => {
   const needs = new Map(all.map((source) => [source.path, staticImports(source)]));
   t.same(cyclesOf(needs), []);

@@ -14,11 +14,18 @@ import { openCib } from '../lib/clients/cib/open.js';
 import { markEdited, shadowFile } from '../lib/clients/cib/shadow.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { quoteWords } from '../lib/command/quote.js';
-import { configuredSecrets } from '../lib/editing/crm-conf.js';
-import { impactText } from '../lib/editing/impact/impact.js';
-import { maskedPatch } from '../lib/editing/secrets.js';
-import { type Shadow, ShadowStore } from '../lib/editing/shadow/store.js';
+import { impactText } from '../lib/editing/impact.js';
+import { maskedPatch } from '../lib/editing/objects.js';
+import {
+  Branch,
+  commitByMerge,
+  commitByReplace,
+  createShadow,
+  type Shadow,
+  ShadowStore,
+} from '../lib/editing/shadow.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -204,7 +211,6 @@ async function create(run: Run, reset: boolean): Promise<CommandResult<Value>> {
     if (reset) return forceRequired(run, 'The reset command overwrites the active shadow configuration', 'shadow file');
     if (exists(run.file)) return alreadyExists(run);
   }
-  const { createShadow } = await import('../lib/editing/shadow/branch.js');
   const fail = failWith(`Could not ${reset ? 'reset' : 'create'} the shadow instance '${run.instance}'`);
   await run.withRealCib(async (client) =>
     createShadow(run.store, client, await query(client), run.context.now()).catch(fail),
@@ -248,7 +254,6 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
     return forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
   }
   run.mustExist();
-  const { commitByReplace } = await import('../lib/editing/shadow/transfer.js');
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.withRealCib(async (client) =>
     commitByReplace(await run.readWithBase(), client, {
@@ -261,11 +266,7 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
 
 async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const [{ Branch }, { commitByMerge }, { defaultChecks }] = await Promise.all([
-    import('../lib/editing/shadow/branch.js'),
-    import('../lib/editing/shadow/transfer.js'),
-    import('../lib/editing/checks/verify.js'),
-  ]);
+  const { defaultChecks } = await import('../lib/editing/checks.js');
   const { context } = run;
   let lines: string[] = [];
   const { warnings } = await run.withRealCib(async (client) =>

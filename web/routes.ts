@@ -3,7 +3,7 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import { withClient } from '../lib/clients/with-client.js';
-import { dismissNotices } from '../lib/editing/journal/dropped.js';
+import { dismissNotices } from '../lib/editing/journal.js';
 import { tryParseJson } from '../lib/os/json.js';
 import type { Clock } from '../lib/os/time/clock.js';
 import type { AccessLevel } from '../lib/pcsd/access.js';

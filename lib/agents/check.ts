@@ -1,7 +1,7 @@
 import type { OptionList } from '../../cib/options/option.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
-import type { ResourceView } from '../../cib/view/resource.js';
+import type { ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
 

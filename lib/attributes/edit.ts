@@ -1,10 +1,15 @@
 import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
-import { sectionOf as sectionIn } from '../../cib/view/cluster.js';
-import { overridesOf } from '../../cib/view/overrides.js';
-import { usualValue } from '../../cib/view/setting.js';
-import { settingsOf } from '../../cib/view/settings.js';
-import { needsAssign, removableDefinition, setForModify, withoutRuleBased } from '../../cib/view/write.js';
+import {
+  needsAssign,
+  overridesOf,
+  removableDefinition,
+  sectionOf as sectionIn,
+  setForModify,
+  settingsOf,
+  usualValue,
+  withoutRuleBased,
+} from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import { resourceView } from '../../cib/view/resource.js';
+import { resourceView } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../clients/cib/client.js';

@@ -1,6 +1,11 @@
-import { type Change, definitionText, hasSameValue, overridesOf } from '../../cib/view/overrides.js';
-import { settingsOf } from '../../cib/view/settings.js';
-import { SWITCH_DEFAULTS } from '../../cib/view/write.js';
+import {
+  type Change,
+  definitionText,
+  hasSameValue,
+  overridesOf,
+  SWITCH_DEFAULTS,
+  settingsOf,
+} from '../../cib/view/view.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findReadable } from '../clients/cib/find.js';

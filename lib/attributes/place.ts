@@ -1,6 +1,6 @@
 import { sectionPath } from '../../cib/document/sections.js';
 import { CibError } from '../../cib/result/error.js';
-import { unusedId } from '../../cib/view/write.js';
+import { unusedId } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';

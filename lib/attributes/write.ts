@@ -1,6 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Definition } from '../../cib/view/setting.js';
-import { settingsOf } from '../../cib/view/settings.js';
+import { type Definition, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 
@@ -24,8 +23,8 @@ export async function writeSetting(
   client: CibClient,
   { owner, kind, name, value, setId }: Assignment,
 ): Promise<{ owner: Element; definition: Definition | undefined }> {
-  const { changeCib } = await import('../editing/workspace/change.js');
-  const { setAttribute } = await import('../editing/workspace/meta.js');
+  const { changeCib } = await import('../editing/workspace.js');
+  const { setAttribute } = await import('../editing/edits.js');
   let changed: Element | undefined;
   await changeCib(client, (cib) => {
     changed = owner(cib);

@@ -11,8 +11,7 @@ import {
   WATCHDOG_ID,
   watchdogNodes,
 } from '../../cib/options/watchdog.js';
-import { mayBe } from '../../cib/view/setting.js';
-import { settingsOf } from '../../cib/view/settings.js';
+import { mayBe, settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';

@@ -1,7 +1,7 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
 import { createHash } from 'node:crypto';
 import { CibError } from '../../cib/result/error.js';
-import { FAILED_VALIDATION, verifyCib } from '../editing/checks/scheduler.js';
+import { FAILED_VALIDATION, verifyCib } from '../editing/checks.js';
 import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';

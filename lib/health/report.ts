@@ -8,7 +8,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import { isRestricted } from '../clients/cib/restricted.js';
 import { pendingTrial } from '../clients/cib/trial.js';
-import { adviceOn } from '../editing/checks/advice.js';
+import { adviceOn } from '../editing/checks.js';
 import type { SetupContext } from '../hosts/context.js';
 import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
 import { clusterNodes } from '../hosts/members.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
-import { configuredPrimitives } from '../../cib/view/resource.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseLeniently, type Section, valuesAt } from '../corosync/document.js';
 import type { SetupContext } from './context.js';

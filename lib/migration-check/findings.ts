@@ -2,7 +2,7 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
-import { resourceView } from '../../cib/view/resource.js';
+import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Runner } from '../hosts/runner.js';
 

@@ -4,9 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../clients/cib/capabilities.js';
-import type { Effect } from '../editing/impact/impact.js';
-import { ChangeComparison, installedChanges } from '../editing/impact/installed.js';
-import { effectOf } from '../editing/impact/predict.js';
+import { ChangeComparison, type Effect, effectOf, installedChanges } from '../editing/impact.js';
 import { schedule } from '../scheduler/schedule.js';
 
 export interface Disagreement {

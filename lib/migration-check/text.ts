@@ -1,4 +1,4 @@
-import { effectText } from '../editing/impact/impact.js';
+import { effectText } from '../editing/impact.js';
 import type { MigrationCheck } from './check.js';
 
 const VERDICT_TEXTS: Readonly<Record<MigrationCheck['verdict'], string>> = {

@@ -9,7 +9,7 @@ import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { essentialMembers, type VotingMember } from '../corosync/tally.js';
-import { scheduleConfigured } from '../editing/impact/predict.js';
+import { scheduleConfigured } from '../editing/impact.js';
 import { namesInConfiguration } from '../hosts/members.js';
 import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';

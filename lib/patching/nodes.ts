@@ -4,9 +4,9 @@ import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { isRemoteNode } from '../../cib/cluster/model/relations.js';
-import { settingsOf } from '../../cib/view/settings.js';
+import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { nodesOf } from '../editing/workspace/nodes.js';
+import { nodesOf } from '../editing/edits.js';
 import { membersOf } from '../protection/protection.js';
 import { isDisabled } from './services.js';
 

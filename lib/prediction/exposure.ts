@@ -3,7 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { QuorumVotes } from '../corosync/votes.js';
-import type { Exposure, ScheduledChange } from '../editing/impact/impact.js';
+import type { Exposure, ScheduledChange } from '../editing/impact.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { ResourceNames } from './audit-text.js';
 import { baseline, type Outcome } from './engine/predict.js';

@@ -1,14 +1,15 @@
 import { unpack } from '../../cib/cluster/unpack.js';
+import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import { SNAPSHOT_ELEMENT, snapshotElement } from '../../cib/document/snapshot.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
+import { resourceView, sectionOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { installedAgents } from '../agents/list.js';
 import { readMetadata } from '../agents/read.js';
-import { agentOf } from '../editing/checks/agents.js';
-import { configuredSecrets } from '../editing/crm-conf.js';
-import { maskedCib } from '../editing/masked-cib.js';
+import { configuredSecrets } from '../command/crm-conf.js';
+import { maskedCib } from '../editing/objects.js';
 import type { SetupContext } from '../hosts/context.js';
 import type { Environment } from '../os/environment.js';
 import { votesOf } from './start.js';
@@ -39,10 +40,10 @@ export async function takeSnapshot(
   const { output } = await (await context.cib()).call({ operation: 'query' });
   if (!output) throw new CibError('EACCES');
   const votes = await votesOf(context, unpack((await upgradeConfigured(output)).root, { now }));
-  const resources = [...(output.child('configuration')?.child('resources')?.walk() ?? [])];
-  const configured = resources
-    .filter((each) => ['primitive', 'template'].includes(each.name) && each.has('class'))
-    .map(agentOf);
+  const resources = [...(sectionOf(output, 'resources')?.walk() ?? [])].filter(({ name }) =>
+    RESOURCES_AND_TEMPLATES.has(name),
+  );
+  const configured = resources.flatMap((each) => resourceView(each).agent ?? []);
   const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installedAgents(env))], env, progress);
   const { cib, count } = await maskedCib(output, configuredSecrets(env, obscurePattern), now);
   const status = cib.child('status') ?? cib.append(new Element('status'));

@@ -8,10 +8,9 @@ import type { CibClient } from '../clients/cib/client.js';
 import { openAdministration } from '../clients/membership/open.js';
 import { withClient } from '../clients/with-client.js';
 import type { QuorumVotes } from '../corosync/votes.js';
-import { withStatus } from '../editing/impact/edits.js';
-import { heldCopy } from '../editing/live/held.js';
-import { resourcesToStop } from '../editing/live/removed.js';
-import { removedIds } from '../editing/workspace/removed-ids.js';
+import { ChangeComparison, installedChanges, scheduleConfigured, withStatus } from '../editing/impact.js';
+import { heldCopy, resourcesToStop } from '../editing/live.js';
+import { removedIds } from '../editing/workspace.js';
 import type { SetupContext } from '../hosts/context.js';
 import { membersOf } from '../protection/protection.js';
 import { quorumVotes, savedVotes } from '../protection/read-votes.js';
@@ -61,8 +60,6 @@ export async function schedulerWarning(
   const installed = await client.installedScheduler?.();
   const cib = installed && (await client.call({ operation: 'query' })).output;
   if (!cib) return undefined;
-  const { ChangeComparison, installedChanges } = await import('../editing/impact/installed.js');
-  const { scheduleConfigured } = await import('../editing/impact/predict.js');
   try {
     const ours = await scheduleConfigured(cib, now);
     if (new ChangeComparison(ours).areSame(await installedChanges(installed, cib, { now }), ours.changes))

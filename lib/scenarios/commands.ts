@@ -9,11 +9,11 @@ import { RESOURCES } from '../../cib/document/elements.js';
 import { performNow } from '../../cib/operations/perform.js';
 import { moveIds } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
-import { assign, holderOf } from '../../cib/view/write.js';
+import { assign, holderOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { withStatus } from '../editing/impact/edits.js';
-import { planBan, planClear, planMove } from '../editing/locations/plan.js';
-import { clonedIn, freeId, membersWith, removePairs, setAttribute } from '../editing/workspace/meta.js';
+import { clonedIn, freeId, membersWith, removePairs, setAttribute } from '../editing/edits.js';
+import { withStatus } from '../editing/impact.js';
+import { planBan, planClear, planMove } from '../editing/locations.js';
 import { StepFailure } from './progress.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
 

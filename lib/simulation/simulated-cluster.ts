@@ -1,5 +1,4 @@
-import { transientAttributes } from '../../cib/view/cluster.js';
-import { resourceView } from '../../cib/view/resource.js';
+import { resourceView, transientAttributes } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { injectStatus, isAmbiguous } from './inject-status.js';

@@ -1,13 +1,11 @@
 import { agentText } from '../../cib/view/agent.js';
-import { resourceView } from '../../cib/view/resource.js';
-import { isPlainSet } from '../../cib/view/write.js';
+import { isPlainSet, resourceView } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { adviseOperations, completeIntervals, isPromotable, withUnit } from '../../lib/agents/advise.js';
 import type { AgentMetadata } from '../../lib/agents/metadata.js';
 import { findAgent } from '../../lib/agents/read.js';
-import { resolveReferences } from '../../lib/editing/identity.js';
-import { REFERENCE } from '../../lib/editing/objects.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { REFERENCE, resolveReferences } from '../../lib/editing/objects.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import type { Session } from '../session.js';
 
 /** Add the defaults to a parsed object: time units, advised operations (if enabled) and a clone's meta-attributes. */

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { isYes } from '../../lib/editing/boolean.js';
+import { isYes } from '../../lib/command/boolean.js';
 import { isRecord } from './model.js';
 
 /** The supported version of the script format. */

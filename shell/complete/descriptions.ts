@@ -1,8 +1,8 @@
 /** Default descriptions for the completion menu. */
 
 import { agentText } from '../../cib/view/agent.js';
-import { resourceView } from '../../cib/view/resource.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { resourceView } from '../../cib/view/view.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import type { Candidate } from '../grammar/expectation.js';
 
 export const OPERATIONS: readonly Candidate[] = [

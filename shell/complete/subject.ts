@@ -1,9 +1,9 @@
 import { type AgentName, agentName } from '../../cib/view/agent.js';
-import { resourceView } from '../../cib/view/resource.js';
+import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised, type Parameter } from '../../lib/agents/metadata.js';
 import { findAgent } from '../../lib/agents/read.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { resolveAgent } from '../agents/names.js';
 import type { Candidate } from '../grammar/expectation.js';
 import type { Word } from '../grammar/words.js';

@@ -6,7 +6,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../lib/os/versions.js';

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { STORE_FORMAT } from '../../lib/os/versions.js';
 import type { Session } from '../session.js';

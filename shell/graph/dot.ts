@@ -1,6 +1,6 @@
-import { resourceView } from '../../cib/view/resource.js';
+import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { conditionText } from '../../lib/scheduler/explain/rule.js';
 
 /** Graphviz attributes by object kind; `*` applies to all. Users can override them in a file. */

@@ -123,7 +123,7 @@ export function badUsage(
 }
 
 async function isMask(session: Session, id: string, name: string, value: string): Promise<boolean> {
-  const { mayBeMask } = await import('../../lib/editing/workspace/hidden.js');
+  const { mayBeMask } = await import('../../lib/editing/edits.js');
   const workspace = await session.workspace();
   return mayBeMask(workspace, { name, value, attribute: 'value' }, workspace.find(id)?.element);
 }

@@ -2,16 +2,15 @@
 import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
 import type { Element } from '../../cib/xml/element.js';
 import { rootOf } from '../../cib/xml/element.js';
-import type { Chooser, Question } from '../../lib/editing/commit/conflicts.js';
-import { kindOf } from '../../lib/editing/kinds.js';
-import { type ConfiguredObject, enclosingObject, objectKey } from '../../lib/editing/objects.js';
+import type { Chooser, Question } from '../../lib/editing/commit.js';
+import { type ConfiguredObject, enclosingObject, kindOf, objectKey } from '../../lib/editing/objects.js';
 import {
   type AttributedConflict,
   conflictHeadline,
   valueText,
+  Workspace,
   withAuthor,
-} from '../../lib/editing/workspace/merge-conflict.js';
-import { Workspace } from '../../lib/editing/workspace/workspace.js';
+} from '../../lib/editing/workspace.js';
 import type { Session } from '../session.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { excerptOf } from './configure/excerpt.js';

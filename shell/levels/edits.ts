@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Impact } from '../../lib/editing/impact/impact.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import type { Impact } from '../../lib/editing/impact.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { exposureFinder } from './schedule.js';
@@ -29,8 +29,8 @@ export async function editNow(
 }
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
-  const { commit } = await import('../../lib/editing/workspace/write.js');
-  const { sideEffectWarnings } = await import('../../lib/editing/effects/warnings.js');
+  const { commit } = await import('../../lib/editing/workspace.js');
+  const { sideEffectWarnings } = await import('../../lib/editing/impact.js');
   try {
     const client = await session.cib();
     const warnings = await sideEffectWarnings(workspace, client, session.now(), workspace.changed);
@@ -46,7 +46,7 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
 
 /** The impact of committing the staged edits now. */
 export async function impactNow(session: Session): Promise<Impact> {
-  const { impactOfEdits } = await import('../../lib/editing/impact/edits.js');
+  const { impactOfEdits } = await import('../../lib/editing/impact.js');
   const { pendingCommit } = await import('../following.js');
   return impactOfEdits(
     await pendingCommit(session),

@@ -1,9 +1,8 @@
 import { movedResource } from '../../cib/references/relocation.js';
-import { plainPairs } from '../../cib/view/write.js';
+import { plainPairs } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../lib/editing/workspace/configuration.js';
-import { dropEmptySets, removePairs } from '../../lib/editing/workspace/meta.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { dropEmptySets, removePairs } from '../../lib/editing/edits.js';
+import type { ConfigurationEditor, Workspace } from '../../lib/editing/workspace.js';
 import type { Session } from '../session.js';
 
 const RESOURCES = new Set(['primitive', 'group', 'clone']);

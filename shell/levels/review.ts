@@ -1,11 +1,9 @@
 /** Interactive commit review: shows findings, impact and conflicts, and prompts the user. */
 import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
-import type { CheckSettings, Verdict } from '../../lib/editing/checks/verify.js';
-import type { ConflictPolicy } from '../../lib/editing/commit/conflicts.js';
-import type { Reviewer } from '../../lib/editing/commit/review.js';
-import type { CommitRequest } from '../../lib/editing/commit/reviewed.js';
-import { type Impact, impactText } from '../../lib/editing/impact/impact.js';
+import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
+import type { CommitRequest, ConflictPolicy, Reviewer } from '../../lib/editing/commit.js';
+import { type Impact, impactText } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { CommitWords } from './commit-words.js';

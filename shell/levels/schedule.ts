@@ -1,7 +1,7 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import type { ExposureFinder } from '../../lib/editing/impact/impact.js';
+import type { ExposureFinder } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
 
 /** The current CIB with its status, without staged edits. */
@@ -24,7 +24,7 @@ export async function stagedCib(session: Session): Promise<Element> {
 /** An edited configuration with the cluster's current status and quorum, in a schema that the scheduler works with. */
 export async function withCurrentStatus(client: CibClient, edited: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
-  const { replacing } = await import('../../lib/editing/commit/review.js');
+  const { replacing } = await import('../../lib/editing/commit.js');
   const { cib } = replacing(await queryCib(client), edited);
   const schema = edited.get('validate-with');
   if (schema !== undefined) cib.set('validate-with', schema);

@@ -1,8 +1,7 @@
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
-import { glob } from '../../lib/editing/glob.js';
-import type { PlacedDraft } from '../../lib/editing/objects.js';
+import { glob, keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
 import type { Session } from '../session.js';
 
 /**
@@ -20,7 +19,6 @@ export async function secretNames(session: Session, given: readonly string[] = [
 /** A snapshot's passwords are masked, so mask them in the drafts too. Otherwise they would appear as changes. */
 export async function maskAsInSnapshot({ env }: Session, cib: Element, drafts: readonly PlacedDraft[]): Promise<void> {
   if (!snapshotAgents(env)) return;
-  const { keepMasks } = await import('../../lib/editing/masked-cib.js');
   keepMasks(
     cib,
     drafts.map(({ element }) => element),

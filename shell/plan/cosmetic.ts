@@ -1,8 +1,7 @@
 import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
 import { mergeOrder } from '../../cib/merge/order.js';
 import type { Element, Node } from '../../cib/xml/element.js';
-import { areCompeting } from '../../lib/editing/competing-sets.js';
-import { defaultAttributesOf } from '../../lib/editing/objects.js';
+import { areCompeting, defaultAttributesOf } from '../../lib/editing/objects.js';
 import { childrenOf, sameOrder } from './children.js';
 
 /** Elements in which the order of the members has a meaning. */

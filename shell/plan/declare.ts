@@ -1,9 +1,6 @@
-import { NODE, PRIMITIVE, PROPERTY } from '../../lib/editing/kinds.js';
-import { type ConfiguredObject, idOf, type PlacedDraft } from '../../lib/editing/objects.js';
-import { Configuration } from '../../lib/editing/workspace/configuration.js';
-import type { Remark } from '../../lib/editing/workspace/remove.js';
-import { update } from '../../lib/editing/workspace/update.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { type Remark, update } from '../../lib/editing/edits.js';
+import { type ConfiguredObject, idOf, NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../lib/editing/objects.js';
+import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 import { revertCosmeticChanges } from './cosmetic.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
 

@@ -3,10 +3,9 @@
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { addTo } from '../../cib/order/lists.js';
-import { resourceView } from '../../cib/view/resource.js';
-import { mayBe } from '../../cib/view/setting.js';
+import { mayBe, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Configuration } from '../../lib/editing/workspace/configuration.js';
+import type { Configuration } from '../../lib/editing/workspace.js';
 
 const CLUSTER_STATE = new Set([
   ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),

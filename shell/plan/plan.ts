@@ -1,9 +1,7 @@
 import { secretFields, secretsOf } from '../../cib/options/secrets.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { ObjectChange } from '../../lib/editing/changes.js';
-import type { ConfiguredObject } from '../../lib/editing/objects.js';
-import { objectKey } from '../../lib/editing/objects.js';
-import { ownerOf } from '../../lib/editing/workspace/hidden.js';
+import { ownerOf } from '../../lib/editing/edits.js';
+import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
@@ -64,7 +62,7 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const isRenamePossible =
     old.objects.some((each) => !kept.has(objectKey(each))) &&
     current.objects.some((each) => !known.has(objectKey(each)));
-  const changes = isRenamePossible ? (await import('../../lib/editing/changes.js')).changedObjects(before, after) : [];
+  const changes = isRenamePossible ? (await import('../../lib/editing/objects.js')).changedObjects(before, after) : [];
   const renames = renamesAmong(changes, known, kept);
   // Do not report objects whose only change is an updated reference to a renamed object.
   const changedKeys = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
+import { isYes } from '../../lib/command/boolean.js';
+import { readUserValues, systemFile, writeUserValues } from '../../lib/command/crm-conf.js';
 import { readValues, type Values } from '../../lib/command/ini-file.js';
-import { isYes } from '../../lib/editing/boolean.js';
-import { readUserValues, systemFile, writeUserValues } from '../../lib/editing/crm-conf.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { validValues, withStandardNames } from './stored.js';

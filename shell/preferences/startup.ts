@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { userDirectory, userFile } from '../../lib/editing/crm-conf.js';
+import { userDirectory, userFile } from '../../lib/command/crm-conf.js';
 import type { Environment } from '../../lib/os/environment.js';
 
 /** The rc file, which applies only if the user has no crm.conf. */

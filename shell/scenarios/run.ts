@@ -2,7 +2,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { Reviewer } from '../../lib/editing/commit/review.js';
+import type { Reviewer } from '../../lib/editing/commit.js';
 import { fencingWarnings } from '../../lib/prediction/engine/fencing-warnings.js';
 import { baselineAfterCommit } from '../../lib/prediction/start.js';
 import { runScenarios, type ScenarioResult } from '../../lib/scenarios/run.js';

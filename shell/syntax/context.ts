@@ -1,5 +1,5 @@
-import { OP_DEFAULTS, PRIMITIVE } from '../../lib/editing/kinds.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { OP_DEFAULTS, PRIMITIVE } from '../../lib/editing/objects.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import type { ParseContext } from './kind.js';
 import { ConfigurationPrinter } from './printer.js';
 import { vocabularyOf } from './vocabulary.js';

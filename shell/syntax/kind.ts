@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import type { ObjectKind } from '../../lib/editing/kinds.js';
+import type { ObjectKind } from '../../lib/editing/objects.js';
 import type { Reader } from '../grammar/reader.js';
 import type { PrintOptions } from './text.js';
 import type { Vocabulary } from './vocabulary.js';

@@ -1,4 +1,4 @@
-import type { ObjectKind } from '../../lib/editing/kinds.js';
+import type { ObjectKind } from '../../lib/editing/objects.js';
 import type { ObjectSyntax } from './kind.js';
 import { ACL_GROUP_SYNTAX, ACL_TARGET_SYNTAX, ROLE_SYNTAX, USER_SYNTAX } from './kinds/acl.js';
 import { ALERT_SYNTAX } from './kinds/alert.js';

@@ -3,17 +3,20 @@ import { maskedCopy, secretFields } from '../../cib/options/secrets.js';
 import { namesOf, ownId } from '../../cib/references/names.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { areCompeting, OPTION_KINDS } from '../../lib/editing/competing-sets.js';
-import { assignIds, isValidId, resolveReferences } from '../../lib/editing/identity.js';
-import { NODE } from '../../lib/editing/kinds.js';
 import {
+  areCompeting,
+  assignIds,
   type CompareObjects,
   type ConfiguredObject,
   commentsOf,
   inDisplayOrder,
+  isValidId,
+  NODE,
   normalized,
+  OPTION_KINDS,
   objectsOf,
   REFERENCE,
+  resolveReferences,
 } from '../../lib/editing/objects.js';
 import { splitWords } from '../grammar/words.js';
 import { isShowable, shownComment } from './comment.js';

@@ -3,15 +3,17 @@ import { CibError, throwAll } from '../../cib/result/error.js';
 import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import {
+  type DraftObject,
   FENCING_TOPOLOGY,
+  idOf,
   kindOf,
   NODE,
   type ObjectKind,
   OP_DEFAULTS,
+  type PlacedDraft,
   PRIMITIVE,
   RSC_DEFAULTS,
-} from '../../lib/editing/kinds.js';
-import { type DraftObject, idOf, type PlacedDraft } from '../../lib/editing/objects.js';
+} from '../../lib/editing/objects.js';
 import { located, SyntaxFault } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { type LogicalLine, logicalLines, splitWords, type Word } from '../grammar/words.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
-import { isYes } from '../../lib/editing/boolean.js';
+import { isYes } from '../../lib/command/boolean.js';
 import { SyntaxFault } from '../grammar/fault.js';
 import type { Word } from '../grammar/words.js';
 import type { ParseContext } from './kind.js';

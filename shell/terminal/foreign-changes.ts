@@ -5,8 +5,7 @@ import { firstOf } from '../../cib/order/lists.js';
 import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
-import { Configuration } from '../../lib/editing/workspace/configuration.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 
 interface Change {
   readonly author: string;

@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { maskedLine } from '../../lib/editing/secrets.js';
+import { maskedLine } from '../../lib/editing/objects.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 

@@ -7,7 +7,7 @@ import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/tri
 import { isTrue } from '../../cib/options/boolean.js';
 import { readPatchset } from '../../cib/patch/patchset.js';
 import { ignoreCibError } from '../../cib/result/error.js';
-import { optionValue } from '../../cib/view/cluster.js';
+import { optionValue } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
 import { openLive } from '../../lib/clients/cib/live.js';
@@ -15,7 +15,7 @@ import { isFromDaemon } from '../../lib/clients/cib/touches.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
-import { failedRollbacks } from '../../lib/editing/journal/dropped.js';
+import { failedRollbacks } from '../../lib/editing/journal.js';
 import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import type { Session } from '../session.js';
 import { ForeignChanges } from './foreign-changes.js';

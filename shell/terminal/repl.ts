@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import { differingObjects } from '../../lib/editing/changes.js';
-import type { Workspace } from '../../lib/editing/workspace/workspace.js';
+import { differingObjects } from '../../lib/editing/objects.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';

@@ -3,14 +3,12 @@ import { parameters } from '../../cib/cluster/meta.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
-import { resourcesIn } from '../../cib/view/resource.js';
-import type { Definition } from '../../cib/view/setting.js';
-import { settingsOf } from '../../cib/view/settings.js';
+import { type Definition, resourcesIn, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { SECRET } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { changeCib } from '../../lib/editing/workspace/change.js';
-import { setAttribute } from '../../lib/editing/workspace/meta.js';
+import { setAttribute } from '../../lib/editing/edits.js';
+import { changeCib } from '../../lib/editing/workspace.js';
 
 const KIND = 'instance_attributes';
 

@@ -1,4 +1,5 @@
 /** Reads the cluster for the exporter. Concurrent requests share one read, which limits the load on the daemons. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -12,6 +13,7 @@ import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { type ControllerClient, connectController } from '../../lib/clients/controller/controller.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
+import { withClient } from '../../lib/clients/with-client.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { isInProgress } from '../../lib/setup/migration/record.js';
 import { CibMirror, type MirroredCib } from './mirror.js';
@@ -111,12 +113,7 @@ export class ClusterReader {
 
   /** @throws CibError */
   async fencingHistory(): Promise<readonly FencingAction[]> {
-    const fencer = await connectFencer(this.env, PROGRAM);
-    try {
-      return await fencer.history();
-    } finally {
-      fencer.close();
-    }
+    return withClient(connectFencer(this.env, PROGRAM), (fencer) => fencer.history());
   }
 
   private async watch(client: CibClient): Promise<void> {

@@ -6,7 +6,7 @@ import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import type { State } from '../../lib/editing/locations/plan.js';
+import type { State } from '../../lib/editing/locations.js';
 import type { HistoryDaemons } from './history/cleaner.js';
 import { Fault, type Report } from './report.js';
 import type { Request } from './request.js';

@@ -7,7 +7,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { exitCode } from '../../lib/command/run.js';
-import { lookup, type Match } from '../../lib/editing/resource-lookup.js';
+import { lookup, type Match } from '../../lib/editing/live.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { type Command, type Exit, TABLE } from './commands.js';
 import { connectDaemons, type Job, readState } from './job.js';

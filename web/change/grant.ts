@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Edits } from '../../lib/editing/workspace/merge.js';
+import type { Edits } from '../../lib/editing/workspace.js';
 
 const sectionElements = (cib: Element, section: string): Element[] => [
   ...(cib.child('configuration')?.child(section)?.walk() ?? []),

@@ -6,7 +6,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import { sectionEntries } from '../../cib/view/cluster.js';
+import { sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
@@ -17,8 +17,7 @@ import {
   writingAllStates,
   writingState,
 } from '../../lib/clients/cib/guard.js';
-import type { Impact } from '../../lib/editing/impact/impact.js';
-import { predict } from '../../lib/editing/impact/predict.js';
+import { type Impact, predict } from '../../lib/editing/impact.js';
 import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
 import type { ChangeRequest, OperationName } from './request.js';
 

@@ -2,7 +2,7 @@ import { configurationOf } from '../../cib/merge/configuration.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import type { Edits } from '../../lib/editing/workspace/merge.js';
+import type { Edits } from '../../lib/editing/workspace.js';
 
 /** A request, as edits of the configuration that it was previewed on. */
 export interface Draft {

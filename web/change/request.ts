@@ -1,4 +1,4 @@
-import type { Effect } from '../../lib/editing/impact/impact.js';
+import type { Effect } from '../../lib/editing/impact.js';
 
 /** A change, as the browser sends it. */
 export type ChangeRequest =

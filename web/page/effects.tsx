@@ -1,4 +1,4 @@
-import type { Effect } from '../../lib/editing/impact/impact.js';
+import type { Effect } from '../../lib/editing/impact.js';
 
 /** Lists with more effects than this begin with a summary line. */
 const SUMMARY_THRESHOLD = 5;

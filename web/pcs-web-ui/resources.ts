@@ -3,7 +3,7 @@ import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { int } from '../../cib/number/int.js';
-import { settingsOf } from '../../cib/view/settings.js';
+import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { agentText } from '../../lib/status/primitive.js';
 

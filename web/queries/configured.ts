@@ -1,11 +1,9 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
-import { sectionOf } from '../../cib/view/cluster.js';
-import { resourceView } from '../../cib/view/resource.js';
-import { type SetKind, settingsOf } from '../../cib/view/settings.js';
+import { resourceView, type SetKind, sectionOf, settingsOf } from '../../cib/view/view.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { configuredSecrets } from '../../lib/editing/crm-conf.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
 
 /** The parts of a resource's configuration that the form can edit. */
 export interface Configured {

@@ -1,7 +1,11 @@
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { changedIds } from '../../lib/editing/journal/changed-ids.js';
-import { type PastChange as JournalChange, pastChanges } from '../../lib/editing/journal/objects.js';
-import { readJournal, revisionOf } from '../../lib/editing/journal/past.js';
+import {
+  changedIds,
+  type PastChange as JournalChange,
+  pastChanges,
+  readJournal,
+  revisionOf,
+} from '../../lib/editing/journal.js';
 
 /** A change of the configuration, as the page lists it. */
 export interface PastChange {

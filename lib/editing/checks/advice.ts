@@ -20,10 +20,10 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { ignoredAdvice } from '../../command/crm-conf.js';
 import type { Environment } from '../../os/environment.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
-import { ignoredAdvice } from '../crm-conf.js';
 import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';
 

@@ -2,17 +2,14 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
-import { mayBe } from '../../../cib/view/setting.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { clusterOptions, mayBe, type ResourceView, resourceView } from '../../../cib/view/view.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
 import { agentFile, installedAgents } from '../../agents/list.js';
 import { findAgent } from '../../agents/read.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { Environment } from '../../os/environment.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { CheckOptions } from './check.js';
 import { type CheckFinding, didYouMean, error, warning } from './finding.js';
@@ -24,7 +21,7 @@ export async function checkAgent(
   { env, ignoreMissing, isLocal }: CheckOptions,
 ): Promise<CheckFinding[]> {
   const resource = resourceView(element, workspace.cib);
-  const agent = installedName(resource);
+  const agent = agentOf(resource);
   if (!agent) return [missingTemplate(workspace, element.get('template') ?? '')];
   const metadata = await findAgent(agent, env);
   if (!metadata) {
@@ -81,10 +78,7 @@ function nearestAgent(agent: AgentName, env: Environment): string | undefined {
 }
 
 /** Statements may omit the class and provider. */
-export const agentOf = (resource: Element): AgentName =>
-  installedName(resourceView(resource)) ?? agentName('', undefined, '');
-
-const installedName = ({ agent }: ResourceView): AgentName | undefined =>
+const agentOf = ({ agent }: ResourceView): AgentName | undefined =>
   agent && agentName(agent.standard, agent.provider, agent.type);
 
 /**
@@ -101,7 +95,7 @@ export async function checkUnique(
   let setsUnique = false;
   for (const { kind, element } of [...changed].flatMap((id) => workspace.named(id))) {
     const resource = resourceView(element);
-    const agent = kind.name === 'primitive' ? installedName(resource) : undefined;
+    const agent = kind.name === 'primitive' ? agentOf(resource) : undefined;
     if (!agent) continue;
     const unique = uniqueBy.get(agentText(agent)) ?? (await uniqueParameterNames(agent, env));
     uniqueBy.set(agentText(agent), unique);
@@ -115,7 +109,7 @@ export async function checkUnique(
   if (!setsUnique) return [];
   for (const { id, element } of workspace.ofKind('primitive')) {
     const resource = resourceView(element);
-    const agent = installedName(resource);
+    const agent = agentOf(resource);
     const unique = agent && uniqueBy.get(agentText(agent));
     if (!unique || unique.size === 0) continue;
     for (const { name, value } of resource.local('instance_attributes').reachable) {

@@ -1,8 +1,8 @@
 /** Cluster options that have an old and a new name. The cluster reads the old one only if the new one is not set. */
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import type { ConfiguredObject } from '../objects.js';
+import { clusterOptions } from '../../../cib/view/view.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import { type CheckFinding, warning } from './finding.js';
 
 /** The other name of a cluster option that has two. */

@@ -2,8 +2,8 @@ import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import { isInterval } from '../interval.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
+import { isInterval } from '../objects/interval.js';
 import { type CheckFinding, didYouMean, error, warning } from './finding.js';
 import { isRefused, replacementOf } from './retired.js';
 

@@ -1,5 +1,5 @@
 import type { Environment } from '../../os/environment.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { checkAliases } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';

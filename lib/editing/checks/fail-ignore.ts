@@ -1,6 +1,6 @@
 /** Reports a misplaced or invalid `max-fail-ignore`, which would silently have no effect. */
 import { isFailIgnoreLimit, MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
-import { type ConfiguredObject, enclosingObject } from '../objects.js';
+import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
 import { type CheckFinding, error, warning } from './finding.js';
 
 export function checkFailIgnore({ id, element }: ConfiguredObject): CheckFinding[] {

@@ -1,5 +1,5 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/cluster.js';
+import { sectionOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
 

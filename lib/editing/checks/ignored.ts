@@ -3,7 +3,7 @@
 import { MEMBERS } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
 
 const OPERATION_OPTIONS = [

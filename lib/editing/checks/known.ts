@@ -1,5 +1,5 @@
-import type { ObjectChange } from '../changes.js';
-import { renamesAmong } from '../changes.js';
+import type { ObjectChange } from '../objects/changes.js';
+import { renamesAmong } from '../objects/changes.js';
 import type { CheckFinding } from './finding.js';
 
 /** The problems that existed before a change. Renamed objects are recorded under their new ids. */

@@ -1,10 +1,10 @@
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf, targetsOf } from '../../../cib/references/names.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, warning } from './finding.js';
 

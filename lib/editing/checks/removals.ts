@@ -1,5 +1,5 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/cluster.js';
+import { sectionOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { removedIds } from '../workspace/removed-ids.js';
@@ -19,7 +19,7 @@ export async function removalFindings(
   if (client.backend !== 'live') return [];
   const removed = removedIds(workspace);
   if (removed.length === 0) return [];
-  const { activeResources, currentState } = await import('../state.js');
+  const { activeResources, currentState } = await import('../live/state.js');
   // The part of the CIB that an ACL user sees may not describe a cluster.
   const state = await currentState(client, now).catch(ignoreCibError);
   if (!state) return [];

@@ -15,7 +15,7 @@ import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/r
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { rootOf } from '../../../cib/xml/element.js';
-import { enclosingObject } from '../objects.js';
+import { enclosingObject } from '../objects/configured.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {
   if (set?.name === 'cluster_property_set') return REFUSED_PROPERTIES;

@@ -6,7 +6,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
-import { enclosingObject, objectName } from '../objects.js';
+import { enclosingObject, objectName } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { invalidEnumValues } from './values.js';
 

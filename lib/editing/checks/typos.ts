@@ -7,8 +7,8 @@ import type { Option } from '../../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
-import { isInterval } from '../interval.js';
-import { type ConfiguredObject, enclosingObject } from '../objects.js';
+import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
+import { isInterval } from '../objects/interval.js';
 import { type CheckFinding, didYouMean, error } from './finding.js';
 import { isRefused } from './retired.js';
 

@@ -4,7 +4,7 @@ import { booleanValue } from '../../../cib/options/boolean.js';
 import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY, watchdogOption } from '../../../cib/options/self-fencing.js';
 import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '../../../cib/options/watchdog.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';

@@ -3,8 +3,8 @@ import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { configuredSecrets } from '../crm-conf.js';
-import { enclosingObject, objectName } from '../objects.js';
+import { configuredSecrets } from '../../command/crm-conf.js';
+import { enclosingObject, objectName } from '../objects/configured.js';
 import { type Edits, mergeConfigurations, type Resolution, type Theirs, theirsFor } from '../workspace/merge.js';
 import {
   type AttributedConflict,

@@ -121,7 +121,7 @@ export class OrderedRemoval {
       import('../live/pending.js'),
       import('../live/foresee.js'),
       import('../live/wait.js'),
-      import('../state.js'),
+      import('../live/state.js'),
     ]);
     await dryRun().catch((error: unknown) => {
       if (!mayBeOutdated(error)) throw error;

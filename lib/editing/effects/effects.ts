@@ -1,10 +1,10 @@
 /** Computes the side effects of an edit: what it changes besides the objects that the command names. */
 import { permissionsOf } from '../../../cib/acl/acl.js';
 import { Marks } from '../../../cib/acl/marks.js';
-import { type ResourceView, resourceView } from '../../../cib/view/resource.js';
+import { type ResourceView, resourceView } from '../../../cib/view/view.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
-import type { ObjectChange } from '../changes.js';
-import { type ConfiguredObject, enclosingObject } from '../objects.js';
+import type { ObjectChange } from '../objects/changes.js';
+import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
 import { Configuration } from '../workspace/configuration.js';
 import type { Edits } from '../workspace/merge.js';
 import {

@@ -5,13 +5,11 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { ANY_RESOURCE } from '../../../cib/references/names.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import type { ResourceView } from '../../../cib/view/resource.js';
-import { mayBe } from '../../../cib/view/setting.js';
+import { clusterOptions, mayBe, type ResourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { withoutIds } from '../identity.js';
-import { objectAt, objectName } from '../objects.js';
+import { objectAt, objectName } from '../objects/configured.js';
+import { withoutIds } from '../objects/identity.js';
 import type { Configuration } from '../workspace/configuration.js';
 import { constraintsOn } from '../workspace/constraints.js';
 

@@ -1,12 +1,10 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { addTo, firstOf } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/cluster.js';
-import type { ResourceView } from '../../../cib/view/resource.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { type ResourceView, sectionOf, settingsOf } from '../../../cib/view/view.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { differingObjects, type ObjectChange } from '../changes.js';
+import { differingObjects, type ObjectChange } from '../objects/changes.js';
 import type { Edits } from '../workspace/merge.js';
 import { sideEffects } from './effects.js';
 

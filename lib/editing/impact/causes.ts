@@ -67,7 +67,7 @@ export class Causes {
     const { primitives, cibs } = this.evidence;
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;
-    this.renames ??= (await import('../changes.js')).renamesBetween(cibs.before, cibs.after);
+    this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after);
     if (existed) return this.renames.has(id) ? `renamed to ${this.renames.get(id)}` : 'deleted';
     const former = [...this.renames].find(([, to]) => to === id)?.[0];
     return former === undefined ? 'created' : `renamed from ${former}`;

@@ -5,7 +5,7 @@ import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 import { stallOf } from '../../scheduler/graph/stall.js';

@@ -6,9 +6,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
+import { configuredSecrets } from '../../command/crm-conf.js';
 import { withTemporaryDirectory } from '../../os/fs/temporary.js';
-import { configuredSecrets } from '../crm-conf.js';
-import { maskedPatch } from '../secrets.js';
+import { maskedPatch } from '../secrets/objects.js';
 import type { Impact } from './impact.js';
 import { predict } from './predict.js';
 

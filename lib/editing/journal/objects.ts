@@ -3,7 +3,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
-import { changedObjects, LARGE_SECTIONS, type ObjectChange } from '../changes.js';
+import { changedObjects, LARGE_SECTIONS, type ObjectChange } from '../objects/changes.js';
 import { Configuration } from '../workspace/configuration.js';
 import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';

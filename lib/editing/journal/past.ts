@@ -6,8 +6,8 @@ import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../clients/cib/client.js';
 import { queryCib } from '../../clients/cib/find.js';
-import { configuredSecrets } from '../crm-conf.js';
-import { maskedEntry } from '../secrets.js';
+import { configuredSecrets } from '../../command/crm-conf.js';
+import { maskedEntry } from '../secrets/objects.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
 

@@ -6,7 +6,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin, isInService } from '../../../cib/cluster/placement/instances.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
-import { activeResources, instancesNamed } from '../state.js';
+import { activeResources, instancesNamed } from './state.js';
 
 /** The nodes on which a resource is in service, sorted by name. */
 export interface Placement {

@@ -3,10 +3,16 @@
 import { canBeHeld, holdsIn, markHeld, releaseHolds, TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { liveFinder } from '../../../cib/references/finder.js';
 import { scoreOf } from '../../../cib/rules/nvpairs.js';
-import { resourcesIn, resourceView } from '../../../cib/view/resource.js';
-import { type Definition, mayBe } from '../../../cib/view/setting.js';
-import { rankedSets, settingsOf } from '../../../cib/view/settings.js';
-import { holderOf, isPlainSet } from '../../../cib/view/write.js';
+import {
+  type Definition,
+  holderOf,
+  isPlainSet,
+  mayBe,
+  rankedSets,
+  resourcesIn,
+  resourceView,
+  settingsOf,
+} from '../../../cib/view/view.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { instancesNamed } from '../state.js';
+import { instancesNamed } from './state.js';
 
 const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 /** A longer line could wrap, and would then not be replaced. */

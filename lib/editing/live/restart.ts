@@ -5,12 +5,12 @@ import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { activeResources, currentState, instancesNamed } from '../state.js';
 import { foresee } from './foresee.js';
 import { placementOf } from './goals.js';
 import { holdersIn } from './held.js';
 import { BY_TARGET_ROLE, Hold, type HoldMethod } from './hold.js';
 import { busyAmong, historyOf } from './pending.js';
+import { activeResources, currentState, instancesNamed } from './state.js';
 import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
 
 /** How long to wait for another command to release a hold that it took over, in case that command was killed. */

@@ -11,8 +11,15 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
-import { changedObjects } from '../changes.js';
-import { type ConfiguredObject, enclosingObject, objectAt, objectKey, objectName, objectsOf } from '../objects.js';
+import { changedObjects } from '../objects/changes.js';
+import {
+  type ConfiguredObject,
+  enclosingObject,
+  objectAt,
+  objectKey,
+  objectName,
+  objectsOf,
+} from '../objects/configured.js';
 
 /** Two versions of a CIB. */
 export interface Change {

@@ -2,14 +2,11 @@
 
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import type { Settings } from '../../../cib/view/settings.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { isPlainSet, nameOfPair } from '../../../cib/view/write.js';
+import { clusterOptions, isPlainSet, nameOfPair, type Settings, settingsOf } from '../../../cib/view/view.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../checks/aliases.js';
-import { makeId, withIds } from '../identity.js';
-import { type ConfiguredObject, commentsOf, normalized } from '../objects.js';
+import { type ConfiguredObject, commentsOf, normalized } from '../objects/configured.js';
+import { makeId, withIds } from '../objects/identity.js';
 import type { ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 

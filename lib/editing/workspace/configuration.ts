@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element, type Node, positionOf, rootOf } from '../../../cib/xml/element.js';
-import { NODE, type ObjectKind } from '../kinds.js';
-import { type ConfiguredObject, namespaceOf } from '../objects.js';
+import { type ConfiguredObject, namespaceOf } from '../objects/configured.js';
+import { NODE, type ObjectKind } from '../objects/kinds.js';
 import { type IdIndex, Lookup } from './lookup.js';
 import { spelledAsIn } from './nodes.js';
 import { perform, type Step } from './steps.js';

@@ -1,5 +1,5 @@
 import type { CibClient } from '../../clients/cib/client.js';
-import type { DraftObject } from '../objects.js';
+import type { DraftObject } from '../objects/configured.js';
 import { update } from './update.js';
 import { Workspace } from './workspace.js';
 import { commit } from './write.js';

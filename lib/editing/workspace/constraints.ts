@@ -15,9 +15,9 @@ import {
 import { referenceAttributes, retarget } from '../../../cib/references/names.js';
 import { idForMember, isRelocation } from '../../../cib/references/relocation.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
-import { isYes } from '../boolean.js';
-import { assignIds, makeId, withoutIds } from '../identity.js';
-import { type ConfiguredObject, objectAt } from '../objects.js';
+import { isYes } from '../../command/boolean.js';
+import { type ConfiguredObject, objectAt } from '../objects/configured.js';
+import { assignIds, makeId, withoutIds } from '../objects/identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Finds the constraints on a resource, and passes them to its container or its members. */

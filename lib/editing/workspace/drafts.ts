@@ -5,8 +5,7 @@ import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
-import { isOptions } from '../competing-sets.js';
-import { kindOf, NODE, type ObjectKind } from '../kinds.js';
+import { isOptions } from '../objects/competing-sets.js';
 import {
   type ConfiguredObject,
   commentsOf,
@@ -16,7 +15,8 @@ import {
   normalized,
   type PlacedDraft,
   REFERENCE,
-} from '../objects.js';
+} from '../objects/configured.js';
+import { kindOf, NODE, type ObjectKind } from '../objects/kinds.js';
 import type { Configuration } from './configuration.js';
 import type { Remark } from './remove.js';
 

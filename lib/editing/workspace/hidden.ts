@@ -16,8 +16,8 @@ import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
-import { kindOf, type ObjectKind } from '../kinds.js';
-import { normalized } from '../objects.js';
+import { normalized } from '../objects/configured.js';
+import { kindOf, type ObjectKind } from '../objects/kinds.js';
 import type { Configuration } from './configuration.js';
 
 /**

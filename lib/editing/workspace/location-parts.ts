@@ -2,8 +2,8 @@
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { LOCATION } from '../kinds.js';
-import type { ConfiguredObject, DraftObject } from '../objects.js';
+import type { ConfiguredObject, DraftObject } from '../objects/configured.js';
+import { LOCATION } from '../objects/kinds.js';
 import type { Configuration } from './configuration.js';
 
 const subjectOf = (location: Element): string => location.get('rsc-pattern') ?? resourcesOf(location).join(' ');

@@ -1,8 +1,8 @@
 import { mentionsOf, targetsOf } from '../../../cib/references/names.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
-import type { TakenIds } from '../identity.js';
-import { NODE } from '../kinds.js';
-import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
+import { type ConfiguredObject, objectAt, objectsOf } from '../objects/configured.js';
+import type { TakenIds } from '../objects/identity.js';
+import { NODE } from '../objects/kinds.js';
 import { nodeNamesIn } from './nodes.js';
 
 /** The indexes of a configuration. Each is built on first use, and then updated incrementally. */

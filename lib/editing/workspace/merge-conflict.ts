@@ -6,11 +6,11 @@ import { REFERENCE_ELEMENTS } from '../../../cib/references/table.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
-import { configuredSecrets } from '../crm-conf.js';
+import { configuredSecrets } from '../../command/crm-conf.js';
 import { changedIds } from '../journal/changed-ids.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
-import { kindOf } from '../kinds.js';
-import { enclosingObject, objectName } from '../objects.js';
+import { enclosingObject, objectName } from '../objects/configured.js';
+import { kindOf } from '../objects/kinds.js';
 
 /** The edits conflict with a concurrent change. */
 export class Conflicting extends CibError {

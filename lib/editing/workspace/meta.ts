@@ -1,10 +1,8 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { assign, plainPairs } from '../../../cib/view/write.js';
+import { assign, plainPairs, resourceView, settingsOf } from '../../../cib/view/view.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
-import { makeId, type TakenIds, withIds, withoutIds } from '../identity.js';
-import { enclosingObject } from '../objects.js';
+import { enclosingObject } from '../objects/configured.js';
+import { makeId, type TakenIds, withIds, withoutIds } from '../objects/identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */

@@ -1,9 +1,9 @@
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { isRemovedOption, upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
-import { isPlainSet } from '../../../cib/view/write.js';
+import { isPlainSet } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { CLONE, LOCATION, MASTER, PROPERTY } from '../kinds.js';
-import type { DraftObject } from '../objects.js';
+import type { DraftObject } from '../objects/configured.js';
+import { CLONE, LOCATION, MASTER, PROPERTY } from '../objects/kinds.js';
 import type { Remark } from './remove.js';
 
 /** The first schema that rejects legacy syntax such as `master` elements. */

@@ -1,5 +1,4 @@
-import { sectionOf } from '../../../cib/view/cluster.js';
-import { configuredPrimitives } from '../../../cib/view/resource.js';
+import { configuredPrimitives, sectionOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 
 export const nodesOf = (cib: Element): Element[] => sectionOf(cib, 'nodes')?.elements('node') ?? [];

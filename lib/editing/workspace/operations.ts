@@ -1,9 +1,8 @@
 /** Operations that a primitive takes from a template or shares by `id-ref`, for commands that change one of them. */
 
-import { inheritedOperations, overrideKey } from '../../../cib/view/operation.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { inheritedOperations, overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element, equal } from '../../../cib/xml/element.js';
-import { assignIds, withoutIds } from '../identity.js';
+import { assignIds, withoutIds } from '../objects/identity.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { Remark } from './remove.js';
 import type { Workspace } from './workspace.js';

@@ -3,11 +3,16 @@ import { booleanValue } from '../../../cib/options/boolean.js';
 import { hasNoEffect, isConstraint, removeFrom } from '../../../cib/references/constraints.js';
 import { deleteWithDependants } from '../../../cib/references/dependants.js';
 import { referableIds } from '../../../cib/references/tree.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { mayBe } from '../../../cib/view/setting.js';
+import { clusterOptions, mayBe } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { kindOf, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt } from '../objects.js';
+import {
+  type ConfiguredObject,
+  enclosingObject,
+  inDisplayOrder,
+  noSuchObject,
+  objectAt,
+} from '../objects/configured.js';
+import { kindOf, TEMPLATE } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, renameIn, replaceByMembers } from './constraints.js';
 

@@ -1,4 +1,4 @@
-import { resourcesIn } from '../../../cib/view/resource.js';
+import { resourcesIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from './merge.js';
 

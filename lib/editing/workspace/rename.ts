@@ -10,9 +10,9 @@ import {
   rewritesFor,
 } from '../../../cib/references/rename.js';
 import { CibError } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import { FENCING_TOPOLOGY, NODE, type ObjectKind } from '../kinds.js';
-import { enclosingObject, noSuchObject } from '../objects.js';
+import { resourceView } from '../../../cib/view/view.js';
+import { enclosingObject, noSuchObject } from '../objects/configured.js';
+import { FENCING_TOPOLOGY, NODE, type ObjectKind } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { describe, type Remark } from './remove.js';
 

@@ -1,7 +1,7 @@
 /** Derives the record of renames and deletions from an edit of a workspace. */
 import type { Rename, Renames } from '../../../cib/merge/recorded.js';
-import { NODE } from '../kinds.js';
-import type { ConfiguredObject } from '../objects.js';
+import type { ConfiguredObject } from '../objects/configured.js';
+import { NODE } from '../objects/kinds.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 function withDeletions({ renamed }: ConfigurationEditor, gone: Iterable<string>): Renames[] {

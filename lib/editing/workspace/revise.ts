@@ -3,9 +3,15 @@
 import { type Renamer, rewrite } from '../../../cib/references/names.js';
 import { kindsOf, renamerOf } from '../../../cib/references/rename.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
-import { isValidId, withoutIds } from '../identity.js';
-import { NODE } from '../kinds.js';
-import { type ConfiguredObject, type DraftObject, objectKey, type PlacedDraft, REFERENCE } from '../objects.js';
+import {
+  type ConfiguredObject,
+  type DraftObject,
+  objectKey,
+  type PlacedDraft,
+  REFERENCE,
+} from '../objects/configured.js';
+import { isValidId, withoutIds } from '../objects/identity.js';
+import { NODE } from '../objects/kinds.js';
 import type { Configuration } from './configuration.js';
 import { existingOf } from './drafts.js';
 import { describe } from './remove.js';

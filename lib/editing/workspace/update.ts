@@ -1,11 +1,18 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { isConstraint, removeFrom } from '../../../cib/references/constraints.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { settingsOf } from '../../../cib/view/view.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
-import { areCompeting, isOptions, OPTION_KINDS } from '../competing-sets.js';
-import { CLONE, MASTER, NODE, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDraft, REFERENCE } from '../objects.js';
+import { areCompeting, isOptions, OPTION_KINDS } from '../objects/competing-sets.js';
+import {
+  type ConfiguredObject,
+  type DraftObject,
+  idOf,
+  objectsOf,
+  type PlacedDraft,
+  REFERENCE,
+} from '../objects/configured.js';
+import { CLONE, MASTER, NODE, TEMPLATE } from '../objects/kinds.js';
 import { keepNodeState } from './add.js';
 import { admit, withLineNumber } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';

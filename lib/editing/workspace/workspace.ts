@@ -1,7 +1,7 @@
 import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { type CompareObjects, objectsOf } from '../objects.js';
+import { type CompareObjects, objectsOf } from '../objects/configured.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
 import { readCurrent } from './current.js';
 import { Lookup } from './lookup.js';

@@ -7,7 +7,7 @@ import { detach, type Element, type Node, positionOf } from '../../../cib/xml/el
 import { pathOf } from '../../../cib/xml/path.js';
 import { type Diagnosis, firstMismatch, syntaxFault } from '../../../cib/xpath/diagnose.js';
 import { type AttributeMatch, select, selectElements } from '../../../cib/xpath/select.js';
-import { changedObjects } from '../changes.js';
+import { changedObjects } from '../objects/changes.js';
 import type { Workspace } from './workspace.js';
 
 export type XpathMatch = Node | AttributeMatch;

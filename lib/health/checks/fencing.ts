@@ -1,5 +1,5 @@
 /** The protection rules, and what the nodes have observed of their fence devices. */
-import { resourcesIn } from '../../../cib/view/resource.js';
+import { resourcesIn } from '../../../cib/view/view.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { canFence, type FencingPlan, fencingPlan, isolates } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';

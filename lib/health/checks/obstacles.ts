@@ -7,8 +7,7 @@ import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluste
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
-import { transientAttributes } from '../../../cib/view/cluster.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView, transientAttributes } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';

@@ -1,6 +1,6 @@
 /** Distinguishes a rename from a deletion. The scheduler sees a rename as a deletion and a creation. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { renamesBetween } from '../../editing/changes.js';
+import { renamesBetween } from '../../editing/objects.js';
 import { isScheduledStop, type Outage } from './outages.js';
 import type { Replays } from './replay/replays.js';
 import type { Transitions } from './transitions.js';

@@ -93,7 +93,7 @@ export function maskFor(rules: readonly string[], cib: string, isAllRaw = false)
     needed: found.length > 0,
     hide,
     async hideInCib(text, now) {
-      const { maskedCib } = await import('../../editing/masked-cib.js');
+      const { maskedCib } = await import('../../editing/objects.js');
       try {
         const masked = await maskedCib(parseXml(text), secret, now);
         return hideRaw(masked.count === 0 ? text : serializePretty(masked.cib));

@@ -9,15 +9,12 @@ import {
   watchdogSeconds,
   withMargin,
 } from '../../../cib/options/watchdog.js';
-import { optionValue } from '../../../cib/view/cluster.js';
-import { assign } from '../../../cib/view/write.js';
+import { assign, optionValue } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { SbdSetup } from '../../clients/sbd/description.js';
-import { clusterOptions, primitive } from '../../editing/make.js';
-import type { DraftObject } from '../../editing/objects.js';
-import { ConfigurationEditor } from '../../editing/workspace/configuration.js';
-import { remove } from '../../editing/workspace/remove.js';
-import { updateThrough } from '../../editing/workspace/update.js';
+import { remove, updateThrough } from '../../editing/edits.js';
+import { type DraftObject, primitive, properties } from '../../editing/objects.js';
+import { ConfigurationEditor } from '../../editing/workspace.js';
 import { includesName, readAliases, readTargets } from '../../fencing/device.js';
 import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
 import { agentOf, fenceDevices, parametersOf } from '../steps/cib.js';
@@ -77,7 +74,7 @@ function updateDevice(device: Element, disks: readonly string[] | undefined, cra
 
 export function updateSbdFencing(cib: Element, change: SbdChange, fit: SbdFit): void {
   const { target, former, msgwait, dumpSeconds, now } = fit;
-  const set = (name: string, value: string): unknown => put(cib, clusterOptions({ [`stonith-${name}`]: value }));
+  const set = (name: string, value: string): unknown => put(cib, properties({ [`stonith-${name}`]: value }));
   const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
   for (const device of devices)
     if (targetsAny(device, fit.nodes)) updateDevice(device, disks, change.fencesWithCrashdump);

@@ -1,14 +1,11 @@
 /** Edits of the CIB's fencing configuration. They do no I/O, so a step's `run` and `effect` can share them. */
 
 import { CibError } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import type { Definition } from '../../../cib/view/setting.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { type Definition, resourceView, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { retrying } from '../../clients/cib/retry.js';
-import { readCurrent } from '../../editing/workspace/current.js';
-import { writeOver } from '../../editing/workspace/write.js';
+import { readCurrent, writeOver } from '../../editing/workspace.js';
 import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 

@@ -2,7 +2,7 @@
 
 import { isFencingPolicy } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { optionValue } from '../../../cib/view/cluster.js';
+import { optionValue } from '../../../cib/view/view.js';
 import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import { hasDevice, QDEVICE } from '../../corosync/stack.js';
 import { type QuorumView, withConfiguration, withoutDevice } from '../../corosync/tally.js';

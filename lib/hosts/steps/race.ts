@@ -5,9 +5,7 @@
 
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { firstPlainSet } from '../../../cib/view/write.js';
+import { clusterOptions, firstPlainSet, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseLeniently } from '../../corosync/document.js';
 import { votesIn } from '../../corosync/votes.js';

@@ -9,7 +9,7 @@ import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { maintainedAttribute } from '../../agents/stand-ins/attributes.js';
 import { standInMetadata } from '../../agents/stand-ins/metadata.js';

@@ -8,7 +8,7 @@ import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js'
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { historyIdOn, type Instance } from '../../../cib/cluster/placement/instances.js';
 import { parseScore } from '../../../cib/number/score.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions, CopiedCluster, Fault, InstanceRole } from '../../agents/stand-ins/model.js';
 

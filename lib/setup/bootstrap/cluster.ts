@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { logDirectories } from '../../corosync/document.js';
 import { COMPONENTS, unitsToStart } from '../../corosync/stack.js';
-import { nodesOf } from '../../editing/workspace/nodes.js';
+import { nodesOf } from '../../editing/edits.js';
 import { configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { rejectionOf } from '../../hosts/corosync/validate.js';
 import type { Step } from '../../hosts/driver.js';

@@ -4,9 +4,8 @@ import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { backUp, eraseCib } from '../../clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../corosync/document.js';
-import { OP_DEFAULTS, RSC_DEFAULTS } from '../../editing/kinds.js';
-import { clusterOptions, defaultsOf, primitive } from '../../editing/make.js';
-import { configure } from '../../editing/workspace/configure.js';
+import { configure } from '../../editing/edits.js';
+import { defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, runSteps, type Step } from '../../hosts/driver.js';
@@ -222,7 +221,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */
 const INITIAL_CONFIGURATION = [
-  clusterOptions({ 'stonith-enabled': 'false' }),
+  properties({ 'stonith-enabled': 'false' }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions } from '../../../cib/view/view.js';
 import { readSharedFiles } from '../../clients/node/shared-files.js';
 import { parseDocument, type Section, valuesAt, writeDocument } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';

@@ -8,7 +8,7 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { requireCapability } from '../../clients/cib/capabilities.js';
 import { parseDocument, type Section, valueIn, writeDocument } from '../../corosync/document.js';
-import { deleteNode } from '../../editing/workspace/change.js';
+import { deleteNode } from '../../editing/workspace.js';
 import { nodeSections } from '../../hosts/corosync/edit.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
 import { nodeNamed, removeNodes } from '../../hosts/corosync/nodes.js';

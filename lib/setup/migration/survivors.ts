@@ -1,6 +1,6 @@
 /** A migration continues without a node that has failed, since the two stacks cannot share a cluster. */
 import type { Element } from '../../../cib/xml/element.js';
-import { nodesOf } from '../../editing/workspace/nodes.js';
+import { nodesOf } from '../../editing/edits.js';
 import { waitUntil } from '../../hosts/driver.js';
 import { everywhere, isUnreachable } from '../../hosts/fanout.js';
 import { viewOf } from '../../hosts/quorum.js';

@@ -1,8 +1,7 @@
 /** The resources and transient attributes that must outlast a restart of the daemons. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { impactText } from '../../editing/impact/impact.js';
-import { predict } from '../../editing/impact/predict.js';
+import { impactText, predict } from '../../editing/impact.js';
 import { onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import { MAINTENANCE, type MigrationRecord } from '../migration/record.js';

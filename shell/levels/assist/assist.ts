@@ -1,9 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
-import { define } from '../../../lib/editing/workspace/update.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { define } from '../../../lib/editing/edits.js';
+import type { Configuration, Workspace } from '../../../lib/editing/workspace.js';
 import { object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { plainWords } from '../../grammar/words.js';

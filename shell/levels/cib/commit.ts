@@ -2,17 +2,17 @@ import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
-import { Review, replacing } from '../../../lib/editing/commit/review.js';
-import { Branch } from '../../../lib/editing/shadow/branch.js';
-import type { Shadow } from '../../../lib/editing/shadow/store.js';
+import { Review, replacing } from '../../../lib/editing/commit.js';
 import {
+  Branch,
   type Committed,
   commitByMerge,
   commitByReplace,
   overwrittenBy,
   rebaseShadow,
-} from '../../../lib/editing/shadow/transfer.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+  type Shadow,
+} from '../../../lib/editing/shadow.js';
+import { Workspace } from '../../../lib/editing/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';

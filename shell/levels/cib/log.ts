@@ -3,9 +3,13 @@ import { type FailedRollback, failureText, type Trial, trialText } from '../../.
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
-import { failedRollbacks } from '../../../lib/editing/journal/dropped.js';
-import type { PastChange } from '../../../lib/editing/journal/objects.js';
-import { readJournal, revisionOf } from '../../../lib/editing/journal/past.js';
+import {
+  failedRollbacks,
+  type PastChange,
+  pastChanges,
+  readJournal,
+  revisionOf,
+} from '../../../lib/editing/journal.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free, fromSources } from '../../grammar/expectation.js';
@@ -122,7 +126,6 @@ const SELECTION: Grammar<Selection> = {
 
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
 async function selectChanges(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
-  const { pastChanges } = await import('../../../lib/editing/journal/objects.js');
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);

@@ -15,7 +15,7 @@ export const REDO = command({
   grammar: REVISION_AND_OPTIONS,
   waits: true,
   async run({ revision, ...words }, session) {
-    const { redoChange } = await import('../../../lib/editing/journal/redo.js');
+    const { redoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);
     await redoChange(client, revision, await commitRequest(session, `cib redo ${revision}`, words));
@@ -30,7 +30,7 @@ export const DISMISS = command({
   examples: ['dismiss 0.12.0', 'dismiss all'],
   grammar: word(free('<revision>')),
   async run(revision, session) {
-    const { dismissNotices } = await import('../../../lib/editing/journal/dropped.js');
+    const { dismissNotices } = await import('../../../lib/editing/journal.js');
     const { dropped, failed } = await dismissNotices(await journalOf(session), revision);
     return remarks(
       ...(dropped > 0 || failed === 0 ? [`${dropped} dropped ${dropped === 1 ? 'change' : 'changes'} dismissed`] : []),

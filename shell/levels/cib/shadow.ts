@@ -2,7 +2,8 @@ import { accessSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { shadowFile } from '../../../lib/clients/cib/shadow.js';
-import type { Shadow } from '../../../lib/editing/shadow/store.js';
+import { withClient } from '../../../lib/clients/with-client.js';
+import type { Shadow } from '../../../lib/editing/shadow.js';
 import { fromSources } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
@@ -25,20 +26,14 @@ export function checkNewName(name: string): string {
 }
 
 /** Work on the CIB that copies are made from and committed to, even while a copy is in use. */
-export async function withCluster<T>(session: Session, use: (client: CibClient) => Promise<T>): Promise<T> {
-  const client = await session.openCib({ ...session.env, CIB_shadow: undefined });
-  try {
-    return await use(client);
-  } finally {
-    await client.close();
-  }
-}
+export const withCluster = <T>(session: Session, use: (client: CibClient) => Promise<T>): Promise<T> =>
+  withClient(session.openCib({ ...session.env, CIB_shadow: undefined }), use);
 
 /** Read the named shadow copy, or the one in use. */
 export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {
   if (!name) throw new CibError('EINVAL', 'no shadow copy is in use: name one (`cib list` shows them)');
   requireShadow(checkName(name), session);
-  const { ShadowStore } = await import('../../../lib/editing/shadow/store.js');
+  const { ShadowStore } = await import('../../../lib/editing/shadow.js');
   return new ShadowStore(name, session.env).read();
 }
 

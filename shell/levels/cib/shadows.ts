@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { ShadowStore } from '../../../lib/editing/shadow/store.js';
+import { ShadowStore } from '../../../lib/editing/shadow.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';

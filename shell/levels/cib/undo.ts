@@ -13,7 +13,7 @@ const MAX_REVISION_COMPLETIONS = 20;
 
 /** The latest changes, oldest first, each with its time and author. */
 async function latestChanges(session: Session): Promise<Candidate[]> {
-  const { readJournal, revisionOf } = await import('../../../lib/editing/journal/past.js');
+  const { readJournal, revisionOf } = await import('../../../lib/editing/journal.js');
   const { entries } = await readJournal(await journalOf(session), {
     configuration: true,
     last: MAX_REVISION_COMPLETIONS,
@@ -31,11 +31,8 @@ const REVISION: Expectation = { title: '<revision>', find: ({ session }) => late
  * @returns the number of changes reverted, since one revision in Pacemaker's archive can combine several
  */
 async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
-  const [{ readJournal }, { undoable, undoEdits }, { planOf, planText }] = await Promise.all([
-    import('../../../lib/editing/journal/past.js'),
-    import('../../../lib/editing/journal/undo.js'),
-    import('../../plan/plan.js'),
-  ]);
+  const { readJournal, undoable, undoEdits } = await import('../../../lib/editing/journal.js');
+  const { planOf, planText } = await import('../../plan/plan.js');
   const journal = await readJournal(await journalOf(session));
   const count = undoable(journal, revision).revisions ?? 1;
   if (count === 1 && !isShown) return count;
@@ -94,7 +91,7 @@ export const UNDO = command({
   async run({ revision: given, ...words }, session) {
     const revision = given ?? (await lastRevision(session));
     if (given !== undefined) await confirmCombined(session, given, words.force);
-    const { undoChange } = await import('../../../lib/editing/journal/undo.js');
+    const { undoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);
     await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
-import { clusterOptions } from '../../../lib/editing/make.js';
-import { configure } from '../../../lib/editing/workspace/configure.js';
+import { configure } from '../../../lib/editing/edits.js';
+import { properties } from '../../../lib/editing/objects.js';
 import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
@@ -29,7 +29,7 @@ export const RENAME = command({
     const nodes = namesInConfiguration(session);
     const parseClusterName = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];
     const setProperty = async (value: string) =>
-      configure(await session.cib(), [clusterOptions({ 'cluster-name': value })]);
+      configure(await session.cib(), [properties({ 'cluster-name': value })]);
     const plan = async (): Promise<Step[]> => {
       const pending = await nodesWhere(
         nodes,

@@ -1,8 +1,8 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Reviewer } from '../../../lib/editing/commit/review.js';
-import { type Impact, impactText } from '../../../lib/editing/impact/impact.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import type { Reviewer } from '../../../lib/editing/commit.js';
+import { type Impact, impactText } from '../../../lib/editing/impact.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE, literal } from '../../grammar/expectation.js';
@@ -125,7 +125,7 @@ async function planChanges(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { verifyChange } = await import('../../../lib/editing/checks/verify.js');
+  const { verifyChange } = await import('../../../lib/editing/checks.js');
   const [client, settings] = [await session.cib(), await checkSettings(session)];
   const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
   const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
@@ -144,7 +144,7 @@ async function commitChanges(
   changes: PlannedChange[],
   test: Reviewer['test'],
 ): Promise<Result> {
-  const { commitReviewed } = await import('../../../lib/editing/commit/reviewed.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit.js');
   const isShadow = session.env['CIB_shadow'] !== undefined;
   const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow })), test };
   try {

@@ -1,8 +1,7 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { type Blamed, blame } from '../../../lib/editing/journal/blame.js';
-import { readJournal } from '../../../lib/editing/journal/past.js';
+import { type Blamed, blame, readJournal } from '../../../lib/editing/journal.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
-import { Configuration } from '../../../lib/editing/workspace/configuration.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';

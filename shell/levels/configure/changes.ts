@@ -1,6 +1,6 @@
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { maskedPatch } from '../../../lib/editing/secrets.js';
+import { maskedPatch } from '../../../lib/editing/objects.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';

@@ -23,7 +23,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     session.say('info', 'try changing something first');
     return true;
   }
-  const { commitReviewed } = await import('../../../lib/editing/commit/reviewed.js');
+  const { commitReviewed } = await import('../../../lib/editing/commit.js');
   const { adopt } = await import('../../following.js');
   let version: Version | undefined;
   try {
@@ -52,7 +52,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
 
 async function reportFailure(session: Session, error: CibError): Promise<void> {
   if (error instanceof Declined) return;
-  const { Conflicting } = await import('../../../lib/editing/workspace/merge-conflict.js');
+  const { Conflicting } = await import('../../../lib/editing/workspace.js');
   if (!(error instanceof Conflicting)) {
     report(session, error);
     return;

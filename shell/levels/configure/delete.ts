@@ -21,7 +21,7 @@ export const DELETE = command({
       ? []
       : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));
     if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
-    const { remove } = await import('../../../lib/editing/workspace/remove.js');
+    const { remove } = await import('../../../lib/editing/edits.js');
     if (known.length > 0) {
       workspace.editInPlace((editor) => {
         remove(editor, known, (text) => messages.push({ level: 'info', text }));

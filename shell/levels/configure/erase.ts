@@ -1,5 +1,5 @@
-import { resourceView } from '../../../cib/view/resource.js';
-import { NODE } from '../../../lib/editing/kinds.js';
+import { resourceView } from '../../../cib/view/view.js';
+import { NODE } from '../../../lib/editing/objects.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 

@@ -1,6 +1,6 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { revise } from '../../../lib/editing/workspace/revise.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { revise } from '../../../lib/editing/edits.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { selectShown } from './selection.js';
 import { shownText } from './show.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { userDirectory } from '../../../lib/editing/crm-conf.js';
+import { userDirectory } from '../../../lib/command/crm-conf.js';
 import { readIfReadable } from '../../../lib/os/fs/read.js';
 import { text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';

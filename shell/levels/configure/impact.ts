@@ -1,5 +1,5 @@
 import { findElements } from '../../../lib/clients/cib/find.js';
-import { impactText } from '../../../lib/editing/impact/impact.js';
+import { impactText } from '../../../lib/editing/impact.js';
 import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';

@@ -1,4 +1,4 @@
-import { OBJECT_KINDS } from '../../../lib/editing/kinds.js';
+import { OBJECT_KINDS } from '../../../lib/editing/objects.js';
 import { list, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { verbatim } from '../../grammar/expectation.js';

@@ -3,18 +3,19 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/cluster.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView, sectionOf } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
-import { changedObjects } from '../../../lib/editing/changes.js';
-import { discardWarnings, Reconciler } from '../../../lib/editing/commit/conflicts.js';
-import { revisionIn } from '../../../lib/editing/journal/past.js';
-import { type ConfiguredObject, objectKey, objectName, objectsOf } from '../../../lib/editing/objects.js';
-import { overwrittenBy } from '../../../lib/editing/shadow/transfer.js';
-import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import type { Edits } from '../../../lib/editing/workspace/merge.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
-import { editable } from '../../../lib/editing/workspace/write.js';
+import { discardWarnings, Reconciler } from '../../../lib/editing/commit.js';
+import { revisionIn } from '../../../lib/editing/journal.js';
+import {
+  type ConfiguredObject,
+  changedObjects,
+  objectKey,
+  objectName,
+  objectsOf,
+} from '../../../lib/editing/objects.js';
+import { overwrittenBy } from '../../../lib/editing/shadow.js';
+import { ConfigurationEditor, type Edits, editable, Workspace } from '../../../lib/editing/workspace.js';
 import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
 import type { Session } from '../../session.js';
 import { conflictPolicy } from '../review.js';

@@ -1,10 +1,8 @@
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { NODE, PRIMITIVE, PROPERTY } from '../../../lib/editing/kinds.js';
-import type { PlacedDraft } from '../../../lib/editing/objects.js';
-import { existingOf } from '../../../lib/editing/workspace/drafts.js';
-import { update } from '../../../lib/editing/workspace/update.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { update } from '../../../lib/editing/edits.js';
+import { NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editing/objects.js';
+import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { readText as readFile } from '../../../lib/os/fs/text.js';
 import type { Grammar } from '../../grammar/argument.js';

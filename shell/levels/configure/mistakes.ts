@@ -1,12 +1,15 @@
 /** Checks the objects that a line has just staged, so that a mistake is reported there and not only by `commit`. */
-import { check } from '../../../lib/editing/checks/check.js';
-import { type CheckFinding, error, withHint } from '../../../lib/editing/checks/finding.js';
-import { retiredOptions } from '../../../lib/editing/checks/retired.js';
-import { checkTypos } from '../../../lib/editing/checks/typos.js';
-import { invalidEnumValues } from '../../../lib/editing/checks/values.js';
-import { NODE } from '../../../lib/editing/kinds.js';
-import type { ConfiguredObject } from '../../../lib/editing/objects.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import {
+  type CheckFinding,
+  check,
+  checkTypos,
+  error,
+  invalidEnumValues,
+  retiredOptions,
+  withHint,
+} from '../../../lib/editing/checks.js';
+import { type ConfiguredObject, NODE } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
 

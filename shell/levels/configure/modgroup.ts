@@ -1,7 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { positionOf } from '../../../cib/xml/element.js';
-import { constraintsOn } from '../../../lib/editing/workspace/constraints.js';
-import { isOnlyMember } from '../../../lib/editing/workspace/remove.js';
+import { constraintsOn, isOnlyMember } from '../../../lib/editing/edits.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

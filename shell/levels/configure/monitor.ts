@@ -1,7 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { makeId } from '../../../lib/editing/identity.js';
-import { noSuchObject } from '../../../lib/editing/objects.js';
-import { editOperations } from '../../../lib/editing/workspace/operations.js';
+import { editOperations } from '../../../lib/editing/edits.js';
+import { makeId, noSuchObject } from '../../../lib/editing/objects.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';

@@ -1,12 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { isOptions } from '../../../lib/editing/competing-sets.js';
-import { MASTER, PROPERTY } from '../../../lib/editing/kinds.js';
-import type { DraftObject } from '../../../lib/editing/objects.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { existingOf } from '../../../lib/editing/workspace/drafts.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
+import { type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
@@ -109,7 +105,7 @@ const asClone = (words: readonly string[]): string =>
 async function putDraft(draft: DraftObject, session: Session): Promise<undefined> {
   const workspace = await session.workspace();
   const [{ define }, { overridesOfSet }] = await Promise.all([
-    import('../../../lib/editing/workspace/update.js'),
+    import('../../../lib/editing/edits.js'),
     import('../../../cib/view/overrides.js'),
   ]);
   await checkSupport(draft, workspace);

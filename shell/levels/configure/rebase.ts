@@ -13,8 +13,8 @@ export const REBASE = command({
   async run(prefer, session) {
     const [{ adopt }, { Reconciler, discardWarnings }, { revisionIn }] = await Promise.all([
       import('../../following.js'),
-      import('../../../lib/editing/commit/conflicts.js'),
-      import('../../../lib/editing/journal/past.js'),
+      import('../../../lib/editing/commit.js'),
+      import('../../../lib/editing/journal.js'),
     ]);
     const workspace = await session.workspace({ showsConflicts: false });
     if (session.conflict) {

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isValidId } from '../../../lib/editing/identity.js';
+import { isValidId } from '../../../lib/editing/objects.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -13,7 +13,7 @@ export const RENAME = command({
   async run({ from, to }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
-    const { rename } = await import('../../../lib/editing/workspace/rename.js');
+    const { rename } = await import('../../../lib/editing/edits.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
     const { SECRET } = await import('../../../lib/agents/secrets.js');
     const { resourceView } = await import('../../../cib/view/resource.js');

@@ -5,7 +5,7 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
 import { agentCall } from '../../../lib/agents/call.js';
 import { SHELL_STANDARDS } from '../../../lib/agents/shell-run.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { type AgentOutcome, runOn, stagedPrimitives } from '../../agents/run.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';

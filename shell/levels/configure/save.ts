@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { isHeld, withoutHolds } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { text as textShape } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';

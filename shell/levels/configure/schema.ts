@@ -21,7 +21,7 @@ export const SCHEMA = command({
       editor.cib.set('validate-with', name);
       return [];
     });
-    const { validate } = await import('../../../lib/editing/checks/schema.js');
+    const { validate } = await import('../../../lib/editing/checks.js');
     const errors = await validate(workspace);
     if (errors.length === 0) return undefined;
     workspace.edit((editor) => {

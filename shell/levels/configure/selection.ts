@@ -1,10 +1,8 @@
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { glob } from '../../../lib/editing/glob.js';
-import { NODE, OBJECT_KINDS, TAG } from '../../../lib/editing/kinds.js';
-import { type ConfiguredObject, noSuchObject } from '../../../lib/editing/objects.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { type ConfiguredObject, glob, NODE, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 

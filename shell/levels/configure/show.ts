@@ -1,6 +1,5 @@
-import type { ConfiguredObject } from '../../../lib/editing/objects.js';
-import { objectKey } from '../../../lib/editing/objects.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { type ConfiguredObject, objectKey } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Paint, PLAIN } from '../../syntax/paint.js';

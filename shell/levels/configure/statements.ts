@@ -1,12 +1,11 @@
 /** Reads the statements of a file, an edited text or a script. */
 
 import { CibError, inFile } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
-import { existingOf } from '../../../lib/editing/workspace/drafts.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { readText } from '../../syntax/read.js';
 

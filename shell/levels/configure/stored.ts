@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { Workspace } from '../../../lib/editing/workspace.js';
 import { nodeDirectories } from '../../../lib/os/fs/directories.js';
 import { readStoredCib } from '../../../lib/store/stored.js';
 import type { Session } from '../../session.js';

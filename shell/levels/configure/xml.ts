@@ -1,9 +1,8 @@
 import { maskedCopy } from '../../../cib/options/secrets.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { normalized, objectKey, objectsOf } from '../../../lib/editing/objects.js';
-import { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { ConfigurationEditor, type Workspace } from '../../../lib/editing/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
 import { selectShown } from './selection.js';
 

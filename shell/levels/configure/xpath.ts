@@ -8,7 +8,6 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tokenize } from '../../../cib/xpath/diagnose.js';
 import { isPlain, loadEngine, select } from '../../../cib/xpath/select.js';
 import { nearest } from '../../../lib/command/suggest.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import {
   checkEditable,
   deleteByXpath,
@@ -18,7 +17,8 @@ import {
   replaceByXpath,
   setByXpath,
   type XpathMatch,
-} from '../../../lib/editing/workspace/xpath.js';
+} from '../../../lib/editing/edits.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
 import { choice, type Grammar, word } from '../../grammar/argument.js';

@@ -1,7 +1,7 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { hasDevice } from '../../../lib/corosync/stack.js';
-import { nodesOf } from '../../../lib/editing/workspace/nodes.js';
+import { nodesOf } from '../../../lib/editing/edits.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import type { Host } from '../../../lib/hosts/runner.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import { ShadowStore } from '../../../lib/editing/shadow/store.js';
+import { ShadowStore } from '../../../lib/editing/shadow.js';
 import { eventLine } from '../../../lib/history/timeline/describe.js';
 import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
 import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
@@ -276,7 +276,7 @@ export const GRAPH = command({
     const [{ configurationGraph }, { deliverGraph }, { Workspace }] = await Promise.all([
       import('../../graph/dot.js'),
       import('../../graph/deliver.js'),
-      import('../../../lib/editing/workspace/workspace.js'),
+      import('../../../lib/editing/workspace.js'),
     ]);
     await deliverGraph(session, configurationGraph(new Workspace(parseDocument(await readText(path)))), {
       file,

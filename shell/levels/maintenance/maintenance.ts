@@ -1,10 +1,8 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { overridesOf } from '../../../cib/view/overrides.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { clusterOptions, overridesOf, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { Configuration } from '../../../lib/editing/workspace/configuration.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { choice, optional, sequence } from '../../grammar/argument.js';
@@ -21,7 +19,7 @@ import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
   const [{ define }, { readObject }, { plainWords }] = await Promise.all([
-    import('../../../lib/editing/workspace/update.js'),
+    import('../../../lib/editing/edits.js'),
     import('../../syntax/read.js'),
     import('../../grammar/words.js'),
   ]);
@@ -96,7 +94,7 @@ async function checkInMaintenance(session: Session, cib: Element, id: string): P
 async function liveState(session: Session, id: string): Promise<{ nodes: string[]; instances: number } | undefined> {
   const client = await session.cib();
   if (client.backend !== 'live' || session.options.force) return undefined;
-  const { activeResources, currentState, instancesNamed } = await import('../../../lib/editing/state.js');
+  const { activeResources, currentState, instancesNamed } = await import('../../../lib/editing/live.js');
   const { cluster } = await currentState(client, session.now());
   return { nodes: [...(activeResources(cluster).get(id)?.nodes ?? [])], instances: instancesNamed(cluster, id).length };
 }

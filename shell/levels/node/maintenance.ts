@@ -1,7 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesIn } from '../../../lib/attributes/overrides.js';
-import { setAttribute } from '../../../lib/editing/workspace/meta.js';
-import { nodeNamed, remoteNodesIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edits.js';
 import { optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
-import { deleteNode } from '../../../lib/editing/workspace/change.js';
-import { nodeNamed, nodesOf } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
+import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
@@ -111,7 +111,7 @@ export const FENCE = command({
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'fencing needs a running cluster on this node');
     }
-    const { currentState } = await import('../../../lib/editing/state.js');
+    const { currentState } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     // A request that cannot be carried out would leave the node unclean, and fence it whenever fencing is set up.
     if (!cluster.haveFencing) return failure('fence command requires fence device configured and running');

@@ -1,8 +1,6 @@
-import { configuredPrimitives } from '../../../cib/view/resource.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { resolved } from '../../../cib/view/write.js';
+import { configuredPrimitives, resolved, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/edits.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';

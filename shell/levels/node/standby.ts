@@ -1,13 +1,15 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { nodeAttributes, transientAttributes } from '../../../cib/view/cluster.js';
-import { overridesOf } from '../../../cib/view/overrides.js';
-import { mayBe } from '../../../cib/view/setting.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { plainPairs } from '../../../cib/view/write.js';
+import {
+  mayBe,
+  nodeAttributes,
+  overridesOf,
+  plainPairs,
+  settingsOf,
+  transientAttributes,
+} from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
-import { setAttribute } from '../../../lib/editing/workspace/meta.js';
-import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed, nodeNamesIn, nodesOf, setAttribute, spelledAsIn } from '../../../lib/editing/edits.js';
 import { many, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -30,7 +32,7 @@ async function editNodes(
   const all = words.includes('--all');
   const named = words.filter((text) => text !== '--all');
   if (all && named.length > 0) return failure(`node.${verb}: Should either use --all or specific node(s)`);
-  const { changeCib } = await import('../../../lib/editing/workspace/change.js');
+  const { changeCib } = await import('../../../lib/editing/workspace.js');
   const client = await session.cib();
   const known = nodeNamesIn(await queryCib(client));
   if (!all && named.length === 0) named.push(await nodeName(session));

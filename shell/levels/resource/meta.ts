@@ -1,10 +1,7 @@
 import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
-import { overridesOf } from '../../../cib/view/overrides.js';
-import { holderOf, holdsEndedBy, plainPairs } from '../../../cib/view/write.js';
+import { holderOf, holdsEndedBy, overridesOf, plainPairs } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { glob } from '../../../lib/editing/glob.js';
-import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import {
   clonedIn,
   dropEmptySets,
@@ -13,8 +10,9 @@ import {
   removePairs,
   setAttribute,
   unshareMeta,
-} from '../../../lib/editing/workspace/meta.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+} from '../../../lib/editing/edits.js';
+import { type ConfiguredObject, glob } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
 

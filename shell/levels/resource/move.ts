@@ -1,7 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
-import type { Relocated, Relocation } from '../../../lib/editing/locations/relocate.js';
-import { banLines } from '../../../lib/editing/locations/text.js';
+import { banLines, type Relocated, type Relocation, relocate } from '../../../lib/editing/locations.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -82,7 +81,6 @@ async function constrain(
 }
 
 async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {
-  const { relocate } = await import('../../../lib/editing/locations/relocate.js');
   const client = await session.cib();
   return relocate(relocation.force ? forced(client) : client, relocation, session.now());
 }

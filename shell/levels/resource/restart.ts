@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Presence } from '../../../lib/editing/state.js';
+import type { Presence } from '../../../lib/editing/live.js';
 import { many } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { failure } from '../../result.js';
@@ -23,7 +23,7 @@ export const RESTART = command({
     // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
     if ((await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
     const ids = [...new Set(words.flatMap((word) => resourcesOf(workspace, word)).map(({ id }) => id))];
-    const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/state.js');
+    const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     const active = activeResources(cluster);
     const running = ids.filter((id) => active.has(id));
@@ -45,7 +45,7 @@ export const RESTART = command({
 type Active = ReadonlyMap<string, Presence>;
 
 async function activeWhenIdle(session: Session): Promise<Active> {
-  const { activeResources } = await import('../../../lib/editing/state.js');
+  const { activeResources } = await import('../../../lib/editing/live.js');
   return activeResources(await idleCluster(session));
 }
 
@@ -53,7 +53,7 @@ async function activeWhenIdle(session: Session): Promise<Active> {
 async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to restart`);
-  const { restartResources } = await import('../../../lib/editing/live/restart.js');
+  const { restartResources } = await import('../../../lib/editing/live.js');
   const { problems, warnings } = await restartResources(await session.cib(), await waiterOf(session), { ids });
   for (const text of warnings) session.say('warning', text);
   return problems.map(({ text }) => text);

@@ -1,4 +1,4 @@
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';

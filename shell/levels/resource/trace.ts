@@ -1,11 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
-import { overrideKey } from '../../../cib/view/operation.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { assignIds, makeId } from '../../../lib/editing/identity.js';
-import { isInterval, sameInterval } from '../../../lib/editing/interval.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/workspace/operations.js';
+import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/edits.js';
+import { assignIds, isInterval, makeId, sameInterval } from '../../../lib/editing/objects.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

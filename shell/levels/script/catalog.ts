@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { readMetadata } from '../../../lib/agents/read.js';
-import { userDirectory } from '../../../lib/editing/crm-conf.js';
+import { userDirectory } from '../../../lib/command/crm-conf.js';
 import { resolveAgent } from '../../agents/names.js';
 import { Catalog } from '../../cluster-scripts/catalog.js';
 import { WIZARDS } from '../../cluster-scripts/wizards.js';

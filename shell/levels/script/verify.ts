@@ -70,10 +70,10 @@ export async function verifyScript(session: Session, script: Script, given: User
 /** Enters the statements as `run` does, with `load update`, and verifies the result without committing it. */
 async function verifyConfiguration(session: Session, actions: readonly Action[]): Promise<void> {
   const [{ Workspace }, { readStatements }, { update }, { verifyChange }] = await Promise.all([
-    import('../../../lib/editing/workspace/workspace.js'),
+    import('../../../lib/editing/workspace.js'),
     import('../configure/statements.js'),
-    import('../../../lib/editing/workspace/update.js'),
-    import('../../../lib/editing/checks/verify.js'),
+    import('../../../lib/editing/edits.js'),
+    import('../../../lib/editing/checks.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
   const drafts = await readStatements(session, workspace, actions.map(commandsOf).join(''));

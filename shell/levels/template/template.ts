@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { userDirectory } from '../../../lib/editing/crm-conf.js';
+import { userDirectory } from '../../../lib/command/crm-conf.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
@@ -187,7 +187,7 @@ const APPLY = command({
     const [workspace, { readStatements }, { update }] = await Promise.all([
       session.workspace(),
       import('../configure/statements.js'),
-      import('../../../lib/editing/workspace/update.js'),
+      import('../../../lib/editing/edits.js'),
     ]);
     const question = 'This operation will erase all changes. Do you want to proceed?';
     if (method === 'replace' && workspace.isChanged && session.canAsk && !(await session.ask(question))) {

@@ -1,6 +1,6 @@
 import { addTo } from '../../../cib/order/lists.js';
 import { Element } from '../../../cib/xml/element.js';
-import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../lib/editing/kinds.js';
+import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../lib/editing/objects.js';
 import { type Expectation, free, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { ALERT } from '../../../lib/editing/kinds.js';
+import { ALERT } from '../../../lib/editing/objects.js';
 import { FILE, free, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';

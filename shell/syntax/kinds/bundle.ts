@@ -1,6 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { BUNDLE } from '../../../lib/editing/kinds.js';
-import { REFERENCE } from '../../../lib/editing/objects.js';
+import { BUNDLE, REFERENCE } from '../../../lib/editing/objects.js';
 import { fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';

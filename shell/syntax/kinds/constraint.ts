@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
-import { isYes } from '../../../lib/editing/boolean.js';
-import { COLOCATION, ORDER, TICKET } from '../../../lib/editing/kinds.js';
+import { isYes } from '../../../lib/command/boolean.js';
+import { COLOCATION, ORDER, TICKET } from '../../../lib/editing/objects.js';
 import { assignments, type Expectation, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';

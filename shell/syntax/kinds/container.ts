@@ -1,6 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { CLONE, GROUP, MASTER } from '../../../lib/editing/kinds.js';
-import { REFERENCE } from '../../../lib/editing/objects.js';
+import { CLONE, GROUP, MASTER, REFERENCE } from '../../../lib/editing/objects.js';
 import { except, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';

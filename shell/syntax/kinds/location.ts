@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { LOCATION } from '../../../lib/editing/kinds.js';
+import { LOCATION } from '../../../lib/editing/objects.js';
 import { assignments, type Expectation, free, fromSources } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { Word } from '../../grammar/words.js';

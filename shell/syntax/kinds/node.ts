@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { NODE } from '../../../lib/editing/kinds.js';
+import { NODE } from '../../../lib/editing/objects.js';
 import { free, fromSources } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { PRIMITIVE, TEMPLATE } from '../../../lib/editing/kinds.js';
+import { PRIMITIVE, TEMPLATE } from '../../../lib/editing/objects.js';
 import { type Expectation, free } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { type ObjectKind, OP_DEFAULTS, PROPERTY, RSC_DEFAULTS } from '../../../lib/editing/kinds.js';
+import { type ObjectKind, OP_DEFAULTS, PROPERTY, RSC_DEFAULTS } from '../../../lib/editing/objects.js';
 import { free } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';

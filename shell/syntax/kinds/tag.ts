@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { TAG } from '../../../lib/editing/kinds.js';
+import { TAG } from '../../../lib/editing/objects.js';
 import { free, fromSources } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 import { RESOURCE } from '../patterns.js';

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { changedObjects, differingObjects } from '../../../lib/editing/changes.js';
+import { changedObjects, differingObjects } from '../../../lib/editing/objects/changes.js';
 import { cibWith } from '../../harness/cib.js';
 import { scaled } from '../../harness/scale.js';
 import { bench } from '../../shell/harness.js';

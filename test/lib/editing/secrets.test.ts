@@ -1,7 +1,7 @@
 import t from 'tap';
 import { SECRET_NAMES } from '../../../cib/options/secrets.js';
 import type { JournalEntry } from '../../../lib/clients/cib/client.js';
-import { maskedEntry } from '../../../lib/editing/secrets.js';
+import { maskedEntry } from '../../../lib/editing/secrets/objects.js';
 
 t.test("a secret in a journal entry's comment is masked, unless masking is off", async (t) => {
   const entry = { comment: 'set password=S1 for db', patch: '' } as JournalEntry;

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { normalized, objectsOf } from '../../../lib/editing/objects.js';
+import { normalized, objectsOf } from '../../../lib/editing/objects/configured.js';
 import { update } from '../../../lib/editing/workspace/update.js';
 import { Workspace } from '../../../lib/editing/workspace/workspace.js';
 import { draftsOfXml } from '../../../shell/levels/configure/statements.js';

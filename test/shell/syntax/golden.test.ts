@@ -1,8 +1,8 @@
 import t from 'tap';
 import { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { assignIds } from '../../../lib/editing/identity.js';
-import { OBJECT_KINDS } from '../../../lib/editing/kinds.js';
+import { assignIds } from '../../../lib/editing/objects/identity.js';
+import { OBJECT_KINDS } from '../../../lib/editing/objects/kinds.js';
 import { splitWords } from '../../../shell/grammar/words.js';
 import type { ParseContext } from '../../../shell/syntax/kind.js';
 import { ConfigurationPrinter } from '../../../shell/syntax/printer.js';

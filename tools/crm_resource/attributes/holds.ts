@@ -1,6 +1,6 @@
 import { withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
-import { holdsEndedBy } from '../../../cib/view/write.js';
+import { holdsEndedBy } from '../../../cib/view/view.js';
 import type { ResourceJob } from '../job.js';
 import { findConfigured } from './element.js';
 
@@ -12,8 +12,8 @@ export async function changeAttribute(
   await changeAndReleaseHolds(job, change);
   const { cib: base, client, context, report, request, resource } = job;
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
-  const { readCurrent } = await import('../../../lib/editing/workspace/current.js');
-  const { sideEffectWarnings } = await import('../../../lib/editing/effects/warnings.js');
+  const { readCurrent } = await import('../../../lib/editing/workspace.js');
+  const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
   const named = request.recursive ? undefined : new Set([resource.xml.id ?? '']);
   const edits = { base, cib: (await readCurrent(client)).cib };
   for (const text of await sideEffectWarnings(edits, client, context.now(), named)) report.error(`warning: ${text}`);
@@ -33,9 +33,9 @@ async function changeAndReleaseHolds(
   const releasedIds = new Set((owner ? holdsEndedBy(owner, set, name) : []).map(({ id }) => id));
   if (releasedIds.size === 0) return void (await change(job));
   const [{ editedCopy }, { FileClient }, { commit }] = await Promise.all([
-    import('../../../lib/editing/impact/preview.js'),
+    import('../../../lib/editing/impact.js'),
     import('../../../lib/clients/cib/file.js'),
-    import('../../../lib/editing/workspace/write.js'),
+    import('../../../lib/editing/workspace.js'),
   ]);
   // Keep the emptied sets, which an ACL-restricted user may not be allowed to delete. Leave validation to the cluster,
   // because such a user may see only part of the CIB.

@@ -2,9 +2,14 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { overridesOf } from '../../../cib/view/overrides.js';
-import { settingsOf } from '../../../cib/view/settings.js';
-import { needsAssign, setForModify, unusedId, withoutRuleBased } from '../../../cib/view/write.js';
+import {
+  needsAssign,
+  overridesOf,
+  setForModify,
+  settingsOf,
+  unusedId,
+  withoutRuleBased,
+} from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
@@ -60,7 +65,7 @@ async function warnOfOverrides({ client, cib, resource, request, report }: Resou
   };
   // The change cannot add an override, so query the CIB again only if an override already existed.
   if (setId !== undefined || pairId !== undefined || overrides(cib).length === 0) return;
-  const { readCurrent } = await import('../../../lib/editing/workspace/current.js');
+  const { readCurrent } = await import('../../../lib/editing/workspace.js');
   for (const text of overrides((await readCurrent(client)).cib)) report.error(`warning: ${text}`);
 }
 

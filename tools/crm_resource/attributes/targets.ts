@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { needsAssign } from '../../../cib/view/write.js';
+import { needsAssign } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Attribute } from '../request.js';
 import { unnamedOwner } from './element.js';

@@ -2,16 +2,17 @@
 import type { Request } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { removedConstraints } from '../../../lib/editing/locations/constrain.js';
-import { InvalidLifetime } from '../../../lib/editing/locations/lifetime.js';
 import {
+  banLines,
+  InvalidLifetime,
+  lifetimeLines,
   NodeRequired,
   planBan,
   planClear,
   planMove,
   type RelocationPlan,
-} from '../../../lib/editing/locations/plan.js';
-import { banLines, lifetimeLines } from '../../../lib/editing/locations/text.js';
+  removedConstraints,
+} from '../../../lib/editing/locations.js';
 import type { ClusterJob, ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 

@@ -7,7 +7,7 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { int } from '../../../cib/number/int.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { Element } from '../../../cib/xml/element.js';
-import { lookup } from '../../../lib/editing/resource-lookup.js';
+import { lookup } from '../../../lib/editing/live.js';
 import { primitiveText } from '../../../lib/status/primitive.js';
 import { element } from '../../../lib/status/xml/make.js';
 import type { ClusterJob } from '../job.js';

@@ -3,8 +3,8 @@
 import { HELD_SCORE, isHoldingBan } from '../../../cib/merge/holds.js';
 import { banIds } from '../../../cib/references/relocation.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
-import type { HoldMethod } from '../../../lib/editing/live/hold.js';
-import { constraintFor, locationsIn, type Preference } from '../../../lib/editing/locations/constrain.js';
+import type { HoldMethod } from '../../../lib/editing/live.js';
+import { constraintFor, locationsIn, type Preference } from '../../../lib/editing/locations.js';
 
 export function byBan(ban: Preference): HoldMethod {
   const ids = banIds(ban.resource, ban.node);

@@ -3,10 +3,14 @@ import { toSeconds } from '../../../cib/cluster/interval.js';
 import { bundleOf, cloneOf, isCollective, isGroup, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
-import { busyAmong } from '../../../lib/editing/live/pending.js';
-import { type Phase, type RestartRequest, restartResources } from '../../../lib/editing/live/restart.js';
-import { WaitTimeout } from '../../../lib/editing/live/wait.js';
-import { endOf } from '../../../lib/editing/locations/lifetime.js';
+import {
+  busyAmong,
+  type Phase,
+  type RestartRequest,
+  restartResources,
+  WaitTimeout,
+} from '../../../lib/editing/live.js';
+import { endOf } from '../../../lib/editing/locations.js';
 import type { ResourceJob } from '../job.js';
 import { isRunningOn } from '../why/why.js';
 import { byBan } from './ban.js';

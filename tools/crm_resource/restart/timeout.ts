@@ -2,8 +2,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
-import type { Phase } from '../../../lib/editing/live/restart.js';
-import { instancesNamed } from '../../../lib/editing/state.js';
+import { instancesNamed, type Phase } from '../../../lib/editing/live.js';
 
 /** Extra time for scheduling, and for a transition that is already in progress. */
 const ALLOWANCE_MS = 60_000;

@@ -1,5 +1,5 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { optionValue, sectionOf } from '../../../cib/view/cluster.js';
+import { optionValue, sectionOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';

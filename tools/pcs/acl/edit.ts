@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { findElement, notFound, searchProblem } from '../editing/elements.js';
 import { freeId } from '../editing/nvset.js';
 import { alreadyExists, idProblems, wrongValue } from '../output/messages.js';

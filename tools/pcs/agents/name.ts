@@ -1,5 +1,5 @@
 import { type AgentName, agentText } from '../../../cib/view/agent.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

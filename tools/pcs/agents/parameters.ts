@@ -1,7 +1,6 @@
 import { groupBy } from '../../../cib/order/lists.js';
 import { agentText } from '../../../cib/view/agent.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { configuredPrimitives, resourceView, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { rootOf } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { isActive } from '../../../lib/os/processes/services.js';
 import { PATHS } from '../../../lib/pcsd/host.js';

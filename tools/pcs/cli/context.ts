@@ -5,13 +5,9 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
-import { newCycles } from '../../../lib/editing/checks/cycles.js';
-import { newHeuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
-import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
-import { watchingTrials } from '../../../lib/editing/trial/watch.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
-import { commit } from '../../../lib/editing/workspace/write.js';
+import { newCycles, newHeuristicsWarnings } from '../../../lib/editing/checks.js';
+import { type RemovalPolicy, watchingTrials } from '../../../lib/editing/commit.js';
+import { type ConfigurationEditor, commit, Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
@@ -120,12 +116,11 @@ export class PcsContext {
     this.reports.check();
     try {
       const client = await this.cib();
-      const { sideEffectWarnings } = await import('../../../lib/editing/effects/warnings.js');
+      const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
       const named = new Set([...this.world.argv, ...this.reports.mentioned, ...workspace.changed]);
       for (const text of await sideEffectWarnings(workspace, client, this.world.now(), named))
         this.reports.warning(text);
-      if (removal)
-        await (await import('../../../lib/editing/commit/reviewed.js')).commitInOrder(client, workspace, removal);
+      if (removal) await (await import('../../../lib/editing/commit.js')).commitInOrder(client, workspace, removal);
       else await commit(client, workspace);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

@@ -1,7 +1,6 @@
 import { emptyCib } from '../../../cib/document/empty.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { impactText } from '../../../lib/editing/impact/impact.js';
-import { preview } from '../../../lib/editing/impact/preview.js';
+import { impactText, preview } from '../../../lib/editing/impact.js';
 import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
 

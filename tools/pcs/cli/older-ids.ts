@@ -1,8 +1,8 @@
 /** pcs 0.9 named a promotable clone `ID-master`, and later releases name it `ID-clone`. Scripts may use either. */
 
 import { CibError } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import type { Configuration } from '../../../lib/editing/workspace/configuration.js';
+import { resourceView } from '../../../cib/view/view.js';
+import type { Configuration } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from './context.js';
 
 const GENERATED_ID = /^([^=]+)-(clone|master)$/;

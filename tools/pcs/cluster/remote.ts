@@ -1,5 +1,4 @@
-import { sectionOf } from '../../../cib/view/cluster.js';
-import { configuredPrimitives, guestSettings, resourceView } from '../../../cib/view/resource.js';
+import { configuredPrimitives, guestSettings, resourceView, sectionOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
@@ -111,7 +110,7 @@ function checkFound({ reports }: PcsContext, found: readonly Element[], type: st
 
 async function checkResourcesStop(context: PcsContext, names: readonly string[]): Promise<void> {
   if (!context.isAboutCluster) return;
-  const { currentState } = await import('../../../lib/editing/state.js');
+  const { currentState } = await import('../../../lib/editing/live.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
   const found = resourcesLeftRunning(cluster, names);
   if (found) context.reports.forceableError(`${found.problem}: ${found.remedy}`);

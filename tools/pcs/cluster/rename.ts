@@ -3,7 +3,7 @@ import { type Renaming, rewritesFor } from '../../../cib/references/rename.js';
 import { PLACES } from '../../../cib/references/table.js';
 import { settingOf, withSettings } from '../../../lib/clients/sbd/sysconfig.js';
 import { type Section, setValue, valueIn } from '../../../lib/corosync/document.js';
-import { rewriteNames } from '../../../lib/editing/workspace/rename.js';
+import { rewriteNames } from '../../../lib/editing/edits.js';
 import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { Step } from '../../../lib/hosts/driver.js';

@@ -1,4 +1,4 @@
-import { sectionEntries } from '../../../cib/view/cluster.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

@@ -1,5 +1,5 @@
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
+import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

@@ -1,4 +1,4 @@
-import { sectionEntries } from '../../../cib/view/cluster.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { boolean, number, role, text } from '../output/fields.js';
 import { type RuleData, type RuleEvaluator, ruleData } from '../rules/data.js';

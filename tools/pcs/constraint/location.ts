@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamesIn } from '../../../lib/editing/edits.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

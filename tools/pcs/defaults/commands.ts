@@ -1,4 +1,4 @@
-import { sectionOf } from '../../../cib/view/cluster.js';
+import { sectionOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';

@@ -1,5 +1,4 @@
-import { sectionOf } from '../../../cib/view/cluster.js';
-import { overridesOfSet } from '../../../cib/view/overrides.js';
+import { overridesOfSet, sectionOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';

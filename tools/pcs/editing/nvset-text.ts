@@ -1,4 +1,4 @@
-import { nameOfPair, resolved } from '../../../cib/view/write.js';
+import { nameOfPair, resolved } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, indented, pairText, sortedPairs } from '../output/text.js';
 import { effectLabel, type RuleData, type RuleEvaluator, ruleData, ruleLines, skipEvaluation } from '../rules/data.js';

@@ -1,8 +1,7 @@
 import { TARGET_ROLE } from '../../../cib/merge/holds.js';
-import { type SetKind, settingsOf } from '../../../cib/view/settings.js';
-import { assign, firstPlainSet, type Maker, nameOfPair } from '../../../cib/view/write.js';
+import { assign, firstPlainSet, type Maker, nameOfPair, type SetKind, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { Configuration, ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { byCharacters, sortedPairs } from '../output/text.js';
 
 /** Edits attribute sets, and generates ids as pcs does. */

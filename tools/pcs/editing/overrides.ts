@@ -1,4 +1,4 @@
-import type { SetKind } from '../../../cib/view/settings.js';
+import type { SetKind } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesIn } from '../../../lib/attributes/overrides.js';
 import type { PcsContext } from '../cli/context.js';

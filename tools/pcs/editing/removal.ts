@@ -4,7 +4,7 @@ import { isConstraint } from '../../../cib/references/constraints.js';
 import { type Deletion, deleteWithDependants } from '../../../cib/references/dependants.js';
 import { plainTree, referrersIn } from '../../../cib/references/tree.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
 import { finderIn, notFound, notOfType, typeName } from './elements.js';

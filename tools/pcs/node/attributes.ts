@@ -1,5 +1,4 @@
-import { sectionEntries } from '../../../cib/view/cluster.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { sectionEntries, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,5 +1,5 @@
-import { offValue } from '../../../cib/view/write.js';
-import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
+import { offValue } from '../../../cib/view/view.js';
+import { nodeNamesIn } from '../../../lib/editing/edits.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

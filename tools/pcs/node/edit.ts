@@ -1,7 +1,7 @@
-import type { SetKind } from '../../../cib/view/settings.js';
+import type { SetKind } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { nodeNamed } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamed } from '../../../lib/editing/edits.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { Refused } from '../cli/errors.js';
 import { setValues } from '../editing/nvset.js';
 

@@ -1,7 +1,6 @@
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
-import { watchdogProblems } from '../../../lib/editing/checks/watchdog.js';
+import { otherNameOf, watchdogProblems } from '../../../lib/editing/checks.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';

@@ -1,9 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions, sectionEntries } from '../../../cib/view/cluster.js';
-import { isPlainSet } from '../../../cib/view/write.js';
+import { clusterOptions, isPlainSet, sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { otherNameOf } from '../../../lib/editing/checks/aliases.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import { otherNameOf } from '../../../lib/editing/checks.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 
 /** The property set with the highest precedence. */

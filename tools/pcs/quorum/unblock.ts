@@ -1,6 +1,6 @@
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions } from '../../../cib/view/view.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
-import { commit } from '../../../lib/editing/workspace/write.js';
+import { commit } from '../../../lib/editing/workspace.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -1,4 +1,4 @@
-import { sectionOf } from '../../../cib/view/cluster.js';
+import { sectionOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';

@@ -1,7 +1,7 @@
 import { retarget } from '../../../cib/references/names.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';

@@ -1,6 +1,6 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { type Agent, isStonith, readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,13 +1,11 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { addTo } from '../../../cib/order/lists.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import { offValue } from '../../../cib/view/write.js';
+import { offValue, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { assignIds } from '../../../lib/editing/identity.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { ownOperations } from '../../../lib/editing/workspace/operations.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { ownOperations } from '../../../lib/editing/edits.js';
+import { assignIds } from '../../../lib/editing/objects.js';
+import type { ConfigurationEditor, Workspace } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../cib/order/lists.js';
-import { transientAttributes } from '../../../cib/view/cluster.js';
+import { transientAttributes } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { Refused } from '../cli/errors.js';

@@ -1,5 +1,5 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -1,8 +1,8 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import { referrersIn } from '../../../cib/references/tree.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { checkMemberChange } from '../editing/containers.js';
 import { findElement, notFound, notOfType, typeName, typeWithArticle } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';

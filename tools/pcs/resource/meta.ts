@@ -1,8 +1,8 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
-import { guestSettings } from '../../../cib/view/resource.js';
+import { guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { exclusive } from '../cli/parse.js';

@@ -4,19 +4,20 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { predict } from '../../../lib/editing/impact/predict.js';
-import { foresee } from '../../../lib/editing/live/foresee.js';
+import { predict } from '../../../lib/editing/impact.js';
 import {
+  currentState,
+  foresee,
+  instancesNamed,
   isSamePlacement,
   type MoveGoal,
   missedGoal,
   placementOf,
   servingNodes,
-} from '../../../lib/editing/live/goals.js';
-import type { State } from '../../../lib/editing/locations/plan.js';
-import { type Relocation, relocate, relocateCopy } from '../../../lib/editing/locations/relocate.js';
-import { currentState, instancesNamed, unmanagedPart } from '../../../lib/editing/state.js';
-import { commit } from '../../../lib/editing/workspace/write.js';
+  unmanagedPart,
+} from '../../../lib/editing/live.js';
+import { type Relocation, relocate, relocateCopy, type State } from '../../../lib/editing/locations.js';
+import { commit } from '../../../lib/editing/workspace.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

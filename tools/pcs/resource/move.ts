@@ -1,9 +1,8 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { sectionEntries } from '../../../cib/view/cluster.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Placement } from '../../../lib/editing/live/goals.js';
-import { banLines, lifetimeLines } from '../../../lib/editing/locations/text.js';
+import type { Placement } from '../../../lib/editing/live.js';
+import { banLines, lifetimeLines, relocate } from '../../../lib/editing/locations.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -88,7 +87,6 @@ async function applyRelocation(
   action: Action,
   { id, node, lifetime }: Target,
 ): Promise<Placement> {
-  const { relocate } = await import('../../../lib/editing/locations/relocate.js');
   const relocation = {
     action,
     id,

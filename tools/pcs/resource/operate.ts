@@ -1,6 +1,5 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { sectionEntries } from '../../../cib/view/cluster.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/resource.js';
+import { configuredPrimitives, resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

@@ -1,8 +1,7 @@
-import { resourceView } from '../../../cib/view/resource.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { resourceView, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
+import { unshareOperations } from '../../../lib/editing/edits.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
 import type { Noun, PcsCommand } from '../cli/command.js';

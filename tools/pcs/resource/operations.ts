@@ -1,6 +1,6 @@
 import { groupBy } from '../../../cib/order/lists.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { type Agent, isStonith } from '../agents/agent.js';
 import { Refused } from '../cli/errors.js';
 import { freeId, newSet, sanitizeId } from '../editing/nvset.js';

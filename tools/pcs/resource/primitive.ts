@@ -1,6 +1,6 @@
-import { offValue } from '../../../cib/view/write.js';
+import { offValue } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { type Agent, isStonith } from '../agents/agent.js';
 import { checkNewParameters } from '../agents/parameters.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,7 +1,6 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { agentText } from '../../../cib/view/agent.js';
-import { sectionEntries } from '../../../cib/view/cluster.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';

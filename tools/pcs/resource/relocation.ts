@@ -4,10 +4,8 @@ import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/rela
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { withStatus } from '../../../lib/editing/impact/edits.js';
-import { foresee } from '../../../lib/editing/live/foresee.js';
-import { placementOf } from '../../../lib/editing/live/goals.js';
-import { currentState } from '../../../lib/editing/state.js';
+import { withStatus } from '../../../lib/editing/impact.js';
+import { currentState, foresee, placementOf } from '../../../lib/editing/live.js';
 import type { PcsContext } from '../cli/context.js';
 import { findResources } from './find.js';
 import { setMeta } from './primitive.js';

@@ -1,4 +1,4 @@
-import { configuredPrimitives, guestSettings } from '../../../cib/view/resource.js';
+import { configuredPrimitives, guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Agent } from '../agents/agent.js';
 import type { PcsContext } from '../cli/context.js';

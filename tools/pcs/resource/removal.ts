@@ -1,7 +1,6 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { agentText } from '../../../cib/view/agent.js';
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { resourceView } from '../../../cib/view/resource.js';
+import { clusterOptions, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
@@ -91,7 +90,7 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
     );
     return;
   }
-  const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/state.js');
+  const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/live.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
   const active = activeResources(cluster);
   const running = ids.filter((id) => active.has(id) && (!stopsFirst || unmanagedPart(cluster, id) !== undefined));

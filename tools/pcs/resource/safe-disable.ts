@@ -1,4 +1,4 @@
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { type OptionName, withDashes } from '../cli/options.js';
@@ -67,7 +67,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
 
 /** The other affected resources. With --no-strict, only stops and demotions count. */
 async function affectedResources(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
-  const { impactOfEdits } = await import('../../../lib/editing/impact/edits.js');
+  const { impactOfEdits } = await import('../../../lib/editing/impact.js');
   const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
   const own = findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()]);
   const isOwn = (subject: string): boolean =>

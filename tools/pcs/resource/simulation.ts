@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { withStatus } from '../../../lib/editing/impact/edits.js';
+import { withStatus } from '../../../lib/editing/impact.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { runTool } from '../system/tool.js';

@@ -1,6 +1,6 @@
 /** How pcs stops running resources before it removes them. */
 import type { Element } from '../../../cib/xml/element.js';
-import type { RemovalPolicy } from '../../../lib/editing/commit/removal.js';
+import type { RemovalPolicy } from '../../../lib/editing/commit.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
@@ -19,11 +19,8 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
 export async function pushInOrder<T>(context: PcsContext, push: (on: PcsContext) => Promise<T>): Promise<T> {
   const client = await context.cib();
   if (client.backend !== 'live') return push(context);
-  const [{ editedCopy }, { needsStop }, { commitInOrder }] = await Promise.all([
-    import('../../../lib/editing/impact/preview.js'),
-    import('../../../lib/editing/commit/removal.js'),
-    import('../../../lib/editing/commit/reviewed.js'),
-  ]);
+  const { editedCopy } = await import('../../../lib/editing/impact.js');
+  const { needsStop, commitInOrder } = await import('../../../lib/editing/commit.js');
   const base = (await client.call({ operation: 'query' })).output as Element;
   let result: T | undefined;
   const cib = await editedCopy(base, async (file) => {

@@ -1,7 +1,7 @@
-import { guestSettings } from '../../../cib/view/resource.js';
+import { guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
-import { unshareOperations } from '../../../lib/editing/workspace/operations.js';
+import { unshareOperations } from '../../../lib/editing/edits.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
 import { checkChangedParameters } from '../agents/parameters.js';

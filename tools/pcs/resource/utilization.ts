@@ -1,7 +1,4 @@
-import { clusterOptions } from '../../../cib/view/cluster.js';
-import { configuredPrimitives } from '../../../cib/view/resource.js';
-import { mayBe } from '../../../cib/view/setting.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { clusterOptions, configuredPrimitives, mayBe, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,5 +1,5 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { hasSchema } from '../validation/schema.js';
 import type { Assignment, CompoundCondition, Condition } from './parse.js';

@@ -1,8 +1,8 @@
-import { clusterOptions } from '../../../cib/view/cluster.js';
+import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
-import { heuristicsWarnings } from '../../../lib/editing/checks/heuristics.js';
+import { FAILED_VALIDATION, heuristicsWarnings } from '../../../lib/editing/checks.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -74,7 +74,6 @@ export async function verification(context: PcsContext): Promise<string[]> {
   const status = parseXml(output).child('status');
   if (status?.get('code') !== '78') return [];
   const errors = (status.child('errors')?.elements('error') ?? []).map(({ text }) => text);
-  const { FAILED_VALIDATION } = await import('../../../lib/editing/checks/scheduler.js');
   // crm_verify blames the schema for any error, but a live CIB always conforms to it
   const isLive = context.value('f') === undefined;
   // Matched as text, because `PCS_SETTINGS_crm_verify_exec` can name Pacemaker's own program.

@@ -1,4 +1,4 @@
-import { resourceView } from '../../../cib/view/resource.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';

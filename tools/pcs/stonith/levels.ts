@@ -1,6 +1,6 @@
-import { sectionEntries } from '../../../cib/view/cluster.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { nodeNamesIn } from '../../../lib/editing/workspace/nodes.js';
+import { nodeNamesIn } from '../../../lib/editing/edits.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';

@@ -1,9 +1,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
-import { resourceView } from '../../../cib/view/resource.js';
-import type { Definition } from '../../../cib/view/setting.js';
-import { settingsOf } from '../../../cib/view/settings.js';
+import { type Definition, resourceView, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { UNFENCING_TASK } from '../../../lib/scheduler/actions/fence.js';

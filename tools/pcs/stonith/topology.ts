@@ -1,4 +1,4 @@
-import { sectionEntries } from '../../../cib/view/cluster.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, shellWord } from '../output/text.js';
 

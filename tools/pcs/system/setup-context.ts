@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { configuredLogins } from '../../../lib/editing/crm-conf.js';
+import { configuredLogins } from '../../../lib/command/crm-conf.js';
 import type { SetupContext } from '../../../lib/hosts/context.js';
 import { lookUpDc } from '../../../lib/hosts/controller.js';
 import { sshRunner } from '../../../lib/hosts/ssh.js';

@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { repeated } from '../../../cib/order/lists.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { sectionEntries } from '../../../cib/view/cluster.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { finderIn, notFound, notOfType } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';

@@ -1,6 +1,6 @@
-import { sectionEntries, sectionOf } from '../../../cib/view/cluster.js';
+import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace/configuration.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

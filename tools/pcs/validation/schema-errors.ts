@@ -1,8 +1,8 @@
 import { ownId } from '../../../cib/references/names.js';
 import { referableIds, referrersIn } from '../../../cib/references/tree.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { validate } from '../../../lib/editing/checks/schema.js';
-import type { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { validate } from '../../../lib/editing/checks.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { typeName } from '../editing/elements.js';
 
 /** Explain why the edits violate the schema. Empty if the cause is not visible, as can happen to an ACL user. */

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { Workspace } from '../../../lib/editing/workspace/workspace.js';
+import { Workspace } from '../../../lib/editing/workspace.js';
 import { Refused } from '../cli/errors.js';
 import type { Reports } from '../output/reports.js';
 

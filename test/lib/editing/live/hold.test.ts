@@ -2,7 +2,7 @@ import t from 'tap';
 import { within } from '../../../../cib/cluster/model/relations.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import { Hold } from '../../../../lib/editing/live/hold.js';
-import { currentState } from '../../../../lib/editing/state.js';
+import { currentState } from '../../../../lib/editing/live/state.js';
 import { bench } from '../../../shell/harness.js';
 
 const STARTED = 'meta target-role=Started';

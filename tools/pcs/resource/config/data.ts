@@ -1,4 +1,4 @@
-import { resourcesIn } from '../../../../cib/view/resource.js';
+import { resourcesIn } from '../../../../cib/view/view.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { agentNameOf } from '../../agents/name.js';
 import { type SetData, setsOf } from '../../editing/nvset-text.js';

@@ -1,6 +1,6 @@
-import { Element } from '../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
+import { type DraftObject, REFERENCE } from './configured.js';
 import { GROUP, type OP_DEFAULTS, PRIMITIVE, PROPERTY, type RSC_DEFAULTS } from './kinds.js';
-import { type DraftObject, REFERENCE } from './objects.js';
 
 /** Builds configuration objects from plain values, for setup code. */
 
@@ -9,7 +9,7 @@ export type Values = Readonly<Record<string, string>>;
 export const pairsOf = (values: Values): Element[] =>
   Object.entries(values).map(([name, value]) => new Element('nvpair', { name, value }));
 
-export const clusterOptions = (values: Values): DraftObject => ({
+export const properties = (values: Values): DraftObject => ({
   kind: PROPERTY,
   element: new Element('cluster_property_set', {}, pairsOf(values)),
 });

@@ -1,7 +1,7 @@
-import { withoutInstance } from '../../cib/cluster/find.js';
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { within } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 
 /**
  * An id or history id always matches. `anonymous` also matches anonymous instances without `:N`, and `basename` all

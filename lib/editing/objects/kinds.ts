@@ -1,4 +1,4 @@
-import type { Element } from '../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 
 /** A kind of configured object: its name, and its location in the CIB. */
 export interface ObjectKind {

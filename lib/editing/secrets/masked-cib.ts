@@ -1,10 +1,10 @@
 /** Masks the secrets in a CIB so that the scheduler decides as it did before. */
-import { withoutInstance } from '../../cib/cluster/find.js';
-import { intervalOf } from '../../cib/cluster/history/operation.js';
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { primitivesOf } from '../../cib/cluster/model/relations.js';
-import { calculateDigests, type DigestQuery } from '../../cib/cluster/operations/digest.js';
-import { unpack } from '../../cib/cluster/unpack.js';
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { intervalOf } from '../../../cib/cluster/history/operation.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { calculateDigests, type DigestQuery } from '../../../cib/cluster/operations/digest.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
 import {
   type Field,
   fieldsOf,
@@ -14,12 +14,12 @@ import {
   secretFields,
   secretsOf,
   withMaskedParts,
-} from '../../cib/options/secrets.js';
-import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import type { Element } from '../../cib/xml/element.js';
-import { SECRET } from '../agents/secrets.js';
-import { UNFENCING_TASK } from '../scheduler/actions/fence.js';
-import { ownerOf } from './workspace/hidden.js';
+} from '../../../cib/options/secrets.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { SECRET } from '../../agents/secrets.js';
+import { UNFENCING_TASK } from '../../scheduler/actions/fence.js';
+import { ownerOf } from '../workspace/hidden.js';
 
 /** Values with embedded passwords, which older snapshots masked entirely. */
 const FORMERLY_MASKED = /passw\w*\s*=|:\/\/[^\s/:@]*:[^\s/@]+@/i;

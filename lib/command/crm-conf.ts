@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
-import { readValues, type Values, writeValues } from '../command/ini-file.js';
+import { glob } from '../editing/objects.js';
 import type { Environment } from '../os/environment.js';
 import { rootHomeUnderSudo } from '../os/sudo.js';
-import { glob } from './glob.js';
+import { readValues, type Values, writeValues } from './ini-file.js';
 
 /** crmsh used the second name before 2.2. */
 const SYSTEM_FILES = ['/etc/crm/crm.conf', '/etc/crm/crmsh.conf'];

@@ -1,5 +1,5 @@
 /** Among option sets that have a name in common, their order decides which value counts. */
-import type { Element } from '../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { type ObjectKind, OP_DEFAULTS, PROPERTY, RSC_DEFAULTS } from './kinds.js';
 
 export const OPTION_KINDS: readonly ObjectKind[] = [PROPERTY, RSC_DEFAULTS, OP_DEFAULTS];

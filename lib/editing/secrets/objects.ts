@@ -7,10 +7,10 @@ import {
   maskedValue,
   secretFields,
   secretsOf,
-} from '../../cib/options/secrets.js';
-import type { PatchChange, Patchset } from '../../cib/patch/patchset.js';
-import { parseXml } from '../../cib/xml/parse.js';
-import type { JournalEntry } from '../clients/cib/client.js';
+} from '../../../cib/options/secrets.js';
+import type { PatchChange, Patchset } from '../../../cib/patch/patchset.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { JournalEntry } from '../../clients/cib/client.js';
 
 /** A name can also follow a short option without a space, or end a path or an ID. */
 function isSecretName(word: string, secret: RegExp): boolean {

@@ -1,12 +1,12 @@
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { within } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
-import { unpack } from '../../cib/cluster/unpack.js';
-import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../clients/cib/client.js';
-import { queryCib } from '../clients/cib/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { queryCib } from '../../clients/cib/find.js';
 
 /** The CIB, and the cluster that it describes. */
 export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {

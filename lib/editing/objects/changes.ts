@@ -1,10 +1,10 @@
-import { Alignment, isRenamed } from '../../cib/merge/alignment.js';
-import { differs } from '../../cib/merge/aspects.js';
-import { configurationOf } from '../../cib/merge/configuration.js';
-import type { Unit, Version } from '../../cib/merge/unit.js';
-import { Element, equal, type Node } from '../../cib/xml/element.js';
+import { Alignment, isRenamed } from '../../../cib/merge/alignment.js';
+import { differs } from '../../../cib/merge/aspects.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import type { Unit, Version } from '../../../cib/merge/unit.js';
+import { Element, equal, type Node } from '../../../cib/xml/element.js';
+import { type ConfiguredObject, idOf } from './configured.js';
 import { kindOf } from './kinds.js';
-import { type ConfiguredObject, idOf } from './objects.js';
 
 export interface ObjectChange extends ConfiguredObject {
   readonly change: 'create' | 'update' | 'delete';

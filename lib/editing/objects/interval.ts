@@ -1,5 +1,5 @@
-import { tryOrUndefined } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
 
 /** Intervals and timeouts of operations, which can be written in many ways. */
 

@@ -1,9 +1,9 @@
-import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
-import { addTo } from '../../cib/order/lists.js';
-import { REFERENCE_ELEMENTS } from '../../cib/references/table.js';
-import { Element } from '../../cib/xml/element.js';
-import { sanitizeId } from '../../cib/xml/name.js';
-import { REFERENCE } from './objects.js';
+import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
+import { addTo } from '../../../cib/order/lists.js';
+import { REFERENCE_ELEMENTS } from '../../../cib/references/table.js';
+import { Element } from '../../../cib/xml/element.js';
+import { sanitizeId } from '../../../cib/xml/name.js';
+import { REFERENCE } from './configured.js';
 
 /**
  * Assigns ids to elements parsed from crm syntax, which omits most of them. An element takes the id of the one that it

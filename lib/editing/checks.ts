@@ -1,0 +1,14 @@
+/** Verifies a configuration or a change. */
+export { adviceOn } from './checks/advice.js';
+export { otherNameOf } from './checks/aliases.js';
+export { check } from './checks/check.js';
+export { newCycles } from './checks/cycles.js';
+export { type CheckFinding, error, withHint } from './checks/finding.js';
+export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
+export { retiredOptions } from './checks/retired.js';
+export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
+export { validate } from './checks/schema.js';
+export { checkTypos } from './checks/typos.js';
+export { invalidEnumValues, ON_FAIL } from './checks/values.js';
+export { type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';
+export { watchdogProblems } from './checks/watchdog.js';

@@ -1,0 +1,7 @@
+/** What a change would do: its actions and its side effects. */
+export { sideEffectWarnings } from './effects/warnings.js';
+export { impactOfEdits, withStatus } from './impact/edits.js';
+export * from './impact/impact.js';
+export { ChangeComparison, installedChanges } from './impact/installed.js';
+export { effectOf, predict, scheduleConfigured } from './impact/predict.js';
+export { editedCopy, preview } from './impact/preview.js';

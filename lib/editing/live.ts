@@ -1,0 +1,12 @@
+/** Reads the state of resources, restarts them, and waits for the outcome of a change. */
+export { startDeferredBy } from './live/deferred.js';
+export { foresee } from './live/foresee.js';
+export * from './live/goals.js';
+export { heldCopy } from './live/held.js';
+export type { HoldMethod } from './live/hold.js';
+export { busyAmong, isSettled } from './live/pending.js';
+export { resourcesToStop } from './live/removed.js';
+export { lookup, type Match } from './live/resource-lookup.js';
+export { type Phase, type RestartRequest, restartResources } from './live/restart.js';
+export { activeResources, currentState, instancesNamed, type Presence, unmanagedPart } from './live/state.js';
+export { NoDc, type Waiter, WaitTimeout, waitForIdle } from './live/wait.js';

@@ -1,0 +1,6 @@
+/** Moves, bans and clears resources. */
+export { constraintFor, locationsIn, type Preference, removedConstraints } from './locations/constrain.js';
+export { endOf, InvalidLifetime } from './locations/lifetime.js';
+export { NodeRequired, planBan, planClear, planMove, type RelocationPlan, type State } from './locations/plan.js';
+export { type Relocated, type Relocation, relocate, relocateCopy } from './locations/relocate.js';
+export { banLines, lifetimeLines } from './locations/text.js';
