@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
-import { glob } from '../editing/objects.js';
 import type { Environment } from '../os/environment.js';
 import { rootHomeUnderSudo } from '../os/sudo.js';
+import { glob } from './glob.js';
 import { readValues, type Values, writeValues } from './ini-file.js';
 
 /** crmsh used the second name before 2.2. */

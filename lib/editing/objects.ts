@@ -2,7 +2,6 @@
 export * from './objects/changes.js';
 export { areCompeting, isOptions, OPTION_KINDS } from './objects/competing-sets.js';
 export * from './objects/configured.js';
-export { glob } from './objects/glob.js';
 export { assignIds, isValidId, makeId, resolveReferences, withIds } from './objects/identity.js';
 export { isInterval, sameInterval } from './objects/interval.js';
 export * from './objects/kinds.js';

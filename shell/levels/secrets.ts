@@ -1,7 +1,8 @@
 import { secretNamesWith } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
-import { glob, keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
+import { glob } from '../../lib/command/glob.js';
+import { keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
 import type { Session } from '../session.js';
 
 /**

@@ -1,7 +1,8 @@
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type ConfiguredObject, glob, NODE, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
+import { glob } from '../../../lib/command/glob.js';
+import { type ConfiguredObject, NODE, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';

@@ -2,6 +2,7 @@ import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
 import { holderOf, holdsEndedBy, overridesOf, plainPairs } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { glob } from '../../../lib/command/glob.js';
 import {
   clonedIn,
   dropEmptySets,
@@ -11,7 +12,7 @@ import {
   setAttribute,
   unshareMeta,
 } from '../../../lib/editing/edits.js';
-import { type ConfiguredObject, glob } from '../../../lib/editing/objects.js';
+import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
