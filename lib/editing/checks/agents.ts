@@ -112,8 +112,9 @@ export async function checkUnique(
     const agent = agentOf(resource);
     const unique = agent && uniqueBy.get(agentText(agent));
     if (!unique || unique.size === 0) continue;
-    for (const { name, value } of resource.local('instance_attributes').reachable) {
-      if (!unique.has(name)) continue;
+    for (const { name, value, pair, entry } of resource.local('instance_attributes').reachable) {
+      // As in crmsh, a reference to another resource's value counts as intended.
+      if (!unique.has(name) || pair !== entry) continue;
       const key = JSON.stringify([agentText(agent), name, value]);
       const user = users.get(key) ?? { name, value, ids: [] };
       if (user.ids.at(-1) !== id) user.ids.push(id);
