@@ -5,6 +5,7 @@ import {
   HIDDEN,
   hasMaskedPart,
   MASK,
+  maskedValue,
   replaceSecretParts,
   SECRET_NAMES,
   secretFields,
@@ -113,7 +114,10 @@ function keyOf({ element, attribute, name }: Field): string {
 function originalsOf(drafted: readonly Field[], stored: readonly Field[]): (Field | undefined)[] {
   if (stored.every(({ value }) => value === stored[0]?.value)) return drafted.map(() => stored[0]);
   const [before, after] = [outlineOf(stored), outlineOf(drafted)];
-  const isUnedited = before.length === after.length && before.every((item, at) => readsAs(after[at] as Item, item));
+  const isUnedited =
+    before.length === after.length &&
+    before.every((item, at) => readsAs(after[at] as Item, item, stored[0]?.name)) &&
+    drafted.every(({ element: { parent } }, at) => !parent?.id || parent.id === stored[at]?.element.parent?.id);
   const byId = new Map(stored.map((field) => [field.element.id, field]));
   return drafted.map(({ element, attribute }, at) => {
     const hasOwnId = element.id && attribute !== 'comment' && !hasPositionalId(element);
@@ -145,8 +149,11 @@ function outlineOf(fields: readonly Field[]): Item[] {
   return [...new Set(fields.map(({ element }) => topPart(element)))].map(normalized).flatMap(itemsOf);
 }
 
-const readsAs = (drafted: Item, { attribute, name, value }: Item): boolean =>
-  drafted.attribute === attribute && [value, HIDDEN, withMaskedParts(name, value)].includes(drafted.value);
+/** @param restored the name whose masks are being restored: a new secret under it is not an edit */
+const readsAs = (drafted: Item, { attribute, name, value }: Item, restored: string | undefined): boolean =>
+  drafted.attribute === attribute &&
+  ([value, HIDDEN, withMaskedParts(name, value)].includes(drafted.value) ||
+    (name === restored && maskedValue(name, drafted.value, SECRET_NAMES) === maskedValue(name, value, SECRET_NAMES)));
 
 /** The object that contains an element. */
 export function ownerOf(pair: Element): Element {

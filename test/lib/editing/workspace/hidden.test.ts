@@ -40,6 +40,14 @@ const CASES: Record<string, [stored: string, edited?: string]> = {
     primitive('params user=a $x:passwd=S1', 'params user=b $y:passwd=S2'),
     primitive('params user=c $y:passwd=S2', 'params user=d $x:passwd=S1'),
   ],
+  'a new secret for one node': [
+    primitive(on('a', 'token=S1'), on('b', 'token=S2')),
+    primitive(on('a', 'token=new'), on('b', 'token=S2')),
+  ],
+  'a new secret for one recipient': [
+    'alert al /bin/true to db://u:S1@a to db://u:S2@b',
+    'alert al /bin/true to db://u:new@a to db://u:S2@b',
+  ],
   'further masked names': [primitive(on('a', 'user=S3 passwd=S1'), on('b', 'user=S4 passwd=S2'))],
 };
 
@@ -107,6 +115,7 @@ const AMBIGUOUS: Record<string, [stored: string, edited: string]> = {
     primitive('params $id=y user=c passwd=S2', 'params $id=x user=d passwd=S1'),
   ],
   'swapped sets': swapped(primitive(), 'params user=a passwd=S1', 'params user=b passwd=S2'),
+  'swapped sets that differ only in id': swapped(primitive(), 'params $id=x passwd=S1', 'params $id=y passwd=S2'),
   'swapped recipients': swapped('alert al /bin/true', 'to x://u:S1@h description=a', 'to x://u:S2@h description=b'),
   'swapped recipients with attributes': swapped(
     'alert al /bin/true',
