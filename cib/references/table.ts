@@ -44,15 +44,17 @@ const promotionScore = (element: string, attribute: string): Place => ({
   attribute,
   kind: 'promotable',
   names: /(?<=^master-)[^:]+/g,
-  when: (each) => each.get(attribute)?.startsWith('master-') === true,
+  when: (each) =>
+    each.get(attribute)?.startsWith('master-') === true &&
+    (element !== 'nvpair' || each.parent?.parent?.name === 'node'),
 });
 
 /** `n1:3,4;n2:5` maps nodes to ports or delays. Spaces also separate entries. */
 const MAP_KEYS = /(?<=^|[;\s])[^;\s:=]+(?=[:=])/g;
 
-/** The strings that an XPath compares these attributes with. ACL users have ids of another namespace. */
+/** The strings that an XPath compares these attributes with. ACL users and groups have ids of another namespace. */
 const xpathTests = (kind: NameKind, attributes: string, prefix = ''): Place[] => {
-  const names = new RegExp(`(?<=(?<!acl_target\\[)@(?:${attributes})\\s*!?=\\s*['"]${prefix})[^'"]+`, 'g');
+  const names = new RegExp(`(?<=(?<!acl_(?:target|group)\\[)@(?:${attributes})\\s*!?=\\s*['"]${prefix})[^'"]+`, 'g');
   return ['acl_permission', 'read', 'write', 'deny'].map((element) => ({ element, attribute: 'xpath', kind, names }));
 };
 
