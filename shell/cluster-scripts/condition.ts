@@ -1,3 +1,4 @@
+import { booleanValue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 
 /**
@@ -107,9 +108,11 @@ function comparison(state: State): Result {
   }
 }
 
-/** Scripts compare a boolean with `True` or with `'true'`. */
+/** Scripts compare a boolean with `True`, `'true'` or `'yes'`. */
 const isEqual = (left: Result, right: Result): boolean =>
-  [left, right].some((each) => typeof each === 'boolean') ? String(left) === String(right) : left === right;
+  [left, right].some((each) => typeof each === 'boolean')
+    ? booleanValue(`${left}`) === booleanValue(`${right}`)
+    : left === right;
 
 function compare(operator: string, left: Result, right: Result): boolean {
   switch (operator) {

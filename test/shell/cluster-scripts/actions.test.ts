@@ -75,7 +75,7 @@ t.test("an agent's parameter keeps its value", async (t) => {
 t.test("a script's boolean is true, false or invalid", async (t) => {
   const actions = [
     { call: '[{{#on}}yes{{/on}}{{^on}}no{{/on}}] {{#on}}on={{on}}{{/on}}' },
-    { call: 'text', when: "on == 'true'" },
+    { call: 'text', when: "on == 'true' and on == 'yes'" },
     { call: 'constant', when: 'on == True' },
   ];
   const source = (value: unknown) => ({ parameters: [{ name: 'on', type: 'boolean', value }], actions });
