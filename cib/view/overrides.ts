@@ -25,12 +25,12 @@ export interface Change {
 /** A warning for each override. Only switches are shown with their values: others may be secrets. */
 export function overridesOf(change: Change): string[] {
   const { owner, kind, name, value } = change;
-  if (value === undefined && !SWITCH_DEFAULTS.has(name)) return remainsOf(owner, kind, name);
+  const differs = (definition: Definition): boolean => !hasSameValue(change, definition);
+  if (value === undefined && !SWITCH_DEFAULTS.has(name)) return remainsOf(owner, kind, name, differs);
   const resource = kind === META && RESOURCES.has(owner.name) ? resourceView(owner) : undefined;
   const inherits = resource !== undefined && value === undefined;
   const own = (inherits ? resource.meta : settingsOf(owner, kind)).get(name).definitions;
   const members = resource?.within().slice(1) ?? [];
-  const differs = (definition: Definition): boolean => !hasSameValue(change, definition);
   return [
     ...[...own.filter(differs), ...(resource ? maintenanceOver(resource, change) : [])].map((each) =>
       overrideText(owner, change, each),
@@ -48,11 +48,12 @@ export function overridesOf(change: Change): string[] {
   ];
 }
 
-/** After a removal: where the name is still set, even if to its default. */
-export const remainsOf = (owner: Element, kind: string, name: string): string[] =>
+/** After a removal: where the name is still set. */
+export const remainsOf = (owner: Element, kind: string, name: string, matters = (_: Definition) => true): string[] =>
   settingsOf(owner, kind)
     .get(name)
-    .definitions.map((each) => `${name} of ${nameOf(owner)} is still set ${placeText(owner, each)}`);
+    .definitions.filter(matters)
+    .map((each) => `${name} of ${nameOf(owner)} is still set ${placeText(owner, each)}`);
 
 /** Like `overridesOf`, for a set that the user named. Ignores its rule, and checks only higher-precedence sets. */
 export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {

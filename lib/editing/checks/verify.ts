@@ -104,6 +104,7 @@ export async function verifyChange(
   const isChecked = isKnown(cib.get('validate-with'));
   const invalid = isChecked ? await validate(workspace) : [];
   const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
+  const isRefused = invalid.length > 0 && wasInvalid.size === 0;
   const changes = changedObjects(base, cib);
   const known = new KnownProblems(changes);
   const cluster = isChecked && invalid.length === 0 ? await schedulerFindings(cib, now.getTime()) : [];
@@ -119,7 +120,9 @@ export async function verifyChange(
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
     ...newInCluster,
-    ...(await sideEffectWarnings({ base, cib, renames }, client, now, undefined, changes)).map(warning),
+    ...(isRefused ? [] : await sideEffectWarnings({ base, cib, renames }, client, now, undefined, changes)).map(
+      warning,
+    ),
     ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),

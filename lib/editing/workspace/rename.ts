@@ -60,7 +60,12 @@ function remarkOn({ element, place }: Rewrite, { from, to }: Renaming): string[]
   const owner = enclosingObject(element);
   if (!owner || (place.kind === 'reference' && !isConstraint(owner.element))) return [];
   if (owner.kind === NODE && place.defines) return [`renamed node ${from} to ${to}`];
-  return [`modified ${describe(owner)} from ${place.kind === 'node' ? 'node ' : ''}${from} to ${to}`];
+  const text = `modified ${describe(owner)} from ${place.kind === 'node' ? 'node ' : ''}${from} to ${to}`;
+  if (element.get('name') !== 'pcmk_host_list') return [text];
+  return [
+    text,
+    `unless pcmk_host_map names a port, ${owner.id} now fences the port ${to}; to keep the old one, add ${to}:${from} there`,
+  ];
 }
 
 /**

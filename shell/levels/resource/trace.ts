@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/edits.js';
+import { activeResources, currentState } from '../../../lib/editing/live.js';
 import { assignIds, isInterval, makeId, sameInterval } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
@@ -76,6 +77,7 @@ export const TRACE = command({
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
     'Other operations, except monitors, are traced the next time they run.',
+  waits: true,
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
@@ -106,9 +108,11 @@ export const TRACE = command({
     if (!ok) return { failed: true };
     const { name } = selector;
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
+    const { cluster } = await currentState(await session.cib(), session.now());
+    const restarts = (name === undefined || name === 'start') && activeResources(cluster).has(id);
     return remarks(
       `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
-      `Trace set, restart ${id} to trace ${what}`,
+      restarts ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
     );
   },
 });
@@ -163,6 +167,7 @@ function setPair(set: Element, name: string, value: string): void {
 export const UNTRACE = command({
   name: 'untrace',
   summary: 'Stop tracing a resource agent',
+  waits: true,
   examples: ['untrace vip', 'untrace vip start'],
   grammar: sequence({
     id: word(PRIMITIVE),

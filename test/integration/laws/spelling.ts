@@ -11,7 +11,7 @@ const PRINTS_STORED_TEXT =
 const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|is overridden|is still set|Multiple attributes match|own copy`);
 
 /** Remarks on the spelling itself. */
-const REMARK = /deprecated|is another name|side effect on|cibadmin --upgrade|^Configuration may need attention/;
+const REMARK = /deprecated|is another name|cibadmin --upgrade|^Configuration may need attention/;
 
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 const without = (lines: readonly string[], others: readonly string[]): string[] =>

@@ -117,3 +117,36 @@ t.test("an inherited operation's template is named, and untrace has nothing to d
   t.match(await command('pcs resource op delete p monitor'), { code: 1, stderr: /comes from its template 't'/ });
   t.equal((await command('crm resource untrace p monitor')).code, 0);
 });
+
+t.test("pcs keeps the template's other monitors", async (t) => {
+  const given =
+    'rsc_template t ocf:x:y op monitor interval=10 op monitor interval=60 OCF_CHECK_LEVEL=10; primitive p @t';
+  for (const [line, intervals] of [
+    ['update p op monitor interval=60 timeout=45 --force', ['10', '60']],
+    ['op add p monitor interval=120 OCF_CHECK_LEVEL=20', ['10', '60', '120']],
+  ] as const) {
+    const { command, saved } = await running(t.testdir(), given);
+    t.notMatch((await command(`pcs resource ${line}`)).stderr, /side effect|^Error/m);
+    t.same(/<primitive id="p".*?<\/primitive>/s.exec(saved())?.[0].match(/(?<=<op [^>]*interval=")\d+/g), intervals);
+  }
+});
+
+t.test('trace does not ask for a restart that it causes', async (t) => {
+  const { command } = await running(t.testdir(), TEMPLATE);
+  t.match(await command('crm resource trace p start'), { stdout: /Trace set\n$/, stderr: /restarts p/ });
+});
+
+t.test('a refused change has no side effects', async (t) => {
+  const { command } = await running(t.testdir(), SHARED);
+  for (const line of ['crm -F configure delete p', 'pcs resource delete p --force']) {
+    const { code, stderr } = await command(line);
+    t.equal(code, 1, stderr);
+    t.notMatch(stderr, /side effect/);
+  }
+});
+
+t.test('the rename of a remote node says that its port changes', async (t) => {
+  const given = 'primitive far ocf:pacemaker:remote; primitive f stonith:x params pcmk_host_list=far';
+  const { stdout } = await (await running(t.testdir(), given)).command('crm -F configure rename far edge');
+  t.match(stdout, /f now fences the port edge; to keep the old one, add edge:far/);
+});

@@ -164,7 +164,7 @@ t.test('a move or ban is cleared under the name that its resource has now', asyn
 t.test('trace and untrace', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   t.ok(await run('resource trace vip start /traces'));
-  t.match(output(), 'INFO: Trace for vip:start is written to /traces/Thing\nINFO: Trace set, restart vip');
+  t.match(output(), 'INFO: Trace for vip:start is written to /traces/Thing\nINFO: Trace set\n');
   t.same(
     found(saved(), 'nvpair', { name: 'trace_dir' }).map((pair) => pair.get('value')),
     ['/traces'],

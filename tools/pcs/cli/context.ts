@@ -118,10 +118,10 @@ export class PcsContext {
       const client = await this.cib();
       const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
       const named = new Set([...this.world.argv, ...this.reports.mentioned, ...workspace.changed]);
-      for (const text of await sideEffectWarnings(workspace, client, this.world.now(), named))
-        this.reports.warning(text);
+      const warnings = await sideEffectWarnings(workspace, client, this.world.now(), named);
       if (removal) await (await import('../../../lib/editing/commit.js')).commitInOrder(client, workspace, removal);
       else await commit(client, workspace);
+      for (const text of warnings) this.reports.warning(text);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       const explained =

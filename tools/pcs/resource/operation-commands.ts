@@ -1,6 +1,7 @@
 import { resourceView, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { unshareOperations } from '../../../lib/editing/edits.js';
+import { dropTemplateCopies, ownOperations, unshareOperations } from '../../../lib/editing/edits.js';
+import { assignIds } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
@@ -28,8 +29,9 @@ export async function addOperation([id, name, ...words]: readonly string[], cont
   const operation = checkedOperation(context, name, options, known);
   workspace.edit((editor) => {
     const primitive = primitiveOf(editor.cib, id);
-    unshareOperations(editor, primitive, (text) => reports.info(text));
-    putOperation(editor, primitive, operation, { strict: !context.has('force') });
+    changeOperations(context, editor, primitive, () =>
+      putOperation(editor, primitive, operation, { strict: !context.has('force') }),
+    );
     return [id];
   });
   await context.commit(workspace);
@@ -85,6 +87,24 @@ export function checkedOperation(
   return created;
 }
 
+/** An own operation hides all of the template's with its name and role, so `change` gets copies of them, without ids. */
+export function changeOperations(
+  { reports }: PcsContext,
+  editor: ConfigurationEditor,
+  primitive: Element,
+  change: () => void,
+): void {
+  const remark = (text: string): void => reports.info(text);
+  unshareOperations(editor, primitive, remark);
+  if (!primitive.has('template')) return void change();
+  const copies = ownOperations(editor, primitive, undefined, remark)
+    .elements('op')
+    .filter(({ id }) => id === undefined);
+  change();
+  dropTemplateCopies(editor, primitive, copies);
+  assignIds(primitive, undefined, editor.ids);
+}
+
 /**
  * Add an operation to a resource.
  * @param before the operation to insert it before; by default it is appended
@@ -107,23 +127,28 @@ export function putOperation(
   const list = resource.child('operations') ?? resource.append(new Element('operations'));
   const created = operationElement(editor, resource.id ?? '', operation);
   assignSetIds(created);
-  const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
-  const sameInterval = sameAction.filter((op) => seconds(op) === seconds(created));
+  const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
+  /** A template's operation is overridden instead. */
+  const clashing = (clashes: (op: Element) => boolean): Element[] => {
+    for (const op of sameAction) if (op.id === undefined && clashes(op)) op.remove();
+    return sameAction.filter((op) => op.id !== undefined && clashes(op));
+  };
+  const sameInterval = clashing((op) => seconds(op) === seconds(created));
   if (sameInterval.length > 0) {
     throw new Refused(
       `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${sameInterval.map(operationLine).join('\n')}`,
     );
   }
-  const conflicting = sameAction.filter(
-    (op) => created.get('name') !== 'monitor' || monitorKey(op) === monitorKey(created),
+  const conflicting = clashing(
+    (op) => strict && (created.get('name') !== 'monitor' || monitorKey(op) === monitorKey(created)),
   );
-  if (strict && conflicting.length > 0) {
+  if (conflicting.length > 0) {
     throw new Refused(
       `operation ${created.get('name')} already specified for ${resource.id}, use --force to override:\n${conflicting.map(operationLine).join('\n')}`,
     );
   }
-  list.insert(created, before ? list.children.indexOf(before) : list.children.length);
+  list.insert(created, before?.parent ? list.children.indexOf(before) : list.children.length);
 }
 
 /** pcs generates different ids for these sets in `op add` than in `resource create`. */

@@ -1,6 +1,5 @@
 import { guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { unshareOperations } from '../../../lib/editing/edits.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
@@ -18,7 +17,7 @@ import { secondsIn } from '../validation/values.js';
 import { checkAgents, parseCloneArguments } from './clone.js';
 import { isClone, rejectFenceDevices } from './find.js';
 import { asClone, warnUnchecked } from './meta.js';
-import { checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
+import { changeOperations, checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
 import { checkGuest, knownNodes } from './remote.js';
 
@@ -90,9 +89,11 @@ export async function updateResource([id, ...words]: readonly string[], context:
     const element = findElement(editor.cib, id) as Element;
     setValues(editor, element, 'instance_attributes', parameters);
     setValues(editor, element, 'meta_attributes', meta);
-    if (operations.length > 0) unshareOperations(editor, element, (text) => reports.info(text));
-    const existing = new Set(element.child('operations')?.elements('op'));
-    for (const operation of operations) replaceOperation(editor, element, operation, existing);
+    if (operations.length === 0) return [id];
+    changeOperations(context, editor, element, () => {
+      const existing = new Set(element.child('operations')?.elements('op'));
+      for (const operation of operations) replaceOperation(editor, element, operation, existing);
+    });
     return [id];
   });
   await context.commit(workspace);
