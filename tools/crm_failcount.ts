@@ -1,5 +1,5 @@
-import { CibError, tryOrUndefined } from '../cib/result/error.js';
-import { parseInterval } from '../cib/time/interval.js';
+import { CibError } from '../cib/result/error.js';
+import { tryInterval } from '../cib/time/interval.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import { attributeXml } from '../lib/attributes/attribute.js';
 import { connect, Failure } from '../lib/attributes/client.js';
@@ -82,7 +82,7 @@ export const crmFailcount = command({
     const resource = args.value('resource');
     if (commands.length === 0) throw new UsageError('must specify a command');
     if (!resource) throw new UsageError('resource name required');
-    const interval = tryOrUndefined(() => parseInterval(args.value('interval') ?? '0'));
+    const interval = tryInterval(args.value('interval') ?? '0');
     if (interval === undefined) warn('Unrecognized interval, using 0');
     const target: Target = {
       resource,

@@ -1,6 +1,6 @@
-import { CibError, tryOrUndefined } from '../cib/result/error.js';
+import { CibError } from '../cib/result/error.js';
 import { formatDate } from '../cib/time/format.js';
-import { parseInterval } from '../cib/time/interval.js';
+import { tryInterval } from '../cib/time/interval.js';
 import { localFromEpoch } from '../cib/time/local.js';
 import { Element } from '../cib/xml/element.js';
 import { type ControllerStatus, connectController } from '../lib/clients/controller/controller.js';
@@ -151,7 +151,7 @@ const timeText = (milliseconds: number): string =>
   formatDate(localFromEpoch(Math.floor(milliseconds / 1000)), { zone: true });
 
 function parseTimeout(text: string): number {
-  const milliseconds = tryOrUndefined(() => parseInterval(text));
+  const milliseconds = tryInterval(text);
   if (milliseconds === undefined) throw new UsageError('Error parsing option -t');
   return milliseconds;
 }

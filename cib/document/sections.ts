@@ -31,9 +31,6 @@ export function sectionPath(name: string): string | undefined {
   return path && ['/cib', ...path].join('/');
 }
 
-/** The names that select a part of a CIB, rather than all of it. */
-export const isPart = (name: string): boolean => (PATHS.get(name)?.length ?? 0) > 0;
-
 /**
  * The element a section name stands for; the root if there is no name. Undefined if the name is not
  * one of a section, or if there is not exactly one such element.

@@ -1,8 +1,7 @@
 /** The rules for SBD's timeouts, shared by set-up, the daemons and the health check. All times are in seconds. */
 
-import { CibError } from '../result/error.js';
 import { resolveReference } from '../rules/reference.js';
-import { parseInterval } from '../time/interval.js';
+import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 
 /** The fence device whose host list names the nodes that self-fence, and its agent. */
@@ -24,14 +23,7 @@ export const withMargin = (wait: number): number => Math.ceil(1.2 * wait);
 export const fencingTimeoutFor = (wait: number): number => Math.max(60, withMargin(wait));
 
 /** A time as sbd and Pacemaker read it: `30`, `30s`, `1min`. Undefined if it is absent, zero or invalid. */
-export function watchdogSeconds(text: string | undefined): number | undefined {
-  try {
-    return parseInterval(text ?? '0') / 1000 || undefined;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+export const watchdogSeconds = (text = '0'): number | undefined => (tryInterval(text) ?? 0) / 1000 || undefined;
 
 /**
  * How long the cluster waits for a node to self-fence; undefined if it does not.

@@ -1,4 +1,4 @@
-import { CibError } from '../result/error.js';
+import { tryOrUndefined } from '../result/error.js';
 import { parseXml } from '../xml/parse.js';
 import { readPatchset } from './patchset.js';
 import { parsePath } from './path.js';
@@ -13,13 +13,8 @@ const MAX_PATCH_LENGTH = 64 * 1024;
  */
 export function changedIds(patchset: string): string[] | undefined {
   if (patchset.length > MAX_PATCH_LENGTH) return undefined;
-  try {
-    const ids = collectIds(patchset);
-    return ids.length > MAX_IDS ? undefined : ids;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  const ids = tryOrUndefined(() => collectIds(patchset));
+  return ids && ids.length <= MAX_IDS ? ids : undefined;
 }
 
 function collectIds(patchset: string): string[] {

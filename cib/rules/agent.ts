@@ -1,5 +1,4 @@
-import { CibError } from '../result/error.js';
-import { parseInterval } from '../time/interval.js';
+import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 import { fault, type Verdict } from './verdict.js';
@@ -26,20 +25,11 @@ export function evaluateOperation(expression: Element, context: RuleContext): Ve
     return fault(context, source, `Treating op_expression ${id} as not passing because it has no name`);
   }
   const interval = expression.get('interval');
-  const milliseconds = interval === undefined ? 0 : intervalOf(interval, context);
+  const milliseconds = interval === undefined ? 0 : tryInterval(interval, context.report);
   if (milliseconds === undefined) {
     const message = `Treating op_expression ${id} as not passing because '${interval}' is not a valid interval`;
     return fault(context, source, message);
   }
   if (name !== context.operation?.name) return 'unsatisfied';
   return interval === undefined || milliseconds === context.operation.intervalMs ? 'satisfied' : 'unsatisfied';
-}
-
-function intervalOf(text: string, context: RuleContext): number | undefined {
-  try {
-    return parseInterval(text, context.report);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
 }

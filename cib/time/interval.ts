@@ -1,5 +1,5 @@
 import { scanInteger } from '../number/integer.js';
-import { CibError } from '../result/error.js';
+import { CibError, tryOrUndefined } from '../result/error.js';
 import type { ReportFinding } from '../result/finding.js';
 import { durationSeconds, parseDuration } from './duration.js';
 import { TimeError } from './error.js';
@@ -86,3 +86,7 @@ export function formatInterval(milliseconds: number): string {
   if (seconds > 0) return `${out}${seconds}${rest > 0 ? `.${String(rest).padStart(3, '0')}` : ''}s`;
   return rest > 0 ? `${out}${rest}ms` : out;
 }
+
+/** Undefined if the text is not an interval. */
+export const tryInterval = (text: string, report?: ReportFinding): number | undefined =>
+  tryOrUndefined(() => parseInterval(text, report));

@@ -5,18 +5,18 @@ import { type Element, rootOf } from '../xml/element.js';
 import { definitionsIn, Settings, settingsOf } from './settings.js';
 
 /** A section of the configuration. The tree may be a whole CIB, its configuration, or that section alone. */
-export function sectionOf(member: Element, name: string): Element | undefined {
+export function sectionIn(member: Element, name: string): Element | undefined {
   const root = rootOf(member);
   return root.name === name ? root : (root.child('configuration') ?? root).child(name);
 }
 
 /** The elements in a section, all or those of one name. */
 export const sectionEntries = (member: Element, section: string, name?: string): Element[] =>
-  sectionOf(member, section)?.elements(name) ?? [];
+  sectionIn(member, section)?.elements(name) ?? [];
 
 /** The configured cluster options, without their defaults. */
 export const clusterOptions = (member: Element): Settings =>
-  settingsOf(sectionOf(member, 'crm_config') ?? member, 'cluster_property_set');
+  settingsOf(sectionIn(member, 'crm_config') ?? member, 'cluster_property_set');
 
 /** The attributes of a `node` element: the transient ones, if the tree has a status, override the permanent ones. */
 export function nodeAttributes(node: Element): Settings {

@@ -1,7 +1,7 @@
 /** The operations of a resource. */
+
 import { booleanValue } from '../options/boolean.js';
-import { CibError } from '../result/error.js';
-import { parseInterval } from '../time/interval.js';
+import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import type { Definition } from './setting.js';
 import { definitionsIn, Settings, type Subject } from './settings.js';
@@ -41,20 +41,11 @@ export function operationsOf({ element, resolve }: Subject, template: Element | 
   return all.map((op) => ({
     element: op,
     name: op.get('name') ?? '',
-    intervalMs: intervalOf(op),
+    intervalMs: tryInterval(op.get('interval') ?? '0') ?? 0,
     role: op.get('role'),
     isEnabled: booleanValue(op.get('enabled')) !== false,
     isOwn: op.parent === own,
   }));
-}
-
-function intervalOf(op: Element): number {
-  try {
-    return parseInterval(op.get('interval') ?? '0');
-  } catch (error) {
-    if (error instanceof CibError) return 0;
-    throw error;
-  }
 }
 
 /** The meta attributes of an action: the XML attributes of its `op`, if it has one, then its sets, then the defaults. */

@@ -5,7 +5,7 @@ import { canonicalValue, restoresDefault } from '../merge/equivalence.js';
 import { isHoldingBan, TARGET_ROLE } from '../merge/holds.js';
 import { isTrue } from '../options/boolean.js';
 import { Element } from '../xml/element.js';
-import { clusterOptions, sectionOf } from './cluster.js';
+import { clusterOptions, sectionIn } from './cluster.js';
 import { type ResourceView, resourceView } from './resource.js';
 import { type Definition, settingOf } from './setting.js';
 import { settingsOf } from './settings.js';
@@ -85,7 +85,7 @@ export function overridesOfSet(set: Element, values: Iterable<readonly [name: st
 function restartBans(resource: ResourceView): string[] {
   const { id, kind, element } = resource.top;
   if (kind !== 'clone' && kind !== 'bundle') return [];
-  const locations = sectionOf(element, 'constraints')?.elements('rsc_location') ?? [];
+  const locations = sectionIn(element, 'constraints')?.elements('rsc_location') ?? [];
   return locations
     .filter((ban) => ban.get('rsc') === id && isHoldingBan(ban))
     .map((ban) => {

@@ -5,7 +5,7 @@ import { isTrue } from '../options/boolean.js';
 import { liveFinder } from '../references/finder.js';
 import type { Element } from '../xml/element.js';
 import type { AgentName } from './agent.js';
-import { sectionOf } from './cluster.js';
+import { sectionIn } from './cluster.js';
 import { type OperationView, operationMeta, operationsOf } from './operation.js';
 import { mayBe } from './setting.js';
 import { definitionsIn, type SetKind, Settings, type Subject, settingsOf, templateOf } from './settings.js';
@@ -20,7 +20,7 @@ export const resourceView = (element: Element, scope = element): ResourceView =>
 
 /** The views of all resources in the configuration that an element belongs to, containers before their members. */
 export function resourcesIn(member: Element): ResourceView[] {
-  const top = sectionOf(member, 'resources')?.elements() ?? [];
+  const top = sectionIn(member, 'resources')?.elements() ?? [];
   return top.filter(({ name }) => RESOURCES.has(name)).flatMap((element) => resourceView(element).within());
 }
 
@@ -126,7 +126,7 @@ export class ResourceView {
 
   /** Its own and its template's meta attributes, then those of its containers, then the resource defaults. */
   get meta(): Settings {
-    return this.read('meta_attributes', [...this.lineage(), [sectionOf(this.scope, 'rsc_defaults')]]);
+    return this.read('meta_attributes', [...this.lineage(), [sectionIn(this.scope, 'rsc_defaults')]]);
   }
 
   get utilization(): Settings {
@@ -146,7 +146,7 @@ export class ResourceView {
   operationMeta(name: string, intervalMs = 0): Settings {
     const op = this.operations.find((each) => each.name === name && each.intervalMs === intervalMs)?.element;
     const subject = { ...this.subject(), element: op ?? this.element, operation: { name, intervalMs } };
-    return operationMeta(subject, op, sectionOf(this.scope, 'op_defaults'));
+    return operationMeta(subject, op, sectionIn(this.scope, 'op_defaults'));
   }
 
   /** The owners of sets, nearest first. The sets of a template compete with those of its primitive by score. */

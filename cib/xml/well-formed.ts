@@ -1,4 +1,4 @@
-import { CibError } from '../result/error.js';
+import { CibError, tryOrUndefined } from '../result/error.js';
 import type { Element } from './element.js';
 import { parseXml } from './parse.js';
 import { pathOf } from './path.js';
@@ -15,12 +15,4 @@ export function assertWellFormed(root: Element): void {
   throw new CibError('bad_input', message);
 }
 
-function isWellFormed(element: Element): boolean {
-  try {
-    parseXml(serialize(element));
-    return true;
-  } catch (error) {
-    if (error instanceof CibError) return false;
-    throw error;
-  }
-}
+const isWellFormed = (element: Element): boolean => tryOrUndefined(() => parseXml(serialize(element))) !== undefined;

@@ -1,6 +1,5 @@
 import type { OptionList } from '../../cib/options/option.js';
-import { tryOrUndefined } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
+import { tryInterval } from '../../cib/time/interval.js';
 import type { ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
@@ -139,10 +138,6 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
 const parsedDurations = new Map<string, number | undefined>();
 
 function milliseconds(text: string): number | undefined {
-  if (!parsedDurations.has(text))
-    parsedDurations.set(
-      text,
-      tryOrUndefined(() => parseInterval(text)),
-    );
+  if (!parsedDurations.has(text)) parsedDurations.set(text, tryInterval(text));
   return parsedDurations.get(text);
 }

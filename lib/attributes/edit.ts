@@ -4,7 +4,7 @@ import {
   needsAssign,
   overridesOf,
   removableDefinition,
-  sectionOf as sectionIn,
+  sectionIn,
   setForModify,
   settingsOf,
   usualValue,
@@ -31,17 +31,6 @@ export interface Log {
   /** An informational line, omitted from XML and with --quiet. */
   note(line: string): void;
   error(line: string): void;
-}
-
-/** The selected nvpairs, in document order. @throws CibError `ENXIO` if there are none */
-export async function findAttributes(
-  client: CibClient,
-  place: AttributeLocation,
-  selection: Selection,
-): Promise<Element[]> {
-  const found = await findElements(client, attributesPath(place, selection));
-  if (found.length === 0) throw new CibError('ENXIO');
-  return found;
 }
 
 /**

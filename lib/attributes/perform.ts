@@ -7,7 +7,7 @@ import type { CommandResult } from '../command/command.js';
 import type { Context } from '../command/context.js';
 import type { Attribute } from './attribute.js';
 import { connect, Failure } from './client.js';
-import { deleteAttribute, effectiveAttribute, findAttributes, type Log, updateAttribute } from './edit.js';
+import { deleteAttribute, effectiveAttribute, type Log, updateAttribute } from './edit.js';
 import { findNode, targetNode } from './node.js';
 import type { AttributeLocation, Selection } from './place.js';
 import { attributesPath } from './place.js';
@@ -195,6 +195,7 @@ async function remove({ client, request, place, selection }: Job, log: Log): Pro
 }
 
 async function namesMatching(client: CibClient, place: AttributeLocation, pattern: string): Promise<string[]> {
-  const found = await findAttributes(client, place, {});
+  const found = await findElements(client, attributesPath(place, {}));
+  if (found.length === 0) throw new CibError('ENXIO');
   return [...new Set(found.flatMap((pair) => pair.get('name') ?? []))].filter(matcher(pattern));
 }

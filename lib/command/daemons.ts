@@ -1,8 +1,9 @@
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
 import type { Attributes } from '../clients/attributes/attributes.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import type { ControllerClient } from '../clients/controller/controller.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
+import { withClient } from '../clients/with-client.js';
 
 /** Connections to the local daemons. Each method throws CibError `ENOTCONN` if its daemon is not running. */
 export interface Daemons {
@@ -22,11 +23,5 @@ export const localDaemons = (env: ClientEnvironment, program: string): Daemons =
 
 /** The local node's name, which corosync.conf may set apart from the host name. Undefined without a controller. */
 export async function controllerNodeName(daemons: Daemons): Promise<string | undefined> {
-  try {
-    const controller = await daemons.controller();
-    return (await controller.nodes().finally(() => controller.close())).self.name;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
+  return (await withClient(daemons.controller(), (controller) => controller.nodes()).catch(ignoreCibError))?.self.name;
 }

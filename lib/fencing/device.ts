@@ -1,7 +1,6 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { tryOrUndefined } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
+import { tryInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
@@ -115,7 +114,7 @@ export const listsStatically = ({ parameters, aliases }: Device, target: string)
 
 /** Parses a duration. @returns undefined if it is absent or invalid */
 const milliseconds = (text: string | undefined): number | undefined =>
-  text === undefined ? undefined : tryOrUndefined(() => parseInterval(text));
+  text === undefined ? undefined : tryInterval(text);
 
 /** The device's `pcmk_ACTION_timeout` in seconds, if it is set. */
 export function configuredTimeout(device: Device, action: string): number | undefined {

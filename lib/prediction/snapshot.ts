@@ -4,7 +4,7 @@ import { SNAPSHOT_ELEMENT, snapshotElement } from '../../cib/document/snapshot.j
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
-import { resourceView, sectionOf } from '../../cib/view/view.js';
+import { resourceView, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { installedAgents } from '../agents/list.js';
 import { readMetadata } from '../agents/read.js';
@@ -40,7 +40,7 @@ export async function takeSnapshot(
   const { output } = await (await context.cib()).call({ operation: 'query' });
   if (!output) throw new CibError('EACCES');
   const votes = await votesOf(context, unpack((await upgradeConfigured(output)).root, { now }));
-  const resources = [...(sectionOf(output, 'resources')?.walk() ?? [])].filter(({ name }) =>
+  const resources = [...(sectionIn(output, 'resources')?.walk() ?? [])].filter(({ name }) =>
     RESOURCES_AND_TEMPLATES.has(name),
   );
   const configured = resources.flatMap((each) => resourceView(each).agent ?? []);

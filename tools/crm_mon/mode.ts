@@ -1,5 +1,4 @@
-import { tryOrUndefined } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
+import { tryInterval } from '../../cib/time/interval.js';
 import type { Context } from '../../lib/command/context.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
@@ -60,7 +59,7 @@ function deprecatedFormat(args: Args<Name>): 'legacy-xml' | 'html' | undefined {
 function intervalOf(args: Args<Name>): number {
   const text = args.value('interval');
   if (text === undefined) return DEFAULT_INTERVAL_MS;
-  const intervalMs = tryOrUndefined(() => parseInterval(text));
+  const intervalMs = tryInterval(text);
   if (intervalMs === undefined) throw new UsageError(`Invalid value for -i: ${text}`);
   // An interval of 0 would query the CIB in a busy loop.
   return intervalMs || DEFAULT_INTERVAL_MS;

@@ -1,5 +1,4 @@
-import { tryOrUndefined } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
+import { tryInterval } from '../../cib/time/interval.js';
 import { flag, optional, value } from '../../lib/os/arguments/option.js';
 
 const QUERY = { group: 'queries' } as const;
@@ -15,7 +14,7 @@ const checkLevel = (text: string): string | undefined =>
   /^\s*[+-]?\d+/.test(text) ? undefined : `Invalid check level setting: ${text}`;
 
 const checkTime = (text: string, option: string): string | undefined =>
-  text.startsWith('P') || tryOrUndefined(() => parseInterval(text)) === undefined ? unparsable(option) : undefined;
+  text.startsWith('P') || tryInterval(text) === undefined ? unparsable(option) : undefined;
 
 export const OPTIONS = {
   quiet: flag('Reduce output', { short: 'Q' }),

@@ -1,7 +1,7 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
-import { resourceView, type SetKind, sectionOf, settingsOf } from '../../cib/view/view.js';
+import { resourceView, type SetKind, sectionIn, settingsOf } from '../../cib/view/view.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 
@@ -15,7 +15,7 @@ export interface Configured {
 /** @throws CibError `ENXIO` if there is no such resource, or the user may not see it */
 export async function configured(client: CibClient, id: string): Promise<Configured> {
   const { output } = await client.call({ operation: 'query', section: 'configuration' });
-  const found = [...((output && sectionOf(output, 'resources')?.walk()) ?? [])].find((element) => element.id === id);
+  const found = [...((output && sectionIn(output, 'resources')?.walk()) ?? [])].find((element) => element.id === id);
   if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
   const { agent } = resourceView(found);
   const masked = (kind: SetKind): Record<string, string> => {

@@ -1,7 +1,6 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { tryOrUndefined } from '../../../cib/result/error.js';
 import { unpackNvpairs } from '../../../cib/rules/nvpairs.js';
-import { parseInterval } from '../../../cib/time/interval.js';
+import { tryInterval } from '../../../cib/time/interval.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
 
@@ -68,7 +67,7 @@ function applySettings(base: Recipient, xml: Element, now: Date): Recipient | un
   return {
     ...base,
     ...selection(xml.child('select')),
-    timeout: tryOrUndefined(() => parseInterval(meta.get('timeout') ?? '0')) || base.timeout,
+    timeout: tryInterval(meta.get('timeout') ?? '0') || base.timeout,
     timestampFormat: meta.get('timestamp-format') ?? base.timestampFormat,
     variables,
   };

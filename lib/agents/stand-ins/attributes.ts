@@ -2,9 +2,10 @@
  * The node attributes that stand-ins maintain: promotion scores, and the attributes of the agents ocf:pacemaker:ping
  * and ocf:pacemaker:attribute.
  */
+
 import { parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { CibError } from '../../../cib/result/error.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import type { Attributes } from '../../clients/attributes/attributes.js';
 import { connectAttributes } from '../../clients/attributes/live.js';
 import type { AgentReference } from '../../clients/executor/executor.js';
@@ -53,12 +54,8 @@ function promotionScore({ store, resource, action, parameters }: StandInRun): Ch
 }
 
 async function currentScore(client: Attributes, name: string, node: string): Promise<number> {
-  try {
-    return parseScore((await client.query(name, node))[0]?.value ?? '0') ?? 0;
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENXIO') return 0;
-    throw error;
-  }
+  const found = await client.query(name, node).catch(ignoreCode('ENXIO'));
+  return parseScore(found?.[0]?.value ?? '0') ?? 0;
 }
 
 /** Updates the node attributes after a successful action. */

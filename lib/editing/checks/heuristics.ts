@@ -1,5 +1,5 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/view.js';
+import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
 
@@ -9,7 +9,7 @@ export const mayFenceNothing = (resource: Element): boolean =>
 
 /** Most configurations have no such agent, and need no scheduler run. */
 export async function heuristicsWarnings(cib: Element, now: number): Promise<string[]> {
-  if (!sectionOf(cib, 'resources')?.some(mayFenceNothing)) return [];
+  if (!sectionIn(cib, 'resources')?.some(mayFenceNothing)) return [];
   const { unpairedHeuristics } = await import('../../protection/heuristics.js');
   // The part of the CIB that an ACL user sees may not describe a cluster.
   const unpaired = (await unpairedHeuristics(cib, now).catch(ignoreCibError)) ?? [];

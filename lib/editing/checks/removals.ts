@@ -1,5 +1,5 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionOf } from '../../../cib/view/view.js';
+import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { removedIds } from '../workspace/removed-ids.js';
@@ -48,7 +48,7 @@ const refusal = (text: string): CheckFinding => ({ level: 'error', text, serious
 /** Deleting the last resource leaves the properties that the DC has written; an erase does not. */
 function isErased({ base, cib }: Workspace): boolean {
   const hasDcVersion = (root: Element) =>
-    sectionOf(root, 'crm_config')?.some((pair) => pair.get('name') === 'dc-version');
-  const hasResources = sectionOf(cib, 'resources')?.some(({ name }) => name === 'primitive' || name === 'bundle');
+    sectionIn(root, 'crm_config')?.some((pair) => pair.get('name') === 'dc-version');
+  const hasResources = sectionIn(cib, 'resources')?.some(({ name }) => name === 'primitive' || name === 'bundle');
   return !hasResources && hasDcVersion(base) === true && !hasDcVersion(cib);
 }

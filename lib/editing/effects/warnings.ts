@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { addTo, firstOf } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { type ResourceView, sectionOf, settingsOf } from '../../../cib/view/view.js';
+import { type ResourceView, sectionIn, settingsOf } from '../../../cib/view/view.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { differingObjects, type ObjectChange } from '../objects/changes.js';
@@ -31,7 +31,7 @@ export async function sideEffectWarnings(
   named?: ReadonlySet<string>,
   changes: readonly ObjectChange[] = differingObjects(edits.base, edits.cib),
 ): Promise<string[]> {
-  if (sectionOf(edits.base, 'acls')?.child('acl_role')) await loadEngine();
+  if (sectionIn(edits.base, 'acls')?.child('acl_role')) await loadEngine();
   const { effects, affected } = sideEffects(edits, changes, named);
   const subjects = new Map<string, (string | undefined)[]>();
   for (const { subject, label, change } of effects)

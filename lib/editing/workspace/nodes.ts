@@ -1,7 +1,7 @@
-import { configuredPrimitives, sectionOf } from '../../../cib/view/view.js';
+import { configuredPrimitives, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 
-export const nodesOf = (cib: Element): Element[] => sectionOf(cib, 'nodes')?.elements('node') ?? [];
+export const nodesOf = (cib: Element): Element[] => sectionIn(cib, 'nodes')?.elements('node') ?? [];
 
 /** Names of remote and guest nodes, from their connection resources. */
 export const remoteNodesIn = (cib: Element): string[] =>

@@ -3,7 +3,7 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
-import { resourceView, sectionOf } from '../../../cib/view/view.js';
+import { resourceView, sectionIn } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { discardWarnings, Reconciler } from '../../../lib/editing/commit.js';
 import { revisionIn } from '../../../lib/editing/journal.js';
@@ -98,9 +98,9 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
   // Add resources created after the save to the base, so that the merge does not see both sides creating them.
   const extended = base.clone();
 
-  for (const resource of sectionOf(present.base, 'resources')?.elements() ?? []) {
+  for (const resource of sectionIn(present.base, 'resources')?.elements() ?? []) {
     const isAddedSinceSave = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
-    if (isAddedSinceSave && mine.find(resource.id ?? '')) sectionOf(extended, 'resources')?.append(resource.clone());
+    if (isAddedSinceSave && mine.find(resource.id ?? '')) sectionIn(extended, 'resources')?.append(resource.clone());
   }
   rebaseStagedObjects(extended, present, mine.cib);
   return { base: extended, cib: mine.cib };

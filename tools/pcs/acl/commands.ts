@@ -1,5 +1,5 @@
 import { isTrue } from '../../../cib/options/boolean.js';
-import { optionValue, sectionOf } from '../../../cib/view/view.js';
+import { optionValue, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';
@@ -33,7 +33,7 @@ const config: PcsCommand = {
   run: withoutArguments(async (context): Promise<Answer> => {
     const { cib } = await context.workspace();
     const isOn = isTrue(optionValue(cib, 'enable-acl', context.world.now().getTime()));
-    const acls = sectionOf(cib, 'acls');
+    const acls = sectionIn(cib, 'acls');
     const all = (name: string, linesOf: (element: Element) => string[]) => acls?.elements(name).flatMap(linesOf) ?? [];
     const lines = [
       ...all('acl_target', (user) => targetLines('User', user)),

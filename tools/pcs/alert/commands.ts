@@ -1,4 +1,4 @@
-import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
+import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { Answer, Noun, OutputFormat, PcsCommand } from '../cli/command.js';
@@ -56,7 +56,7 @@ function setDetails(editor: ConfigurationEditor, element: Element, { own, option
 
 /** An alert or recipient. @throws Refused if there is none */
 function requireElement({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
-  const alerts = sectionOf(cib, 'alerts');
+  const alerts = sectionIn(cib, 'alerts');
   const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
   if (!element) reports.error(searchProblem(cib, id, alerts, name));
   reports.check('');
@@ -107,7 +107,7 @@ const removeCommand = (name: 'alert' | 'recipient', syntax: string, help: string
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
     await context.edit((editor) => {
-      const alerts = sectionOf(editor.cib, 'alerts');
+      const alerts = sectionIn(editor.cib, 'alerts');
       for (const id of words) {
         const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);
         if (element) element.remove();

@@ -1,4 +1,4 @@
-import { configuredPrimitives, guestSettings, resourceView, sectionOf } from '../../../cib/view/view.js';
+import { configuredPrimitives, guestSettings, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
@@ -69,7 +69,7 @@ export async function addGuest([name, id, ...words]: readonly string[], context:
   if (!options.has('remote-addr')) options.set('remote-addr', addressOf(context, name));
   const { cib } = workspace;
   await checkGuest(context, cib, name, options);
-  const resources = sectionOf(cib, 'resources');
+  const resources = sectionIn(cib, 'resources');
   const found = primitives(cib).find((primitive) => primitive.id === id);
   if (!found) reports.error(searchProblem(cib, id, resources as Element, 'primitive'));
   else if (resourceView(found).guestNode !== undefined) {

@@ -1,5 +1,5 @@
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
+import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -25,7 +25,7 @@ async function removeByIds(
   if (ids.length === 0) throw new CommandLineError();
   rejectDuplicates(ids);
   const workspace = await context.workspace();
-  const section = sectionOf(workspace.cib, 'constraints');
+  const section = sectionIn(workspace.cib, 'constraints');
   const known = (section?.elements() ?? []).flatMap((constraint) => [
     ...(isConstraint(constraint) ? [constraint] : []),
     ...(constraint.name === 'rsc_location' ? constraint.elements('rule') : []),

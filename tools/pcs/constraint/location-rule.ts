@@ -1,4 +1,4 @@
-import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
+import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { PcsCommand } from '../cli/command.js';
@@ -111,7 +111,7 @@ export const addRule: PcsCommand = {
     const { options, rest } = splitOptions(words, RULE_OPTIONS);
     const text = ruleIn(rest, context);
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
-    const find = (cib: Element): Element | undefined => sectionOf(cib, 'constraints')?.child('rsc_location', id);
+    const find = (cib: Element): Element | undefined => sectionIn(cib, 'constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);
     const rule = checkedRule(context, workspace.cib, options, text);
     await context.commitEdit(workspace, (editor) => {

@@ -1,4 +1,4 @@
-import { sectionOf } from '../../../cib/view/view.js';
+import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import { withoutArguments } from '../cli/command.js';
@@ -27,7 +27,7 @@ const config = (defaults: Defaults): PcsCommand => ({
     }
     const { cib } = await context.workspace();
     const evaluate = context.has('no-expire-check') ? skipEvaluation : ruleEvaluator(context);
-    const section = sectionOf(cib, defaults.section);
+    const section = sectionIn(cib, defaults.section);
     const all = (name: string): SetData[] =>
       (section?.elements(name) ?? [])
         .map((set: Element) => setData(set, evaluate))

@@ -1,4 +1,4 @@
-import { overridesOfSet, sectionOf } from '../../../cib/view/view.js';
+import { overridesOfSet, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
@@ -102,7 +102,7 @@ const SETS = ['instance_attributes', 'meta_attributes'];
 
 /** Find a set by id, or report an error. */
 function findSet({ reports }: PcsContext, cib: Element, { section }: Defaults, id: string): Element | undefined {
-  const parent = sectionOf(cib, section);
+  const parent = sectionIn(cib, section);
   const set = SETS.map((name) => parent?.child(name, id)).find(Boolean);
   if (set) return set;
   const found = findElement(cib, id);
@@ -148,7 +148,7 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
   if (values.size === 0) return;
   const { reports } = context;
   const workspace = await context.workspace();
-  const sets = ownSets(sectionOf(workspace.cib, defaults.section));
+  const sets = ownSets(sectionIn(workspace.cib, defaults.section));
   if (sets.length > 1) {
     reports.fatal(
       `Several options sets exist, please use the 'pcs ${defaults.command} set update' command and specify an option set ID`,
@@ -163,6 +163,6 @@ export async function updateOnly(context: PcsContext, defaults: Defaults, values
     for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
     return [set.id ?? ''];
   });
-  const element = sectionOf(workspace.cib, defaults.section);
+  const element = sectionIn(workspace.cib, defaults.section);
   await warnOfOverrides(context, [{ element }], 'meta_attributes', values);
 }

@@ -1,4 +1,4 @@
-import { sectionOf } from '../../../cib/view/view.js';
+import { sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -82,7 +82,7 @@ async function create([id, ...words]: readonly string[], context: PcsContext): P
 
 function requireBundle(cib: Element, id: string): Element {
   const found = findElement(cib, id);
-  const resources = sectionOf(cib, 'resources') as Element;
+  const resources = sectionIn(cib, 'resources') as Element;
   if (found?.name !== 'bundle') throw new Refused(searchProblem(cib, id, resources, 'bundle'));
   return found;
 }

@@ -1,4 +1,4 @@
-import { sectionEntries, sectionOf } from '../../../cib/view/view.js';
+import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -35,7 +35,7 @@ function updateTag(editor: ConfigurationEditor, { id, add, remove, adjacent, isA
 
 /** Find tags by id, and report the missing ones. */
 function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
-  const tags = sectionOf(cib, 'tags');
+  const tags = sectionIn(cib, 'tags');
   return ids.flatMap((id) => {
     const found = tags?.child('tag', id);
     if (!found) reports.error(searchProblem(cib, id, tags, 'tag'));
