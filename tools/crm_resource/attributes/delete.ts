@@ -28,9 +28,10 @@ export async function deleteAttribute(
   const { client, report, request, cib } = job;
   const { attribute, force } = request;
   const { pairId, name } = attribute;
-  const change: AttributeChange = { client, report, cib, attribute, requestedId: request.resource ?? '', force };
+  const requestedId = request.resource ?? '';
+  const change: AttributeChange = { verb: 'delete', client, report, cib, attribute, requestedId, force };
   if (pairId === undefined && !force) await search(job, topResource(resource).id, { name });
-  const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change, 'delete') : [resource];
+  const targets = attribute.set === 'meta_attributes' ? await targetsOf(resource, change) : [resource];
   let failure: CibError | undefined;
   for (const target of targets) failure = await deleteFrom(change, target);
   if (failure) throw failure;

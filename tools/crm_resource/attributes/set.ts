@@ -80,7 +80,7 @@ export async function setAttribute(
   const requestedId = request.resource ?? '';
   const done: AppliedSetting[] = [];
   await update(
-    { client, report, attribute, requestedId, force, cib, value, recursive, seen: new Set(), done },
+    { verb: 'update', client, report, attribute, requestedId, force, cib, value, recursive, seen: new Set(), done },
     resource,
   );
   if (done.length > 0) report.show(settings(done, report.quiet));
@@ -128,7 +128,7 @@ async function planWrite(setting: Setting, target: Resource): Promise<() => Prom
 async function selectTargets(setting: Setting, resource: Resource, top: string): Promise<Resource[]> {
   const { attribute, force, report } = setting;
   if (attribute.set !== 'instance_attributes') {
-    const targets = await targetsOf(resource, setting, 'update');
+    const targets = await targetsOf(resource, setting);
     return attribute.setId === undefined && attribute.pairId === undefined ? targets : targets.slice(-1);
   }
   const meta = force ? [] : await search(setting, top, { ...attribute, set: 'meta_attributes' });

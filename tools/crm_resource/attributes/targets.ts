@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { needsAssign } from '../../../cib/view/view.js';
+import { needsAssign, removableDefinition } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Attribute } from '../request.js';
 import { unnamedOwner } from './element.js';
@@ -9,6 +9,7 @@ import { type Searcher, search } from './search.js';
 
 /** A requested change of a resource attribute. */
 export interface AttributeChange extends Searcher {
+  readonly verb: 'update' | 'delete';
   readonly cib: Element;
   readonly attribute: Attribute;
   /** The resource id as given on the command line. */
@@ -21,12 +22,8 @@ export interface AttributeChange extends Searcher {
  * The resources to change. For a clone and its child, that is the one that has the attribute. Otherwise it is the
  * descendants that have it, followed by the resource itself.
  */
-export async function targetsOf(
-  resource: Resource,
-  change: AttributeChange,
-  verb: 'update' | 'delete',
-): Promise<Resource[]> {
-  const { attribute, requestedId, report, force } = change;
+export async function targetsOf(resource: Resource, change: AttributeChange): Promise<Resource[]> {
+  const { verb, attribute, requestedId, report, force } = change;
   if (force) return [resource];
   const { parent } = resource;
   // The clone inside a bundle is implicit, so it cannot hold attributes.
@@ -47,9 +44,10 @@ export async function targetsOf(
 }
 
 async function hasAttribute(resource: Resource, change: AttributeChange): Promise<boolean> {
-  const { cib, attribute } = change;
+  const { verb, cib, attribute } = change;
   const owner = unnamedOwner(cib, resource, attribute);
-  if (owner && needsAssign(owner, attribute.set, attribute.name)) return true;
+  if (owner && needsAssign(owner, attribute.set, attribute.name))
+    return verb === 'update' || removableDefinition(owner, attribute.set, attribute.name) !== undefined;
   return (await search(change, withoutInstance(resource.id), attribute)).length === 1;
 }
 
