@@ -58,7 +58,7 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   const { client, store, peers } = job;
   // Standard input keeps the secret off the command line, which every user can see.
   const secret = value ?? (await job.context.stdin()).replace(/\r?\n$/, '');
-  const current = client && (await getParameter(client, resource, parameter));
+  const current = client && (await getParameter(client, resource, parameter, true));
   if (current !== undefined && current !== SECRET && current !== secret) {
     const where = `CIB value <******> different for ${resource} rsc parameter ${parameter}`;
     throw new CibError('unpack_error', `${where}; please delete it first`);

@@ -12,9 +12,19 @@ import { changeCib } from '../../lib/editing/workspace.js';
 
 const KIND = 'instance_attributes';
 
-/** Value of a parameter of a resource. @throws CibError `ENODEV` if there is no such resource */
-export async function getParameter(client: CibClient, id: string, name: string): Promise<string | undefined> {
-  return covered(await resourceOf(client, id), name)[0]?.value;
+/**
+ * Value of a parameter of a resource.
+ * @param isRemovable ignore a value that `removeParameter` would leave, such as a template's
+ * @throws CibError `ENODEV` if there is no such resource
+ */
+export async function getParameter(
+  client: CibClient,
+  id: string,
+  name: string,
+  isRemovable = false,
+): Promise<string | undefined> {
+  const resource = await resourceOf(client, id);
+  return covered(resource, name).find(({ set }) => !isRemovable || set.parent === resource)?.value;
 }
 
 /** @throws CibError `ENODEV` if there is no such resource, or if the request fails */
@@ -76,6 +86,6 @@ export async function plainTextIds(client: CibClient, id: string, name: string):
 /** The definitions that the parameter's single secret covers. Rules may give it other values in other sets. */
 function covered(resource: Element, name: string): Definition[] {
   const all = settingsOf(resource, KIND).definitions(name);
-  const chosen = all.find(({ value }) => value === SECRET) ?? all.find(({ rule }) => !rule) ?? all[0];
+  const chosen = all.find(({ value, isOwn }) => isOwn && value === SECRET) ?? all.find(({ rule }) => !rule) ?? all[0];
   return all.filter(({ value }) => value === chosen?.value);
 }
