@@ -1,19 +1,22 @@
 import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { queryCib } from '../../clients/cib/find.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { nodesOf } from './nodes.js';
 import { writeChange } from './write.js';
 
 /**
  * Edit the whole CIB, including the status, in one write. Concurrent changes are kept.
- * @param edit is given a copy of the CIB to change
+ * @param edit is given a copy of the CIB to change, and a new copy if a concurrent change touched the same elements
  * @returns false if there was nothing to write
- * @throws CibError `old_data` if a concurrent change touched the same elements
  */
 export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
-  return writeEdit(client, await queryCib(client), edit);
+  return retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output }) =>
+      () =>
+        writeEdit(client, output as Element, edit),
+  );
 }
 
 async function writeEdit(client: CibClient, before: Element, edit: (cib: Element) => void): Promise<boolean> {
@@ -28,18 +31,11 @@ async function writeEdit(client: CibClient, before: Element, edit: (cib: Element
 
 /** Remove a node from the CIB, with its attributes, its state and its history. */
 export function deleteNode(client: CibClient, name: string): Promise<boolean> {
-  const edit = (cib: Element): void => {
+  return changeCib(client, (cib) => {
     const node = nodesOf(cib).find((each) => each.get('uname') === name);
     for (const state of cib.child('status')?.elements('node_state') ?? []) {
       if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
     }
     node?.remove();
-  };
-  // The daemons may still be updating the node's state.
-  return retrying(
-    () => client.call({ operation: 'query' }),
-    async ({ output }) =>
-      () =>
-        writeEdit(client, output as Element, edit),
-  );
+  });
 }
