@@ -13,6 +13,7 @@ import {
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
+import { forced } from '../clients/cib/forced.js';
 import { overridesIn } from './overrides.js';
 import {
   type AttributeLocation,
@@ -93,7 +94,8 @@ async function assignAttribute(
 ): Promise<void> {
   const kind = setElement(place);
   const find = (cib: Element): Element | undefined => ownerIn(cib, place);
-  const { owner } = await writeSetting(client, { owner: find, kind, name, value, setId: defaultSetId(place) });
+  const writer = optionsFor(place).withoutQuorum ? forced(client) : client;
+  const { owner } = await writeSetting(writer, { owner: find, kind, name, value, setId: defaultSetId(place) });
   for (const text of await overridesIn(client, { owner, kind, name, value })) log.error(`warning: ${text}`);
 }
 
