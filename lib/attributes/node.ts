@@ -58,7 +58,8 @@ async function search(client: CibClient, name: string): Promise<Element | undefi
 
 /** The first connection resource or `remote-node` meta-attribute that defines this node. */
 async function remoteNode(client: CibClient, name: string): Promise<Element | undefined> {
-  for (const resource of await findElements(client, '/cib/configuration/resources/primitive')) {
+  const [resources] = await findElements(client, '/cib/configuration/resources');
+  for (const resource of resources?.elements('primitive') ?? []) {
     const found = resourceView(resource).nodeName;
     if (found?.toLowerCase() === name) return new Element('node', { type: 'remote', uname: found });
   }
