@@ -1,6 +1,7 @@
+import { topResource } from '../../../cib/cluster/model/relations.js';
 import { withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
-import { holdsEndedBy } from '../../../cib/view/view.js';
+import { holdsEndedBy, resourceView } from '../../../cib/view/view.js';
 import type { ResourceJob } from '../job.js';
 import { findConfigured } from './element.js';
 
@@ -14,9 +15,15 @@ export async function changeAttribute(
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
   const { readCurrent } = await import('../../../lib/editing/workspace.js');
   const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
+  const { differingObjects } = await import('../../../lib/editing/objects.js');
   const named = request.recursive ? undefined : new Set([resource.xml.id ?? '']);
   const edits = { base, cib: (await readCurrent(client)).cib };
-  for (const text of await sideEffectWarnings(edits, client, context.now(), named)) report.error(`warning: ${text}`);
+  // Other clients may have changed other resources in the meantime.
+  const changes = differingObjects(base, edits.cib).filter(
+    ({ element }) => request.recursive || resourceView(element).top.id === topResource(resource).id,
+  );
+  for (const text of await sideEffectWarnings(edits, client, context.now(), named, changes))
+    report.error(`warning: ${text}`);
 }
 
 /**
