@@ -14,12 +14,19 @@ export function finderIn(root: Element): Finder {
 
 const indexes = new WeakMap<Element, Finder>();
 
-/** Like `finderIn`, for the tree of an element that is being edited: an outdated or missing entry renews the index. */
+/** Like `finderIn`, for the tree of an element that is being edited: an outdated or missing entry is looked up again. */
 export function liveFinder(member: Element): Finder {
   const root = rootOf(member);
   return (name, id) => {
     const known = indexes.get(root)?.(name, id);
     if (known?.name === name && known.id === id && rootOf(known) === root) return known;
+    if (name === 'template' && indexes.has(root)) {
+      // A script may add thousands of templates, each at the end of the resources.
+      const top = root.name === 'resources' ? root : (root.child('configuration') ?? root).child('resources');
+      return top?.children.findLast(
+        (each): each is Element => each.kind === 'element' && each.name === name && each.id === id,
+      );
+    }
     const find = finderIn(root);
     indexes.set(root, find);
     return find(name, id);

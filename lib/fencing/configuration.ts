@@ -11,7 +11,7 @@ import {
   WATCHDOG_ID,
   watchdogNodes,
 } from '../../cib/options/watchdog.js';
-import { mayBe, settingsOf } from '../../cib/view/view.js';
+import { settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
@@ -126,5 +126,7 @@ function attributeTest(section: Element | undefined): Configuration['hasAttribut
   return (name, attribute, value) =>
     (section?.elements('node') ?? [])
       .filter((node) => isSameName(node.get('uname') ?? '', name))
-      .some((node) => mayBe(settingsOf(node, 'instance_attributes').get(attribute), (each) => each === value));
+      .flatMap((node) => settingsOf(node, 'instance_attributes').definitions(attribute))
+      // As in Pacemaker's fencer, any of the node's own pairs counts, even an overridden one.
+      .some((each) => each.isOwn && each.value === value);
 }
