@@ -150,3 +150,13 @@ t.test('the rename of a remote node says that its port changes', async (t) => {
   const { stdout } = await (await running(t.testdir(), given)).command('crm -F configure rename far edge');
   t.match(stdout, /f now fences the port edge; to keep the old one, add edge:far/);
 });
+
+t.test("pcs refuses the interval of a template's monitor for another role", async (t) => {
+  const { command } = await running(t.testdir(), TEMPLATE.replace(';', ' op monitor interval=60;'));
+  t.match(await command('pcs resource op add p monitor interval=10 role=Promoted'), {
+    code: 1,
+    stderr: /already specified for another role/,
+  });
+  const both = 'pcs resource update p op monitor interval=10 role=Promoted op monitor interval=11 --force';
+  t.match(await command(both), { code: 0 }, 'unless the command replaces that monitor too');
+});

@@ -1,7 +1,7 @@
-import { resourceView, settingsOf } from '../../../cib/view/view.js';
+import { overrideKey, resourceView, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, unshareOperations } from '../../../lib/editing/edits.js';
-import { assignIds } from '../../../lib/editing/objects.js';
+import { assignIds, sameInterval } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
@@ -97,10 +97,17 @@ export function changeOperations(
   const remark = (text: string): void => reports.info(text);
   unshareOperations(editor, primitive, remark);
   if (!primitive.has('template')) return void change();
-  const copies = ownOperations(editor, primitive, undefined, remark)
-    .elements('op')
-    .filter(({ id }) => id === undefined);
+  const list = ownOperations(editor, primitive, undefined, remark);
+  const before = list.elements('op');
+  const copies = before.filter(({ id }) => id === undefined);
   change();
+  for (const op of list.elements('op').filter((each) => !before.includes(each))) {
+    const [name, interval = '0'] = [op.get('name'), op.get('interval')];
+    if (copies.some((it) => it.parent && it.get('name') === name && sameInterval(it.get('interval') ?? '0', interval)))
+      throw new Refused(
+        `operation ${name} with interval ${interval} already specified for another role in the template`,
+      );
+  }
   dropTemplateCopies(editor, primitive, copies);
   assignIds(primitive, undefined, editor.ids);
 }
@@ -129,15 +136,16 @@ export function putOperation(
   assignSetIds(created);
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
   const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
-  /** A template's operation is overridden instead. */
+  /** A template's operation for the same role is overridden instead. */
   const clashing = (clashes: (op: Element) => boolean): Element[] => {
-    for (const op of sameAction) if (op.id === undefined && clashes(op)) op.remove();
+    for (const op of sameAction)
+      if (op.id === undefined && overrideKey(op) === overrideKey(created) && clashes(op)) op.remove();
     return sameAction.filter((op) => op.id !== undefined && clashes(op));
   };
-  const sameInterval = clashing((op) => seconds(op) === seconds(created));
-  if (sameInterval.length > 0) {
+  const duplicates = clashing((op) => seconds(op) === seconds(created));
+  if (duplicates.length > 0) {
     throw new Refused(
-      `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${sameInterval.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} with interval ${seconds(created)}s already specified for ${resource.id}:\n${duplicates.map(operationLine).join('\n')}`,
     );
   }
   const conflicting = clashing(
