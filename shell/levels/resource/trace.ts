@@ -1,4 +1,4 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/edits.js';
@@ -108,8 +108,9 @@ export const TRACE = command({
     if (!ok) return { failed: true };
     const { name } = selector;
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
-    const { cluster } = await currentState(await session.cib(), session.now());
-    const restarts = (name === undefined || name === 'start') && activeResources(cluster).has(id);
+    // ACLs may hide the status, and the change is already committed.
+    const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
+    const restarts = (name === undefined || name === 'start') && state && activeResources(state.cluster).has(id);
     return remarks(
       `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
       restarts ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,

@@ -160,3 +160,12 @@ t.test("pcs refuses the interval of a template's monitor for another role", asyn
   const both = 'pcs resource update p op monitor interval=10 role=Promoted op monitor interval=11 --force';
   t.match(await command(both), { code: 0 }, 'unless the command replaces that monitor too');
 });
+
+t.test('trace succeeds if ACLs hide the status', async (t) => {
+  const directory = t.testdir();
+  const given = 'property enable-acl=true; role r write xpath:/cib/configuration; acl_target u r';
+  const { saved } = await running(directory, given);
+  writeFileSync(`${directory}/acl.xml`, saved());
+  const env = { HOME: directory, CIB_file: `${directory}/acl.xml`, CIB_user: 'u' };
+  t.match(await runCommandLine('crm resource trace a start', { env }), { code: 0, stdout: /Trace set/ });
+});
