@@ -22,8 +22,8 @@ t.test('an option of crm.conf is described as having no effect exactly if no sou
     .map((file) => readPage(file))
     .join('');
   const isRead = (name: string): boolean =>
-    [`get('${name}')`, `isOn('${name}')`, `palette('${name.replace('color.', '')}')`].some((call) =>
-      source.includes(call),
+    [`get('${name}')`, `valueIn(file, '${name}')`, `isOn('${name}')`, `palette('${name.replace('color.', '')}')`].some(
+      (call) => source.includes(call),
     );
   t.same(
     PREFERENCES.filter(({ name, summary }) => isRead(name) === summary.startsWith('has no effect')),

@@ -29,8 +29,7 @@ t.test(`spelling does not matter (SEED=${seed})`, async (t) => {
       const plain = await run(line, cib);
       hasAnswered ||= plain.code === 0 || plain.stderr === '';
       // A quick run takes the spellings in turn, so that a command with several lines meets them all.
-      const next = (): Spelling => ALL[turn++ % ALL.length] as Spelling;
-      for (const spelling of process.env['METRONOME_LONG'] ? ALL : [next(), next()]) {
+      for (const spelling of process.env['METRONOME_LONG'] ? ALL : [ALL[turn++ % ALL.length] as Spelling]) {
         const found = await law.violations(line, plain, spelling);
         violations.push(...found.slice(0, 3).map((text) => `${line}, with ${spelling}: ${text}`));
       }

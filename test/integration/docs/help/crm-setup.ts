@@ -128,6 +128,7 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^configure bundle b/, 'configure delete b'],
   [/^configure modgroup web add/, 'configure group web apache'],
   [/^configure modgroup web remove/, 'configure group web fs apache'],
+  [/^configure rsctest/, ({ session }) => Object.assign(session.env, { MONITOR_STATUS: '7' })],
   [/^configure acl_target/, 'configure role operator read status'],
   [/edit\.py/, files({ 'edit.py': '#!/bin/sh\nsed s/10s/20s/\n' })],
   [/^configure (load|apply)/, 'configure save cluster.crm', files({ 'extra.crm': LOCATION, 'web.crm': LOCATION })],

@@ -15,7 +15,7 @@ export function put(directory: string, files: Readonly<Record<string, string>>):
 }
 
 const agent = (...parameters: string[]): string => `#!/bin/sh
-case "$1" in monitor | validate-all) exit 0 ;; esac
+case "$1" in monitor) exit $((MONITOR_STATUS)) ;; validate-all) exit 0 ;; esac
 echo '<resource-agent name="agent"><version>1.1</version><shortdesc lang="en">An agent</shortdesc><parameters>
 ${parameters.map((name) => `<parameter name="${name}"><content type="string"/></parameter>`).join('')}
 </parameters><actions><action name="start" timeout="20s"/><action name="stop" timeout="20s"/>
@@ -82,10 +82,10 @@ const SBD_HEADER = 'Timeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loo
 /** Every program succeeds, and those whose output matters have some. */
 function programs(): Program {
   let pid = 100;
-  return ([name, ...args], { files }) => {
+  return ([name, ...args], { files }, input) => {
     if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
     if (name === 'ssh-keygen') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
-    if (args.at(-1) === 'monitor') return { status: OCF_NOT_RUNNING };
+    if (name === 'sh' && input.includes(' monitor </dev/null')) return { status: OCF_NOT_RUNNING };
     if (name === 'cibadmin' && args[0] === '--query') return { stdout: CIB };
     if (name === 'pidof') return { stdout: String(pid++) };
     if (name === 'sbd') return { stdout: SBD_HEADER };

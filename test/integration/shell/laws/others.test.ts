@@ -62,7 +62,8 @@ law('rename changes only the name', 15, async ({ cib, open, random, transition }
   const editor = await open(cib);
   const { id } = random.pick([...resourcesIn(cib), ...named(cib, 'template', 'tag')]);
   // The scheduler breaks some ties by id, so the new one sorts in the same place.
-  if (/pattern/.test(await editor.run(`rename ${id} ${id}--x`))) return false;
+  const output = await editor.run(`rename ${id} ${id}--x`, 'commit');
+  if (/side effect on .*: location/.test(output) && cib.some((each) => each.has('rsc-pattern'))) return false;
   const after = (await transition(await editor.validCib())).map((line) => line.replaceAll('--x', ''));
   assertSameLines(after, await transition(cib), id);
   return true;

@@ -68,7 +68,8 @@ t.test('going back is refused while Pacemaker would ignore a fencing property', 
     ['fencing-timeout', 90],
     ['stonith-timeout', 30],
   ]) {
-    await stacks.cib.run(crmAttribute, `--name ${name} --update ${value}`);
+    // Without an id, the value would be set under both names.
+    await stacks.cib.run(crmAttribute, `--id ${name} --name ${name} --update ${value}`);
     await t.rejects(migrate(stacks.setup, PACEMAKER, METRONOME, true), {
       message: /ignores fencing-timeout: use stonith-timeout/,
     });
