@@ -3,8 +3,13 @@
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '../lib/os/time/clock.js';
 import { type AccessLevel, SUPERUSER, type User } from '../lib/pcsd/access.js';
-import type { Handlers } from '../lib/pcsd/exchange.js';
-import { type Exchange, type Handler, type HttpResponse, MAX_LOGIN_BYTES } from '../lib/pcsd/exchange.js';
+import {
+  type Exchange,
+  type Handler,
+  type Handlers,
+  type HttpResponse,
+  MAX_LOGIN_BYTES,
+} from '../lib/pcsd/exchange.js';
 import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { LogInResult } from '../lib/pcsd/login.js';
 import { claimedUser, userOf } from '../lib/pcsd/remote.js';

@@ -1,5 +1,5 @@
+import { agentOf } from '../rules/agent.js';
 import { isExplicitDefault } from '../rules/nvpairs.js';
-import type { Element } from '../xml/element.js';
 import { addPairs, evaluate } from './context.js';
 import { warnDeprecated } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -65,16 +65,6 @@ function addUnlessDefault(cluster: Cluster, meta: Map<string, string>, name: str
     const text = `Support for setting meta-attributes (such as ${name}) to the explicit value '#default' is deprecated and will be removed in a future release`;
     warnDeprecated(cluster, 'dup_attr', text);
   } else if (!meta.has(name)) meta.set(name, value);
-}
-
-/** Standard, provider and type of an agent, as rules compare them. */
-export function agentOf(xml: Element): { class?: string; provider?: string; type?: string } {
-  const agent: { class?: string; provider?: string; type?: string } = {};
-  for (const part of ['class', 'provider', 'type'] as const) {
-    const value = xml.get(part);
-    if (value !== undefined) agent[part] = value;
-  }
-  return agent;
 }
 
 /** A resource's parameters, including inherited ones. Rules are evaluated for `node`, if given. */

@@ -14,8 +14,7 @@ import {
   type VersionTriple,
   versionOf,
 } from './patchset.js';
-import type { Edits } from './undo-log.js';
-import { UndoLog } from './undo-log.js';
+import { type Edits, UndoLog } from './undo-log.js';
 
 export interface ApplyOptions {
   /** Reject a patchset whose source is not the current version, or whose target is not newer. */

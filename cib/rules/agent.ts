@@ -1,7 +1,17 @@
 import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
-import type { RuleContext } from './context.js';
+import type { AgentName, RuleContext } from './context.js';
 import { fault, type Verdict } from './verdict.js';
+
+/** Standard, provider and type of an agent, as rules compare them. */
+export function agentOf(xml: Element): AgentName {
+  const agent: { class?: string; provider?: string; type?: string } = {};
+  for (const part of ['class', 'provider', 'type'] as const) {
+    const value = xml.get(part);
+    if (value !== undefined) agent[part] = value;
+  }
+  return agent;
+}
 
 /** An `<rsc_expression>`: compares the agent's class, provider and type. An omitted attribute matches any value. */
 export function evaluateResource(expression: Element, context: RuleContext): Verdict {

@@ -1,5 +1,4 @@
-import type { IntegerRange } from '../number/range.js';
-import { parseRange } from '../number/range.js';
+import { type IntegerRange, parseRange } from '../number/range.js';
 import { calendarDate, type DateTime, hoursMinutesSeconds, weekDate } from '../time/date.js';
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';

@@ -4,8 +4,7 @@ import type { Element } from '../xml/element.js';
 import { type Acceptance, accept } from './accept.js';
 import type { Finding } from './finding.js';
 import { loadLibxml } from './libxml.js';
-import type { SchemaName, Version } from './versions.js';
-import { isKnown, versionOf } from './versions.js';
+import { isKnown, type SchemaName, type Version, versionOf } from './versions.js';
 
 /** Checks documents against one schema. Findings are worded by libxml2, which Pacemaker prints. */
 export interface Validator {

@@ -1,6 +1,7 @@
 /** The operations of a resource. */
 
 import { booleanValue } from '../options/boolean.js';
+import { liveFinder } from '../references/finder.js';
 import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import type { Definition } from './setting.js';
@@ -30,18 +31,18 @@ export function overrideKey(operation: Element): string {
   return `${operation.get('name')} ${ordinary ? '' : role}`;
 }
 
-export function operationsOf({ element, resolve }: Subject, template: Element | undefined): OperationView[] {
+export function operationsOf(element: Element, template: Element | undefined, scope: Element): OperationView[] {
   const [own, inherited] = [element.child('operations'), template?.child('operations')];
   const reference = (own ?? inherited)?.get('id-ref');
   const listed = (holder: Element | undefined): Element[] => holder?.elements('op') ?? [];
   const all =
     reference === undefined
-      ? [...listed(own), ...inheritedOperations(listed(inherited), listed(own))]
-      : listed(resolve('operations', reference));
+      ? listed(own).concat(inherited ? inheritedOperations(listed(inherited), listed(own)) : [])
+      : listed(liveFinder(scope)('operations', reference));
   return all.map((op) => ({
     element: op,
     name: op.get('name') ?? '',
-    intervalMs: tryInterval(op.get('interval') ?? '0') ?? 0,
+    intervalMs: millisecondsOf(op.get('interval') ?? '0') ?? 0,
     role: op.get('role'),
     isEnabled: booleanValue(op.get('enabled')) !== false,
     isOwn: op.parent === own,
@@ -55,4 +56,14 @@ export function operationMeta(subject: Subject, op: Element | undefined, default
   );
   const sets = [op, defaults].flatMap((owner) => definitionsIn(subject, [owner], 'meta_attributes'));
   return new Settings(subject, [...attributes, ...sets], 'meta_attributes');
+}
+
+const MAX_CACHED = 10_000;
+const parsedDurations = new Map<string, number | undefined>();
+
+/** Undefined for an invalid duration. Cached, because a configuration has few distinct ones. */
+export function millisecondsOf(text: string): number | undefined {
+  if (parsedDurations.size > MAX_CACHED) parsedDurations.clear();
+  if (!parsedDurations.has(text)) parsedDurations.set(text, tryInterval(text));
+  return parsedDurations.get(text);
 }

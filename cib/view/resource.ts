@@ -3,6 +3,7 @@
 import { CONTAINERS, RESOURCES } from '../document/elements.js';
 import { isTrue } from '../options/boolean.js';
 import { liveFinder } from '../references/finder.js';
+import { agentOf } from '../rules/agent.js';
 import type { Element } from '../xml/element.js';
 import type { AgentName } from './agent.js';
 import { sectionIn } from './cluster.js';
@@ -78,14 +79,16 @@ export class ResourceView {
 
   /** Undefined if it has no template, or names one that does not exist. */
   get template(): Element | undefined {
-    return templateOf({ element: this.element, resolve: liveFinder(this.scope) });
+    return templateOf(this.element, this.scope);
   }
 
   /** Undefined for a container, and if the template is missing. */
   get agent(): AgentName | undefined {
     const source = this.template ?? this.element;
-    const [standard = '', provider, type] = ['class', 'provider', 'type'].map((name) => source.get(name));
-    return type === undefined ? undefined : { standard, ...(provider === undefined ? {} : { provider }), type };
+    const type = source.get('type');
+    if (type === undefined) return undefined;
+    const [standard, provider] = [source.get('class') ?? '', source.get('provider')];
+    return provider === undefined ? { standard, type } : { standard, provider, type };
   }
 
   get isFenceDevice(): boolean {
@@ -100,7 +103,10 @@ export class ResourceView {
 
   /** The name of the guest node that it hosts. */
   get guestNode(): string | undefined {
-    return (this.kind === 'primitive' && guestSettings(this.element).get('remote-node')) || undefined;
+    return (
+      (this.isPrimitive && this.element.child('meta_attributes') && guestSettings(this.element).get('remote-node')) ||
+      undefined
+    );
   }
 
   /** The name of the remote or guest node that it defines. */
@@ -129,17 +135,13 @@ export class ResourceView {
     return this.read('meta_attributes', [...this.lineage(), [sectionIn(this.scope, 'rsc_defaults')]]);
   }
 
-  get utilization(): Settings {
-    return this.local('utilization');
-  }
-
   /** What the resource defines itself, through its template or by reference; not what it inherits from outside. */
   local(kind: SetKind): Settings {
     return settingsOf(this.element, kind, this.scope);
   }
 
   get operations(): OperationView[] {
-    return operationsOf(this.subject(), this.template);
+    return operationsOf(this.element, this.template, this.scope);
   }
 
   /** The settings of an action, such as its timeout, whether or not an operation is configured for it. */
@@ -161,8 +163,6 @@ export class ResourceView {
   }
 
   private subject(): Subject {
-    const { standard, ...rest } = this.agent ?? {};
-    const agent = { ...rest, ...(standard === undefined ? {} : { class: standard }) };
-    return { element: this.element, resolve: liveFinder(this.scope), agent };
+    return { element: this.element, resolve: liveFinder(this.scope), agent: agentOf(this.template ?? this.element) };
   }
 }

@@ -42,12 +42,12 @@ export interface Moment {
  */
 export function settingsOf(owner: Element, kind: string, scope = owner): Settings {
   const subject = { element: owner, resolve: liveFinder(scope) };
-  return new Settings(subject, definitionsIn(subject, [templateOf(subject), owner], kind), kind);
+  return new Settings(subject, definitionsIn(subject, [templateOf(owner, scope), owner], kind), kind);
 }
 
-export function templateOf({ element, resolve }: Subject): Element | undefined {
+export function templateOf(element: Element, scope: Element): Element | undefined {
   const id = element.get('template');
-  return id === undefined ? undefined : resolve('template', id);
+  return id === undefined ? undefined : liveFinder(scope)('template', id);
 }
 
 /** The sets of several owners that compete by score, such as a template and its primitive, strongest first. */

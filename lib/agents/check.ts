@@ -1,6 +1,5 @@
 import type { OptionList } from '../../cib/options/option.js';
-import { tryInterval } from '../../cib/time/interval.js';
-import type { ResourceView } from '../../cib/view/view.js';
+import { millisecondsOf, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
 
@@ -35,7 +34,9 @@ export function checkParameters(
   const names = new Set(sets.flatMap((set) => set.elements('nvpair')).flatMap((pair) => pair.get('name') ?? []));
   const known = new Set([...metadata.parameters, ...common].map(({ name }) => name));
   // Fence agents name a parameter's predecessor, OCF agents its successors. Iteration includes the added names.
-  const given = new Set([...names, ...resource.parameters.names()]);
+  const given = new Set(
+    metadata.parameters.some(({ required }) => required) ? [...names, ...resource.parameters.names()] : [],
+  );
   for (const old of given) {
     for (const { name, obsoletes, replacedWith } of metadata.parameters) {
       if (obsoletes === old) given.add(name);
@@ -61,18 +62,14 @@ const MANDATORY_ACTIONS = ['start', 'stop'];
 
 /**
  * Reports unsupported operations, invalid intervals, and timeouts below the advised ones.
- * @param withDefaults also check the timeouts from op_defaults
+ * @param hasDefaults also check the timeouts from op_defaults
  */
-export function checkOperations(
-  resource: ResourceView,
-  metadata: AgentMetadata,
-  withDefaults: boolean,
-): AgentFinding[] {
+export function checkOperations(resource: ResourceView, metadata: AgentMetadata, hasDefaults: boolean): AgentFinding[] {
   const { id, operations, isFenceDevice: fencing } = resource;
   const names = new Set(operations.map(({ name }) => name));
   const missing = MANDATORY_ACTIONS.filter((name) => !names.has(name) && !fencing);
   const known = new Set(metadata.actions.map(({ name }) => name)).add('monitor');
-  const context: Context = { id, metadata, resource: withDefaults ? resource : undefined, intervals: new Set() };
+  const context: Context = { id, metadata, resource, hasDefaults, intervals: new Set() };
   return [
     ...operations.flatMap(({ name, element: op, intervalMs }) => {
       if (fencing && MANDATORY_ACTIONS.includes(name)) return [];
@@ -89,8 +86,9 @@ export function checkOperations(
 interface Context {
   readonly id: string;
   readonly metadata: AgentMetadata;
-  /** Undefined if inherited timeouts are not checked. */
-  readonly resource: ResourceView | undefined;
+  readonly resource: ResourceView;
+  /** There are op_defaults to check. */
+  readonly hasDefaults: boolean;
   /** The monitor intervals seen so far, in milliseconds. */
   readonly intervals: Set<number>;
 }
@@ -98,16 +96,20 @@ interface Context {
 const selectorOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
 
 function checkTimeout(
-  { id, metadata, resource }: Context,
+  { id, metadata, resource, hasDefaults }: Context,
   name: string,
   op: Element | undefined,
   intervalMs = 0,
 ): AgentFinding[] {
   const own = op?.get('timeout');
-  const given = own ?? resource?.operationMeta(name, intervalMs).usual('timeout');
+  const given =
+    own ??
+    (op?.child('meta_attributes') || hasDefaults
+      ? resource.operationMeta(name, intervalMs).usual('timeout')
+      : undefined);
   const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
-  const [givenMs, advisedMs] = [milliseconds(given), milliseconds(advice)];
+  const [givenMs, advisedMs] = [millisecondsOf(given), millisecondsOf(advice)];
   if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];
   const what = own === undefined ? 'default timeout' : 'specified timeout';
   return [finding('warning', `${id}: ${what} ${given} for ${name} is smaller than the advised ${advice}`)];
@@ -115,7 +117,7 @@ function checkTimeout(
 
 function checkInterval({ id, metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
   const given = op.get('interval');
-  const intervalMs = milliseconds(given ?? '0');
+  const intervalMs = millisecondsOf(given ?? '0');
   if (name !== 'monitor') {
     if (!NON_RECURRING.has(name) || intervalMs === 0 || intervalMs === undefined) return [];
     return [finding('warning', `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
@@ -132,12 +134,4 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
           `${id}: interval in monitor ${problem}${advice === undefined ? '' : `, advised is ${advice}`}`,
         ),
       ];
-}
-
-/** Cached, because a configuration has few distinct durations. */
-const parsedDurations = new Map<string, number | undefined>();
-
-function milliseconds(text: string): number | undefined {
-  if (!parsedDurations.has(text)) parsedDurations.set(text, tryInterval(text));
-  return parsedDurations.get(text);
 }

@@ -9,8 +9,7 @@ import type { Attribute } from './attribute.js';
 import { connect, Failure } from './client.js';
 import { deleteAttribute, effectiveAttribute, type Log, updateAttribute } from './edit.js';
 import { findNode, targetNode } from './node.js';
-import type { AttributeLocation, Selection } from './place.js';
-import { attributesPath } from './place.js';
+import { type AttributeLocation, attributesPath, type Selection } from './place.js';
 
 /** A request of `crm_attribute`, or of a tool that wraps it. */
 export interface AttributeRequest {

@@ -1,5 +1,4 @@
-/** What a change would do: its actions and its side effects. */
-export { sideEffectWarnings } from './effects/warnings.js';
+/** The actions that a change would cause. */
 export { impactOfEdits, withStatus } from './impact/edits.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';

@@ -13,8 +13,7 @@ import type { Environment } from '../os/environment.js';
 import type { Log } from '../os/logging/log.js';
 import { startProgram } from '../os/processes/program.js';
 import type { AgentRecords } from './agent-records.js';
-import type { AgentRun } from './device.js';
-import { type AgentTraits, traitsOf } from './device.js';
+import { type AgentRun, type AgentTraits, traitsOf } from './device.js';
 
 const MAX_LOGGED_LINES = 500;
 

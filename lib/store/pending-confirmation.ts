@@ -1,6 +1,5 @@
 import type { Origin, Version } from '../../cib/operations/request.js';
-import type { Files } from '../os/fs/files.js';
-import { replaceFile } from '../os/fs/files.js';
+import { type Files, replaceFile } from '../os/fs/files.js';
 import { readHistory } from './journal.js';
 
 /** A change that is rolled back unless it is confirmed in time. */

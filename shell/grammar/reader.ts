@@ -1,5 +1,4 @@
-import type { Expectation } from './expectation.js';
-import { free, literal } from './expectation.js';
+import { type Expectation, free, literal } from './expectation.js';
 import { SyntaxFault } from './fault.js';
 import type { Word } from './words.js';
 

@@ -1,7 +1,6 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
 import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
-import type { Element } from '../../cib/xml/element.js';
-import { rootOf } from '../../cib/xml/element.js';
+import { type Element, rootOf } from '../../cib/xml/element.js';
 import type { Chooser, Question } from '../../lib/editing/commit.js';
 import { type ConfiguredObject, enclosingObject, kindOf, objectKey } from '../../lib/editing/objects.js';
 import {

@@ -30,7 +30,7 @@ export async function editNow(
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
   const { commit } = await import('../../lib/editing/workspace.js');
-  const { sideEffectWarnings } = await import('../../lib/editing/impact.js');
+  const { sideEffectWarnings } = await import('../../lib/editing/edits.js');
   try {
     const client = await session.cib();
     const warnings = await sideEffectWarnings(workspace, client, session.now(), workspace.changed);

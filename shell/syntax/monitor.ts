@@ -1,8 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sameInterval } from '../../lib/editing/objects.js';
-import type { Expectation } from '../grammar/expectation.js';
-import { free, fromSources } from '../grammar/expectation.js';
+import { type Expectation, free, fromSources } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import { canonical, type Vocabulary } from './vocabulary.js';
 

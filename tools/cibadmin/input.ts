@@ -3,8 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import type { Context } from '../../lib/command/context.js';
 import { readXml } from '../../lib/command/input.js';
-import type { Args } from '../../lib/os/arguments/parse.js';
-import { UsageError } from '../../lib/os/arguments/parse.js';
+import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
 /**

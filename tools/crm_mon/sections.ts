@@ -1,5 +1,4 @@
-import type { Args } from '../../lib/os/arguments/parse.js';
-import { UsageError } from '../../lib/os/arguments/parse.js';
+import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import { SECTIONS, type Section } from '../../lib/status/view.js';
 import type { Name } from './options.js';
 

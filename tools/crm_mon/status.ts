@@ -5,8 +5,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Context } from '../../lib/command/context.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { reduceHistory } from '../../lib/status/fencing.js';
-import type { Section, Show, View } from '../../lib/status/view.js';
-import { DETAIL, nodesNamed, resourcesNamed } from '../../lib/status/view.js';
+import { DETAIL, nodesNamed, resourcesNamed, type Section, type Show, type View } from '../../lib/status/view.js';
 import type { Name } from './options.js';
 import { chooseSections, type SectionSelection } from './sections.js';
 

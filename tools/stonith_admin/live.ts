@@ -1,5 +1,4 @@
-import type { ErrorCode } from '../../cib/result/error.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, type ErrorCode } from '../../cib/result/error.js';
 import { ctime } from '../../cib/time/ctime.js';
 import { formatDate } from '../../cib/time/format.js';
 import { parseInterval } from '../../cib/time/interval.js';

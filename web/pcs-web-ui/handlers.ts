@@ -13,8 +13,13 @@ import { withClient } from '../../lib/clients/with-client.js';
 import { effectivePermissions, type User } from '../../lib/pcsd/access.js';
 import { handleApi } from '../../lib/pcsd/api/api.js';
 import { configurationOf } from '../../lib/pcsd/cluster.js';
-import type { Handlers } from '../../lib/pcsd/exchange.js';
-import { type Exchange, type Handler, type HttpResponse, MAX_LOGIN_BYTES } from '../../lib/pcsd/exchange.js';
+import {
+  type Exchange,
+  type Handler,
+  type Handlers,
+  type HttpResponse,
+  MAX_LOGIN_BYTES,
+} from '../../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../lib/pcsd/host.js';
 import { readCib } from '../access.js';
 import { run } from '../change/commands.js';

@@ -8,8 +8,7 @@ import { Role } from '../model/role.js';
 import { isWorse } from '../operations/on-fail.js';
 import { afterFailedMigrateFrom, afterFailedMigrateTo } from './migration.js';
 import type { HistoryProgress } from './node.js';
-import type { HistoryOperation } from './operation.js';
-import { Exit, MAY_BE_PROMOTED } from './operation.js';
+import { Exit, type HistoryOperation, MAY_BE_PROMOTED } from './operation.js';
 import { changeTime, resultText } from './text.js';
 
 /** Updates the resource's state and the required recovery after a failed operation. */

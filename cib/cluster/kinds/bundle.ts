@@ -9,8 +9,7 @@ import type { Bundle, Clone, Replica, Resource, ResourceBase } from '../model/re
 import { createNode, findNode } from '../nodes.js';
 import { addressResource, containerResource, nextAddress, type ReplicaPlan } from './bundle-container.js';
 import { addRemoteSettings, type BundleSettings, hasConnection, readSettings, remotePort } from './bundle-settings.js';
-import type { Build, KindReader } from './kind.js';
-import { checkInstances } from './kind.js';
+import { type Build, checkInstances, type KindReader } from './kind.js';
 
 const SOURCE = 'pe__unpack_bundle';
 /** A bundled instance's score on its own guest node. */

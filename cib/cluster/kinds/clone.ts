@@ -4,8 +4,7 @@ import type { Element } from '../../xml/element.js';
 import { configError, warnOnce } from '../log.js';
 import { within } from '../model/relations.js';
 import type { Clone, Resource, ResourceBase } from '../model/resource.js';
-import type { Build, KindReader } from './kind.js';
-import { checkInstances } from './kind.js';
+import { type Build, checkInstances, type KindReader } from './kind.js';
 
 export const cloneReader: KindReader<Clone> = {
   create(base) {

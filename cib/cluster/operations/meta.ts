@@ -1,11 +1,12 @@
 import { CibError } from '../../result/error.js';
+import { agentOf } from '../../rules/agent.js';
 import { secondsSinceYearOne } from '../../time/arithmetic.js';
 import { parseInterval } from '../../time/interval.js';
 import { parseDate } from '../../time/parse.js';
 import { addPairs, pairsOf } from '../context.js';
 import { toSeconds } from '../interval.js';
 import { type ClusterLog, configError, note } from '../log.js';
-import { agentOf, parameters } from '../meta.js';
+import { parameters } from '../meta.js';
 import { agentCapabilities } from '../model/agent.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';

@@ -1,6 +1,5 @@
 import { groupBy } from '../../order/lists.js';
-import type { Element } from '../../xml/element.js';
-import { equal } from '../../xml/element.js';
+import { type Element, equal } from '../../xml/element.js';
 import { mapAttributes, type Rewriter, type Rule, rewrite } from '../rewrite.js';
 import type { ReportChange } from '../step.js';
 import { CopyBudget, TransformError } from '../transform.js';

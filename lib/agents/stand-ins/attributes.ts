@@ -9,6 +9,7 @@ import { ignoreCode } from '../../../cib/result/error.js';
 import type { Attributes } from '../../clients/attributes/attributes.js';
 import { connectAttributes } from '../../clients/attributes/live.js';
 import type { AgentReference } from '../../clients/executor/executor.js';
+import { withClient } from '../../clients/with-client.js';
 import { systemClock } from '../../os/time/clock.js';
 import type { StandInRun } from './resource.js';
 
@@ -65,14 +66,11 @@ export async function publishAttributes(run: StandInRun): Promise<void> {
   const { store, parameters } = run;
   const host = parameters['CRM_meta_container_attribute_target'] === 'host' ? store.hostOf(run.node) : undefined;
   const node = host ?? run.node;
-  const client = await connectAttributes({ METRONOME_DIR: store.nodeDirectory(run.node) }, 'stand-in');
-  try {
+  await withClient(connectAttributes({ METRONOME_DIR: store.nodeDirectory(run.node) }, 'stand-in'), async (client) => {
     for (const { name, value, unlessAtLeast } of changes) {
       if (unlessAtLeast !== undefined && (await currentScore(client, name, node)) >= unlessAtLeast) continue;
       await client.update([{ name, value, node, remote: !store.members.includes(node) }], 'local');
       store.record({ kind: 'attribute', node, name, value }, systemClock.now());
     }
-  } finally {
-    client.close();
-  }
+  });
 }

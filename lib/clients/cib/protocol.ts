@@ -1,6 +1,13 @@
 import { MAX_RENAMES_LENGTH } from '../../../cib/merge/recorded.js';
-import type { CallOptions, Note, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
-import { isPrivileged } from '../../../cib/operations/request.js';
+import {
+  type CallOptions,
+  isPrivileged,
+  type Note,
+  type Operation,
+  type Origin,
+  type Request,
+  type Version,
+} from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';

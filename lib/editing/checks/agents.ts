@@ -2,9 +2,10 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
-import { clusterOptions, mayBe, type ResourceView, resourceView } from '../../../cib/view/view.js';
+import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
 import { agentFile, installedAgents } from '../../agents/list.js';
+import type { AgentMetadata } from '../../agents/metadata.js';
 import { findAgent } from '../../agents/read.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
@@ -14,30 +15,38 @@ import type { Workspace } from '../workspace/workspace.js';
 import type { CheckOptions } from './check.js';
 import { type CheckFinding, didYouMean, error, warning } from './finding.js';
 
-/** Check a primitive or template against its agent's metadata. */
+/**
+ * Check a primitive or template against its agent's metadata.
+ * @param known the metadata that this run has read, by agent
+ */
 export async function checkAgent(
   workspace: Workspace,
   { element }: ConfiguredObject,
   { env, ignoreMissing, isLocal }: CheckOptions,
+  known: Map<string, AgentMetadata | undefined>,
 ): Promise<CheckFinding[]> {
   const resource = resourceView(element, workspace.cib);
   const agent = agentOf(resource);
   if (!agent) return [missingTemplate(workspace, element.get('template') ?? '')];
-  const metadata = await findAgent(agent, env);
+  const name = agentText(agent);
+  if (!known.has(name)) known.set(name, await findAgent(agent, env));
+  const metadata = known.get(name);
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
-    if (
-      ignoreMissing ||
-      mayBe(clusterOptions(workspace.cib).get('symmetric-cluster'), (value = 'true') => !isTrue(value))
-    )
-      return [];
-    if (agentFile(agent, env) !== undefined) return [error(`${agentText(agent)}: returned no valid meta-data`)];
-    return [{ ...error(`${agentText(agent)}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
+    const isSymmetric = !mayBe(
+      clusterOptions(workspace.cib).get('symmetric-cluster'),
+      (value = 'true') => !isTrue(value),
+    );
+    if (ignoreMissing || !isSymmetric) return [];
+    if (agentFile(agent, env) !== undefined) return [error(`${name}: returned no valid meta-data`)];
+    return [{ ...error(`${name}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
   }
   if (metadata.short === STAND_IN_DESCRIPTION) return [];
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
   return [
-    ...checkOperations(resource, metadata, !isLocal).map(hinted),
+    ...checkOperations(resource, metadata, !isLocal && sectionIn(workspace.cib, 'op_defaults') !== undefined).map(
+      hinted,
+    ),
     ...checkParameters(resource, metadata, common)
       .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
       .map(hintedParameter),

@@ -1,6 +1,8 @@
+import type { AgentMetadata } from '../../agents/metadata.js';
 import type { Environment } from '../../os/environment.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
+import { checkAgent, checkUnique } from './agents.js';
 import { checkAliases } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { checkFailIgnore } from './fail-ignore.js';
@@ -26,9 +28,9 @@ export async function check(
 ): Promise<CheckFinding[]> {
   const { env, agents, isLocal } = options;
   const findings: CheckFinding[] = [];
-  const agentChecks = agents ? await import('./agents.js') : undefined;
+  const metadata = new Map<string, AgentMetadata | undefined>();
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
-  if (agentChecks && !isLocal && ids.size > 0) findings.push(...(await agentChecks.checkUnique(workspace, ids, env)));
+  if (agents && !isLocal && ids.size > 0) findings.push(...(await checkUnique(workspace, ids, env)));
   for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
     findings.push(
       ...checkNames(object),
@@ -38,8 +40,8 @@ export async function check(
       ...checkFailIgnore(object),
     );
     if (!isLocal) findings.push(...checkReferences(workspace, object));
-    if (agentChecks && ['primitive', 'rsc_template'].includes(object.kind.name)) {
-      findings.push(...(await agentChecks.checkAgent(workspace, object, options)));
+    if (agents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
+      findings.push(...(await checkAgent(workspace, object, options, metadata)));
     }
   }
   return findings;

@@ -1,5 +1,4 @@
-import type { ObjectChange } from '../objects/changes.js';
-import { renamesAmong } from '../objects/changes.js';
+import { type ObjectChange, renamesAmong } from '../objects/changes.js';
 import type { CheckFinding } from './finding.js';
 
 /** The problems that existed before a change. Renamed objects are recorded under their new ids. */

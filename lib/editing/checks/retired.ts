@@ -13,8 +13,7 @@ import { compareVersions, versionOf } from '../../../cib/schema/versions.js';
 import { find } from '../../../cib/upgrade/from-2.10/replacements.js';
 import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/retired.js';
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { rootOf } from '../../../cib/xml/element.js';
+import { type Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {

@@ -7,6 +7,7 @@ import type { ObjectChange } from '../objects/changes.js';
 import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
 import { Configuration } from '../workspace/configuration.js';
 import type { Edits } from '../workspace/merge.js';
+import { Workspace } from '../workspace/workspace.js';
 import {
   constraintFacts,
   type Fact,
@@ -37,11 +38,13 @@ export type Versions = readonly [old: ResourceView, now: ResourceView];
  * @returns the side effects, and all surviving objects that the edit affects
  */
 export function sideEffects(
-  { base, cib, renames = [] }: Edits,
+  edits: Edits,
   changes: readonly ObjectChange[],
   named: ReadonlySet<string> = new Set(changes.map(({ id }) => id)),
 ): { readonly effects: SideEffect[]; readonly affected: Versions[] } {
-  const [before, after] = [new Configuration(base), new Configuration(cib)];
+  const { base, cib, renames = [] } = edits;
+  const [before, after] =
+    edits instanceof Workspace ? [edits.original, edits] : [new Configuration(base), new Configuration(cib)];
   const newIds = new Map([...changes.map(({ id, earlier }) => [earlier?.id, id] as const), ...renames]);
   const newId = (id: string): string => newIds.get(id) ?? id;
   const versionsOf = ({ kind, id, element }: ConfiguredObject): Versions[] => {

@@ -1,7 +1,7 @@
 /** How every command waits for the cluster: with a deadline, and with progress. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { Changes, realSleep, type Sleep } from '../../clients/cib/changes.js';
@@ -63,12 +63,8 @@ const runsPacemaker = async (client: CibClient): Promise<boolean> =>
 
 /** Undefined if the CIB has to be polled: on Pacemaker, and for a user under ACLs, who may not see every change. */
 async function subscribeToChanges(client: CibClient, sleep: Sleep): Promise<Changes | undefined> {
-  try {
-    return (await runsPacemaker(client)) ? undefined : await Changes.of(client, sleep);
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'EACCES') return undefined;
-    throw error;
-  }
+  const subscribe = async () => ((await runsPacemaker(client)) ? undefined : Changes.of(client, sleep));
+  return subscribe().catch(ignoreCode('EACCES'));
 }
 
 /**

@@ -12,8 +12,7 @@ import { lookup } from '../live/resource-lookup.js';
 import { currentState } from '../live/state.js';
 import { commit } from '../workspace/write.js';
 import { removedConstraints } from './constrain.js';
-import type { State } from './plan.js';
-import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';
+import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan, type State } from './plan.js';
 
 const PLANNERS = { move: planMove, ban: planBan, clear: planClear };
 

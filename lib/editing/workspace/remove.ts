@@ -42,6 +42,7 @@ export function removeObjects(
   remark: Remark,
   allGone = objects,
 ): void {
+  if (objects.length === 0) return;
   const found: ConfiguredObject[] = [];
   const toRemove = new Set(allGone.map(({ element }) => element));
   for (const object of objects) {

@@ -1,5 +1,4 @@
-import type { Element, Node } from '../../../cib/xml/element.js';
-import { rootOf } from '../../../cib/xml/element.js';
+import { type Element, type Node, rootOf } from '../../../cib/xml/element.js';
 import type { Lookup } from './lookup.js';
 
 /** An elementary change of a tree: new attributes for an element, or a child removed, inserted or replaced. */

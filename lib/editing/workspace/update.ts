@@ -160,7 +160,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     }
   }
   throwAll(errors);
-  for (const kind of OPTION_KINDS) {
+  for (const kind of OPTION_KINDS.filter((each) => drafts.some((draft) => draft.kind === each))) {
     const setsOf = (objects: readonly DraftObject[]): Element[] =>
       objects.flatMap((each) => (each.kind === kind && existingOf(editor, each)?.element) || []);
     putInOrder(editor, wantedOrder(setsOf(drafts), setsOf(former), update));

@@ -152,6 +152,7 @@ export class Workspace extends Configuration {
    */
   edit(change: Change): void {
     const before = new Configuration(this.lookup);
+    if (before.cib === this.base) this.baseConfiguration ??= before;
     const editor = new ConfigurationEditor(before.cib.clone());
     for (const id of change(editor)) editor.changed.add(id);
     this.lookup = new Lookup(editor.cib);
@@ -268,10 +269,15 @@ export class Workspace extends Configuration {
     return { changed, removed };
   }
 
+  /** The base, with its indexes. */
+  get original(): Configuration {
+    this.baseConfiguration ??= new Configuration(this.base);
+    return this.baseConfiguration;
+  }
+
   /** Whether an object still equals its version in the base. */
   private equalsBase(id: string): boolean {
-    this.baseConfiguration ??= new Configuration(this.base);
-    const [before, now] = [this.baseConfiguration.find(id)?.element, this.find(id)?.element];
+    const [before, now] = [this.original.find(id)?.element, this.find(id)?.element];
     return before !== undefined && now !== undefined && before.parent?.id === now.parent?.id && equal(before, now);
   }
 

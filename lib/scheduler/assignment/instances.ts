@@ -1,7 +1,6 @@
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { note } from '../../../cib/cluster/log.js';
-import type { Candidates } from '../../../cib/cluster/model/candidates.js';
-import { forbidEverywhere } from '../../../cib/cluster/model/candidates.js';
+import { type Candidates, forbidEverywhere } from '../../../cib/cluster/model/candidates.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';

@@ -6,8 +6,7 @@ import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
 import { ruleFacts } from './rule.js';
-import type { Subject } from './subject.js';
-import { definitionOf, destinationOf, hostName } from './subject.js';
+import { definitionOf, destinationOf, hostName, type Subject } from './subject.js';
 
 /** Each node's score and its contributions. */
 export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccount[] {

@@ -13,8 +13,7 @@ import { missingTicket } from '../kinds/clone/promote.js';
 import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
-import type { Subject } from './subject.js';
-import { blockedStopOf, destinationOf, withAncestors } from './subject.js';
+import { blockedStopOf, destinationOf, type Subject, withAncestors } from './subject.js';
 
 /** Conditions other than node scores that keep a resource from running or being managed. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {

@@ -1,5 +1,4 @@
-import type { Action } from '../../../cib/cluster/model/action.js';
-import { OrderingFlag } from '../../../cib/cluster/model/action.js';
+import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { intervalText, notificationKey } from './key.js';
 

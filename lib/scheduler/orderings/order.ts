@@ -1,5 +1,4 @@
-import type { Action, RelatedAction } from '../../../cib/cluster/model/action.js';
-import { type Ordering, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import { type Action, type Ordering, OrderingFlag, type RelatedAction } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { kindOf } from '../kinds/kind.js';

@@ -1,5 +1,4 @@
-import type { Action, Ordering, RelatedAction } from '../../../cib/cluster/model/action.js';
-import { OrderingFlag } from '../../../cib/cluster/model/action.js';
+import { type Action, type Ordering, OrderingFlag, type RelatedAction } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { instancesOf, isCollective, isPrimitive, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';

@@ -5,8 +5,7 @@ import { NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editin
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { readText as readFile } from '../../../lib/os/fs/text.js';
-import type { Grammar } from '../../grammar/argument.js';
-import { choice, optional, sequence, word } from '../../grammar/argument.js';
+import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { physicalLines, typographicQuote } from '../../grammar/words.js';
 import { command } from '../../level.js';

@@ -1,8 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
+import { identifiersIn } from '../../../cib/schema/identifiers.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
+import { overridesOfSet } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { define } from '../../../lib/editing/edits.js';
 import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
 import { type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
+import { completeObject } from '../../agents/complete.js';
 import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
@@ -92,7 +96,6 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     isStatement: true,
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
-      const { completeObject } = await import('../../agents/complete.js');
       await completeObject(draft.element, session, await session.workspace());
       return putDraft(draft, session);
     },
@@ -104,11 +107,7 @@ const asClone = (words: readonly string[]): string =>
 
 async function putDraft(draft: DraftObject, session: Session): Promise<undefined> {
   const workspace = await session.workspace();
-  const [{ define }, { overridesOfSet }] = await Promise.all([
-    import('../../../lib/editing/edits.js'),
-    import('../../../cib/view/overrides.js'),
-  ]);
-  await checkSupport(draft, workspace);
+  checkSupport(draft, workspace);
   const cleared = await conflictingMaintenance(draft, session, workspace);
   const enter = (editor: ConfigurationEditor): readonly string[] => {
     const { changed, remarks } = define(editor, draft, (text) => {
@@ -130,11 +129,10 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
 const REFERENCE_SCHEMAS: readonly Version[] = ['1.2', '4.0'];
 
 /** Check that the schema supports the object type. @throws CibError `ENOTSUP` */
-async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promise<void> {
+function checkSupport({ kind }: DraftObject, workspace: Workspace): void {
   const version = versionOf(workspace.cib.get('validate-with'));
   // A schema without `ms` stores it as a promotable clone.
   if (version === undefined || kind === MASTER) return;
-  const { identifiersIn } = await import('../../../cib/schema/identifiers.js');
   const knownIn = (one: Version) => identifiersIn(one).has(kind.element);
   if (!knownIn(version) && REFERENCE_SCHEMAS.some(knownIn)) {
     throw new CibError('ENOTSUP', `${kind.name} not supported by the RNG schema`, { object: kind.name });

@@ -57,7 +57,6 @@ function parseTargets(workspace: Workspace, ids: readonly string[]): { primitive
 
 const NOT_STOPPED: Readonly<Record<number, string>> = { [Exit.ok]: 'running', [Exit.runningPromoted]: 'is promoted' };
 
-const isFenceDevice = ({ agent }: Primitive): boolean => agent.class === 'stonith';
 const isPromotable = (resource: Primitive): boolean => cloneOf(resource)?.promotable === true;
 
 class ResourceTester {
@@ -77,7 +76,7 @@ class ResourceTester {
   /** Probes the resources: those that already run must not be tested. */
   async areStopped(nodes: readonly string[]): Promise<boolean> {
     let stopped = true;
-    for (const resource of this.resources.filter((each) => !isFenceDevice(each))) {
+    for (const resource of this.resources.filter((each) => !each.fenceDevice)) {
       for (const node of nodes) {
         const { status, lines } = await this.runAction(node, resource, 'monitor');
         if (status === Exit.notRunning) continue;
@@ -96,7 +95,7 @@ class ResourceTester {
     const started: Primitive[] = [];
     let ok = true;
     for (const resource of this.resources) {
-      const actions = isFenceDevice(resource) ? ['monitor'] : isPromotable(resource) ? ['start', 'promote'] : ['start'];
+      const actions = resource.fenceDevice ? ['monitor'] : isPromotable(resource) ? ['start', 'promote'] : ['start'];
       for (const action of actions) {
         const { status, lines } = await this.runAction(node, resource, action);
         if (action === 'start') started.unshift(resource);

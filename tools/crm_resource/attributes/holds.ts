@@ -14,7 +14,7 @@ export async function changeAttribute(
   const { cib: base, client, context, report, request, resource } = job;
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
   const { readCurrent } = await import('../../../lib/editing/workspace.js');
-  const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
+  const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');
   const { differingObjects } = await import('../../../lib/editing/objects.js');
   const named = request.recursive ? undefined : new Set([resource.xml.id ?? '']);
   const edits = { base, cib: (await readCurrent(client)).cib };

@@ -1,8 +1,7 @@
 import { groupBy } from '../../../cib/order/lists.js';
 import { agentText } from '../../../cib/view/agent.js';
 import { configuredPrimitives, resourceView, settingsOf } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { rootOf } from '../../../cib/xml/element.js';
+import { type Element, rootOf } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../../lib/agents/snapshot.js';
 import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';

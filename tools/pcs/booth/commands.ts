@@ -1,5 +1,4 @@
-import type { Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { OptionName } from '../cli/options.js';
 import { createResource, destroy, removeResource } from './cluster.js';
 import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';

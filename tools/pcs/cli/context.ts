@@ -116,7 +116,7 @@ export class PcsContext {
     this.reports.check();
     try {
       const client = await this.cib();
-      const { sideEffectWarnings } = await import('../../../lib/editing/impact.js');
+      const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');
       const named = new Set([...this.world.argv, ...this.reports.mentioned, ...workspace.changed]);
       const warnings = await sideEffectWarnings(workspace, client, this.world.now(), named);
       if (removal) await (await import('../../../lib/editing/commit.js')).commitInOrder(client, workspace, removal);

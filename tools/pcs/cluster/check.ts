@@ -7,8 +7,7 @@ import { checkGroup, checkText, KNET_LINK, TOTEM, UDP_LINK } from '../corosync/o
 import { emptyValue, largestFirst, wrongValue } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { checkQuorumOptions } from '../quorum/quorum.js';
-import type { Options } from '../validation/checks.js';
-import { checkDistinct } from '../validation/checks.js';
+import { checkDistinct, type Options } from '../validation/checks.js';
 import type { NewCluster, NewNode } from './new.js';
 import { checkTransport } from './update.js';
 

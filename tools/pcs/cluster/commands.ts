@@ -1,5 +1,4 @@
-import type { Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { authMembers } from '../pcsd/auth.js';
 import { runLocalRoute } from '../pcsd/local.js';

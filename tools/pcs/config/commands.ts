@@ -1,5 +1,4 @@
-import type { Noun } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, withoutArguments } from '../cli/command.js';
 import { backup } from './backup.js';
 import { diffCheckpoints, listCheckpoints, restoreCheckpoint, viewCheckpoint } from './checkpoints.js';
 import { restore } from './restore.js';

@@ -1,5 +1,4 @@
-import type { Answer, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Answer, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { listed, titled } from '../output/text.js';

@@ -1,7 +1,6 @@
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';

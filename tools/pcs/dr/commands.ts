@@ -1,5 +1,4 @@
-import type { Noun } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, withoutArguments } from '../cli/command.js';
 import { destroy, setRecoverySite, showSites, siteStatus } from './sites.js';
 
 export const DR: Noun = {

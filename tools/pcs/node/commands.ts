@@ -1,7 +1,6 @@
 import { offValue } from '../../../cib/view/view.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
-import type { Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';

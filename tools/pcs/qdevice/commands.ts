@@ -1,5 +1,4 @@
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 

@@ -1,5 +1,4 @@
-import type { Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { checkLocalCertificates, setUpLocalCertificates } from './certificates.js';
 import {
   addDeviceCommand,

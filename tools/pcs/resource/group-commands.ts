@@ -1,7 +1,6 @@
 import { resourcesIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { findElement, finderIn, notFound } from '../editing/elements.js';

@@ -1,7 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
-import type { Noun } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { waitUntilIdle } from '../cli/wait.js';
 import { freeId } from '../editing/nvset.js';

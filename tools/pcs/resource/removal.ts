@@ -4,7 +4,6 @@ import { clusterOptions, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
-import { finderIn } from '../editing/elements.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
@@ -29,7 +28,7 @@ export async function removeResources(
     return [];
   });
   // Look up the removed resources in the original CIB, where their templates can still be resolved.
-  const find = finderIn(before);
+  const find = (id: string): Element | undefined => workspace.original.findResource(id)?.element;
   const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.has(name) && find(id)) || []);
   for (const resource of resources) checkNotRemoteNode(context, resource);
   checkFencingRemains(context, before, resources);

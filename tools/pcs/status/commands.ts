@@ -1,6 +1,5 @@
 import { status as boothStatus } from '../booth/operate.js';
-import type { Noun } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Noun, withoutArguments } from '../cli/command.js';
 import { waitNow } from '../cli/wait.js';
 import { reachability } from '../cluster/operate.js';
 import { status as qdeviceStatus } from '../qdevice/qnetd.js';

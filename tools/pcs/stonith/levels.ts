@@ -1,8 +1,7 @@
 import { sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
-import { withoutArguments } from '../cli/command.js';
+import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairsOf } from '../cli/words.js';

@@ -1,8 +1,7 @@
 /** Finds the transition that first planned an action, and the differences in its input that made it do so. */
 import type { Input } from '../../../simulation/causes/difference.js';
 import { CauseSearch, type Causes, differencesBetween } from '../../../simulation/causes/search.js';
-import type { Evidence, Transition } from '../evidence.js';
-import { ofKind } from '../evidence.js';
+import { type Evidence, ofKind, type Transition } from '../evidence.js';
 import { LruCache } from '../lru-cache.js';
 import type { Transitions } from '../transitions.js';
 import { Decision, keyOf, type Planned, plannedIn, requiredKeyOf } from './decision.js';

@@ -9,8 +9,7 @@ import { kindOf } from '../../kinds/kind.js';
 import { orderActions } from '../../orderings/order.js';
 import { resourceAction } from '../create.js';
 import { latestAction } from '../find.js';
-import type { InstanceChanges } from './instance-changes.js';
-import { instanceChanges, isChangeTask, notifyMetaOf } from './instance-changes.js';
+import { type InstanceChanges, instanceChanges, isChangeTask, notifyMetaOf } from './instance-changes.js';
 import { mergedMeta, notificationAfterFencing } from './pseudo-actions.js';
 
 type NotifyMeta = ReadonlyMap<string, string>;

@@ -7,8 +7,7 @@ import { resourcePseudoAction } from '../../actions/create.js';
 import { findActionsOn } from '../../actions/find.js';
 import { createInstanceActions } from '../../actions/instances.js';
 import { addOrdering, orderResourceActions } from '../../orderings/order.js';
-import type { ActionMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type ActionMethods, kindOf } from '../kind.js';
 
 export const actions: ActionMethods<Bundle> = {
   createActions(bundle) {

@@ -20,8 +20,7 @@ import { rankCandidates } from '../../assignment/nodes.js';
 import { recordScores } from '../../assignment/score-output.js';
 import { collectTogether } from '../../assignment/utilization.js';
 import { addColocation } from '../../constraints/add.js';
-import type { AssignmentMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type AssignmentMethods, kindOf } from '../kind.js';
 
 export const assignment: AssignmentMethods<Bundle> = {
   assign(bundle, preferred, stopIfFail) {

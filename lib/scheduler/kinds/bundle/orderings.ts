@@ -3,8 +3,7 @@ import { instancesOf } from '../../../../cib/cluster/model/relations.js';
 import type { Bundle, Replica, Resource } from '../../../../cib/cluster/model/resource.js';
 import { flagsOfInstances, updateInstances } from '../../orderings/instances.js';
 import { orderResourceActions, orderRestart, orderStarts, orderStops } from '../../orderings/order.js';
-import type { OrderingMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { kindOf, type OrderingMethods } from '../kind.js';
 
 const { thenImpliesFirstInGraph, firstImpliesThenInGraph, unrunnableFirstBlocks, guestAllowed } = OrderingFlag;
 

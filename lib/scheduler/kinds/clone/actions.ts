@@ -11,8 +11,7 @@ import { probeAll } from '../../actions/probe.js';
 import { compareNumbers } from '../../assignment/compare-instances.js';
 import { assignedNode } from '../../assignment/destination.js';
 import { orderActions } from '../../orderings/order.js';
-import type { ActionMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type ActionMethods, kindOf } from '../kind.js';
 
 export const actions: ActionMethods<Clone> = {
   createActions(clone) {

@@ -25,8 +25,7 @@ import { assignInstances } from '../../assignment/instances.js';
 import { applyLocation } from '../../assignment/location.js';
 import { recordScores } from '../../assignment/score-output.js';
 import { collectTogether } from '../../assignment/utilization.js';
-import type { AssignmentMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type AssignmentMethods, kindOf } from '../kind.js';
 import { applyByRole, applyToPromotion } from './apply-colocation.js';
 import { addPromotionScores, chooseRoles } from './promote.js';
 

@@ -4,8 +4,7 @@ import { sortAsList } from '../../../../cib/order/sort.js';
 import { compareNumbers } from '../../assignment/compare-instances.js';
 import { flagsOfInstances, updateInstances } from '../../orderings/instances.js';
 import { orderResourceActions, orderRestart, orderStarts, orderStops } from '../../orderings/order.js';
-import type { OrderingMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { kindOf, type OrderingMethods } from '../kind.js';
 import { orphansOf } from './orphans.js';
 
 export const orderings: OrderingMethods<Clone> = {

@@ -10,8 +10,7 @@ import { applyLocation } from '../../assignment/location.js';
 import { recordScores } from '../../assignment/score-output.js';
 import { collectTogether } from '../../assignment/utilization.js';
 import { addColocation } from '../../constraints/add.js';
-import type { AssignmentMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type AssignmentMethods, kindOf } from '../kind.js';
 
 const firstOf = ({ children }: Group): Resource | undefined => children[0];
 const lastOf = ({ children }: Group): Resource | undefined => children[children.length - 1];

@@ -5,8 +5,7 @@ import { latestAction } from '../../actions/find.js';
 import { assignedNode } from '../../assignment/destination.js';
 import { orderResourceActions, orderStarts, orderStops } from '../../orderings/order.js';
 import { updateOrdered } from '../../orderings/update.js';
-import type { OrderingMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { kindOf, type OrderingMethods } from '../kind.js';
 import { taskOfChild } from '../tasks.js';
 
 const { optional, runnable, pseudo } = ActionFlag;

@@ -24,8 +24,7 @@ import { anyCandidateAvailable, invalidateNodeStates } from '../../assignment/no
 import { recordScores } from '../../assignment/score-output.js';
 import { lockToNode } from '../../assignment/shutdown-lock.js';
 import { collectTogether } from '../../assignment/utilization.js';
-import type { AssignmentMethods } from '../kind.js';
-import { kindOf } from '../kind.js';
+import { type AssignmentMethods, kindOf } from '../kind.js';
 import { colocateWithContainer } from './container.js';
 
 export const assignment: AssignmentMethods<Primitive> = {
