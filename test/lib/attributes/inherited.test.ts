@@ -1,4 +1,5 @@
 /** The tools on settings that come from a template or a shared set, also while other clients write. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
@@ -32,7 +33,14 @@ function given(password = 'MadeUp1') {
       <clone id="c">${set('meta_attributes', 'cm', 'priority', '7')}<primitive id="cp" template="t"/></clone>`,
   });
   t.teardown(() => cib.remove());
-  const env = { HOME: cib.directory, CIB_file: cib.path, PCMK_secrets_dir: join(cib.directory, 'secrets') };
+  // cibsecret requires ssh, although no peer is online.
+  writeFileSync(join(cib.directory, 'ssh'), '#!/bin/sh\nexit 255\n', { mode: 0o755 });
+  const env = {
+    HOME: cib.directory,
+    PATH: cib.directory,
+    CIB_file: cib.path,
+    PCMK_secrets_dir: join(cib.directory, 'secrets'),
+  };
   const open = (): Promise<CibClient> => FileClient.open('file', cib.path, { program: 'test' });
   return { cib, open, run: (line: string) => runCommandLine(line, { env }) };
 }
