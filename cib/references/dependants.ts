@@ -1,5 +1,7 @@
 /** Deletion with dependants, for crm and pcs. */
+
 import { RESOURCES } from '../document/elements.js';
+import { addTo } from '../order/lists.js';
 import type { Element } from '../xml/element.js';
 import { isConstraint } from './constraints.js';
 import { targetsOf } from './names.js';
@@ -25,13 +27,10 @@ export function deleteWithDependants(
   const removed = new Map<string, Element>();
   const holders = new Map<string, Element[]>();
   const toRemove = new Set(elements);
-  const addHolder = (id: string, holder: Element): void => {
-    if (!holders.get(id)?.push(holder)) holders.set(id, [holder]);
-  };
   const dropReferences = (id: string): void => {
     for (const referrer of tree.referrersOf(id)) {
       if (referrer.name === 'fencing-level') {
-        addHolder(id, referrer);
+        addTo(holders, id, referrer);
         const devices = targetsOf(referrer).filter((device) => device !== id);
         tree.set(referrer, 'devices', devices.join(','));
         if (devices.length === 0) toRemove.add(referrer);
@@ -47,7 +46,7 @@ export function deleteWithDependants(
     if (!parent) continue;
     tree.detach(element);
     if (isEmptied(parent, element.name)) toRemove.add(parent);
-    addHolder(id, parent);
+    addTo(holders, id, parent);
   }
   for (const [id, all] of holders) {
     const surviving = all.filter((holder) => holder.id !== undefined && !toRemove.has(holder));

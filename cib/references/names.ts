@@ -1,4 +1,5 @@
 /** Reads and rewrites the names in an element, by the places in `table.ts`. */
+import { groupBy } from '../order/lists.js';
 import { posixPattern } from '../posix/pattern.js';
 import type { Element } from '../xml/element.js';
 import { type NameKind, PATTERNS, PLACES, type Place, REFERENCE_ELEMENTS } from './table.js';
@@ -9,8 +10,7 @@ export type Renamer = (name: string, kind: NameKind) => string;
 const NONE: readonly never[] = [];
 
 function byElement(places: readonly Place[]): (element: Element) => readonly Place[] {
-  const index = new Map<string, readonly Place[]>();
-  for (const place of places) index.set(place.element, [...(index.get(place.element) ?? []), place]);
+  const index = groupBy(places, ({ element }) => element);
   return ({ name }) => index.get(name) ?? NONE;
 }
 

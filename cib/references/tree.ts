@@ -1,3 +1,4 @@
+import { addTo } from '../order/lists.js';
 import type { Element } from '../xml/element.js';
 import { mentionsOf, ownId, targetsOf } from './names.js';
 
@@ -17,7 +18,7 @@ export interface Tree {
 function indexBy(cib: Element, keysOf: (element: Element) => readonly string[]): Map<string, Element[]> {
   const index = new Map<string, Element[]>();
   for (const element of cib.child('configuration')?.walk() ?? []) {
-    for (const key of new Set(keysOf(element))) if (!index.get(key)?.push(element)) index.set(key, [element]);
+    for (const key of new Set(keysOf(element))) addTo(index, key, element);
   }
   return index;
 }

@@ -4,8 +4,9 @@ import { RESOURCES } from '../document/elements.js';
 import { canonicalValue, restoresDefault } from '../merge/equivalence.js';
 import { isHoldingBan, TARGET_ROLE } from '../merge/holds.js';
 import { isTrue } from '../options/boolean.js';
+import { nodeOfLocation } from '../references/names.js';
 import { Element } from '../xml/element.js';
-import { clusterOptions, sectionIn } from './cluster.js';
+import { clusterOptions, sectionEntries } from './cluster.js';
 import { type ResourceView, resourceView } from './resource.js';
 import { type Definition, settingOf } from './setting.js';
 import { settingsOf } from './settings.js';
@@ -67,15 +68,10 @@ export function overridesOfSet(set: Element, values: Iterable<readonly [name: st
   const settings = settingsOf(owner, kind);
   return contested.flatMap(([name, value]) => {
     const all = settings.definitions(name);
-    const stronger = all.slice(
-      0,
-      Math.max(
-        0,
-        all.findIndex((each) => each.set === set),
-      ),
-    );
+    const rank = all.findIndex((each) => each.set === set);
+    if (rank < 0) return [];
     const change = { owner, kind, name, value };
-    return settingOf(stronger)
+    return settingOf(all.slice(0, rank))
       .definitions.filter((each) => value !== '' && !hasSameValue(change, each))
       .map((each) => overrideText(owner, change, each));
   });
@@ -85,11 +81,10 @@ export function overridesOfSet(set: Element, values: Iterable<readonly [name: st
 function restartBans(resource: ResourceView): string[] {
   const { id, kind, element } = resource.top;
   if (kind !== 'clone' && kind !== 'bundle') return [];
-  const locations = sectionIn(element, 'constraints')?.elements('rsc_location') ?? [];
-  return locations
+  return sectionEntries(element, 'constraints', 'rsc_location')
     .filter((ban) => ban.get('rsc') === id && isHoldingBan(ban))
     .map((ban) => {
-      const node = ban.get('node') ?? ban.child('rule')?.child('expression')?.get('value');
+      const node = nodeOfLocation(ban);
       return `${id} is banned from ${node} by an unfinished restart (\`crm_resource --clear -r ${id} -N ${node}\` removes the ban)`;
     });
 }

@@ -44,7 +44,7 @@ export const usualValue = (setting: Setting): string | undefined =>
   setting.definitions.find(({ rule }) => !rule)?.value;
 
 /** Every value that the setting can have at some time or on some node. Undefined stands for "unset". */
-export const possibleValues = (setting: Setting): (string | undefined)[] => [
+const possibleValues = (setting: Setting): (string | undefined)[] => [
   ...new Set([...setting.definitions.map(({ value }) => value), usualValue(setting)]),
 ];
 

@@ -1,6 +1,7 @@
 /** Collects the definitions of an object's settings with the scheduler's resolvers (`cib/rules/nvpairs.ts`). */
 import { CLUSTER_OPTIONS } from '../options/cluster.js';
 import { BOOTSTRAP_SET_ID } from '../options/read.js';
+import { groupBy } from '../order/lists.js';
 import { type Finder, liveFinder } from '../references/finder.js';
 import type { RuleContext } from '../rules/context.js';
 import { forEachPair, isExplicitDefault, sortedBlocks } from '../rules/nvpairs.js';
@@ -103,7 +104,7 @@ function constantVerdict(rule: Element, { agent, operation, resolve }: Subject):
 
 /** The settings of one kind, such as a resource's parameters. Changes to the tree after its creation are not seen. */
 export class Settings {
-  private readonly byName = new Map<string, Definition[]>();
+  private readonly byName: ReadonlyMap<string, Definition[]>;
   private readonly currentNames: ReadonlyMap<string, string> | undefined;
 
   /** @param all in order of precedence, except that a former name counts only if the current one is not set */
@@ -114,10 +115,8 @@ export class Settings {
   ) {
     this.currentNames = CURRENT_NAMES[kind];
     const isFormer = ({ name }: Definition): boolean => this.currentNames?.has(name) === true;
-    for (const definition of [...all.filter((each) => !isFormer(each)), ...all.filter(isFormer)]) {
-      const name = this.currentName(definition.name);
-      if (this.byName.get(name)?.push(definition) === undefined) this.byName.set(name, [definition]);
-    }
+    const ordered = [...all.filter((each) => !isFormer(each)), ...all.filter(isFormer)];
+    this.byName = groupBy(ordered, ({ name }) => this.currentName(name));
   }
 
   /** The names that are defined, each in its current spelling. */
@@ -163,11 +162,11 @@ export class Settings {
     return this.definitions(name).find(({ rule }) => !rule || applies(rule));
   }
 
-  /** All values at a moment; without one, those that hold while no rule applies. */
-  values(moment?: Moment): Map<string, string> {
+  /** All values that hold while no rule applies. */
+  values(): Map<string, string> {
     const values = new Map<string, string>();
     for (const name of this.byName.keys()) {
-      const value = moment ? this.at(name, moment) : this.usual(name);
+      const value = this.usual(name);
       if (value !== undefined) values.set(name, value);
     }
     return values;

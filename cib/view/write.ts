@@ -123,11 +123,12 @@ export function setForModify(
   usualId: string,
 ): { id: string; score?: string } {
   const usual = owner.child(kind, usualId);
+  if (usual && !hasRule(usual)) return { id: usualId };
   const ruleBased = settingsOf(owner, kind)
     .definitions(name)
     .filter(({ rule }) => rule);
   const id = unusedId([rootOf(owner)], usualId);
-  if (usual ? !hasRule(usual) : ruleBased.length === 0) return { id: usual ? usualId : id };
+  if (!usual && ruleBased.length === 0) return { id };
   const plain = owner.elements(kind).find(isPlainSet)?.id;
   if (plain !== undefined) return { id: plain };
   return ruleBased.some(({ set }) => scoreOf(set) === 0) ? { id, score: '-1' } : { id };

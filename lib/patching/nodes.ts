@@ -48,7 +48,7 @@ export function obstacle(cluster: Cluster, node: Node, essential: readonly strin
   return !cluster.quorate || essential.includes(node.name) ? 'the other nodes would not have quorum' : undefined;
 }
 
-/** The nvpair of a node attribute. @param lifetime as `crm_attribute` names it */
+/** The value of a node attribute. @param lifetime as `crm_attribute` names it */
 export function attributeOf(
   cib: Element,
   node: string,

@@ -1,7 +1,7 @@
-import { configuredPrimitives, sectionIn } from '../../../cib/view/view.js';
+import { configuredPrimitives, sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 
-export const nodesOf = (cib: Element): Element[] => sectionIn(cib, 'nodes')?.elements('node') ?? [];
+export const nodesOf = (cib: Element): Element[] => sectionEntries(cib, 'nodes', 'node');
 
 /** Names of remote and guest nodes, from their connection resources. */
 export const remoteNodesIn = (cib: Element): string[] =>

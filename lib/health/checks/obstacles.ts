@@ -121,14 +121,14 @@ function* unmanaged({ options, resources, cib, run }: Cluster): Iterable<Obstacl
   if (affected.length === 0) return;
   const seen = new Set<string>();
   for (const { originalXml } of affected) {
-    const { meta } = resourceView(originalXml, cib);
+    const view = resourceView(originalXml, cib);
     for (const [name, normal] of Object.entries(NORMAL_VALUES)) {
-      const definition = meta.definitionAt(name, { now: run.now });
+      const definition = view.meta.definitionAt(name, { now: run.now });
       if (!definition || isTrue(definition.value) === isTrue(normal) || /^default$/i.test(definition.value)) continue;
       const { value, pair, set } = definition;
       const isDefault = set.parent?.name === 'rsc_defaults';
       // A container's setting is reported for the container.
-      if (!isDefault && resourceView(originalXml, cib).local('meta_attributes').get(name).kind === 'unset') continue;
+      if (!isDefault && view.local('meta_attributes').get(name).kind === 'unset') continue;
       const resource = originalXml.id ?? '';
       const setting = `${name}=${value} of ${isDefault ? 'rsc_defaults' : resource}`;
       if (seen.has(setting)) continue;

@@ -12,11 +12,10 @@ export const VERIFY = command({
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
-    const { verify } = await import('../../../lib/editing/checks.js');
+    const { adviceOn, verify } = await import('../../../lib/editing/checks.js');
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const { errors, findings, accepted } = await verify(workspace, client, await checkSettings(session), session.now());
     const messages: Message[] = [...errors.map((text) => ({ level: 'error' as const, text })), ...findings];
-    const { adviceOn } = await import('../../../lib/editing/checks.js');
     const advice =
       session.options.regression || errors.length > 0
         ? []

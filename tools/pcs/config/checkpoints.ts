@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
 import { backupName } from '../../../cib/store/disk.js';
-import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { stampText } from '../../../lib/history/timeline/time.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -30,9 +30,8 @@ export function listCheckpoints(context: PcsContext): Answer | undefined {
     .map((number) => ({ number, time: statSync(join(directory, `cib-${number}.raw`)).mtimeMs }))
     .sort((a, b) => a.time - b.time || Number(a.number) - Number(b.number));
   if (found.length === 0) context.reports.info('No checkpoints available');
-  const timeText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;
   return {
-    text: () => found.map(({ number, time }) => `checkpoint ${number}: date ${timeText(Math.round(time / 1000))}`),
+    text: () => found.map(({ number, time }) => `checkpoint ${number}: date ${stampText(Math.round(time / 1000))}`),
   };
 }
 
