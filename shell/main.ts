@@ -21,7 +21,7 @@ const VERSION = 'crm 5.0.0 (metronome)';
  */
 export async function runShell(args: readonly string[]): Promise<number> {
   useSystemZone();
-  if (args[0] === '--compgen') return completeFor(args[2] ?? '');
+  if (args[0] === '--compgen') return (await import('./complete/command-line.js')).completeFor(args.slice(1));
   let line: CommandLine;
   try {
     line = parseCommandLine(args);
@@ -66,32 +66,6 @@ export async function runShell(args: readonly string[]): Promise<number> {
   } finally {
     await session.disconnect();
   }
-}
-
-/** Print the completions of a `crm` command line for bash. */
-async function completeFor(line: string): Promise<number> {
-  const env = { ...process.env };
-  const console = processConsole(env, 'plain');
-  const session = new Session(
-    env,
-    console,
-    { force: false, no: true, wait: false, format: 'text' },
-    '',
-    () => new Date(),
-  );
-  const [{ ROOT }, { complete }] = await Promise.all([
-    import('./levels/root/root.js'),
-    import('./complete/complete.js'),
-  ]);
-  session.stack.push(ROOT);
-  const { candidates, word } = await complete(session, line.replace(/^\s*\S*crm(?=\s|$)\s*/, ''));
-  // Bash splits words at colons, and expects only the part after the last one.
-  const from = word.lastIndexOf(':') + 1;
-  // Bash inserts candidates verbatim, and names in the CIB are untrusted.
-  const quoted = candidates.map(({ text }) => text.slice(from).replace(/[ !"#$&'()*;<>?[\\\]`{|}~]/g, '\\$&'));
-  console.out(quoted.map((text) => `${text}\n`).join(''));
-  await session.disconnect();
-  return 0;
 }
 
 async function run(session: Session, { words, file, cib }: CommandLine): Promise<number> {
