@@ -70,6 +70,8 @@ export interface Command<Input = any, Value = any> {
    */
   edits?(words: readonly string[]): boolean;
   readonly hidden?: boolean;
+  /** Newer than the other commands of its level, which keep their abbreviations. */
+  readonly later?: true;
   /** A top-level command that is available at every level, because its argument is a command of the current level. */
   readonly everywhere?: true;
   /** The command stages one statement, which is checked immediately and can be re-entered if rejected. */

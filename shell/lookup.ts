@@ -13,8 +13,13 @@ export function entryOf(level: Level, name: string): Entry | undefined {
   const exact = level.entries.find((entry) => isNamed(entry, name));
   if (exact) return exact;
   const visible = visibleIn(level);
-  const prefixed = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
-  const found = prefixed.length > 0 ? prefixed : visible.filter((entry) => isShortFor(name, entry.name));
+  const older = visible.filter((entry) => !('later' in entry));
+  return abbreviated(older, name) ?? abbreviated(visible, name);
+}
+
+function abbreviated(entries: readonly Entry[], name: string): Entry | undefined {
+  const prefixed = entries.filter((entry) => entry.name.startsWith(name.toLowerCase()));
+  const found = prefixed.length > 0 ? prefixed : entries.filter((entry) => isShortFor(name, entry.name));
   return found.length === 1 ? found[0] : undefined;
 }
 
