@@ -30,7 +30,7 @@ export const argumentsIn = ({ words }: Target): string[] => words.slice(1).map((
 const READ_ONLY_COMMANDS = new Set([
   ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
   ...['diff', 'wdiff', 'impact', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
-  ...['test', 'log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs'],
+  ...['test', 'log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs', 'expect'],
 ]);
 
 /** Whether a line is known to change nothing. */

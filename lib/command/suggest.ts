@@ -21,6 +21,13 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   return best;
 }
 
+/** For example `unknown resource or node 'wbe' (did you mean web?)`. */
+export function unknownIdText(kinds: readonly string[], id: string, known: readonly string[]): string {
+  const near = nearest(id, known);
+  const kind = kinds.join(', ').replace(/, (?=\w+$)/, ' or ');
+  return `unknown ${kind} '${id}'${near === undefined ? '' : ` (did you mean ${near}?)`}`;
+}
+
 /** Like `nearest`, for names such as `ocf:heartbeat:IPaddr2`. The shared prefix does not count as similarity. */
 export function nearestQualified(word: string, candidates: readonly string[]): string | undefined {
   const prefix = word.slice(0, word.lastIndexOf(':') + 1);

@@ -9,4 +9,4 @@ export { resourcesToStop } from './live/removed.js';
 export { lookup, type Match } from './live/resource-lookup.js';
 export { type Phase, type RestartRequest, restartResources } from './live/restart.js';
 export { activeResources, currentState, instancesNamed, type Presence, unmanagedPart } from './live/state.js';
-export { NoDc, type Waiter, WaitTimeout, waitForIdle } from './live/wait.js';
+export { NoDc, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';

@@ -12,12 +12,19 @@ import {
   nodeNames,
   type Progress,
   placesOf,
+  type Scene,
   StepFailure,
   servicesNamed,
   stateText,
 } from './progress.js';
 import { checkRestarts } from './restarts.js';
-import type { Condition, OperationReference, ResourceReference, ScenarioExpectation } from './scenario.js';
+import type {
+  Condition,
+  OperationReference,
+  PlacementExpectation,
+  ResourceReference,
+  ScenarioExpectation,
+} from './scenario.js';
 
 /** @throws StepFailure */
 export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {
@@ -60,52 +67,54 @@ function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], is
   if (mismatch !== undefined) throw new StepFailure(texts.get(mismatch) ?? `${mismatch} does not run twice`);
 }
 
-function checkPlacement(
-  progress: Progress,
-  expectation: Extract<ScenarioExpectation, { kind: 'active' | 'stopped' }>,
-): void {
+/** @throws StepFailure */
+export function checkPlacement(scene: Scene, expectation: PlacementExpectation): void {
   const { id, role } = expectation.resource;
   if (expectation.kind === 'stopped') {
-    const named = expectation.node && nodeNames(progress, expectation.node);
-    const active = servicesNamed(progress, id).find((service) =>
-      [...instancesIn(progress, service, role), ...doubtfulIn(progress, service, role)].some(
+    const named = expectation.node && nodeNames(scene, expectation.node);
+    const active = servicesNamed(scene, id).find((service) =>
+      [...instancesIn(scene, service, role), ...doubtfulIn(scene, service, role)].some(
         ({ node }) => named?.includes(node) ?? true,
       ),
     );
-    if (active !== undefined) throw new StepFailure(stateText(progress, active), active);
+    if (active !== undefined) throw new StepFailure(stateText(scene, active), active);
     return;
   }
-  for (const { service, nodes } of placesOf(progress, expectation.resource)) {
-    const problems = expectation.conditions.map((condition) => violationOf(progress, condition, service, role, nodes));
-    const problem = problems.find((text) => text !== undefined);
-    if (problem !== undefined) throw new StepFailure(problem, service);
+  for (const { service, nodes } of placesOf(scene, expectation.resource)) {
+    for (const condition of expectation.conditions) {
+      const problem = violationOf(scene, condition, service, role, nodes);
+      if (problem === undefined) continue;
+      const wanted = condition.kind === 'on' ? nodeNames(scene, condition.node) : [];
+      const missing = wanted.find((node) => !nodes.includes(node));
+      throw new StepFailure(problem, service, missing);
+    }
   }
 }
 
 function violationOf(
-  progress: Progress,
+  scene: Scene,
   condition: Condition,
   service: string,
   role: ResourceReference['role'],
   nodes: readonly string[],
 ): string | undefined {
-  const state = stateText(progress, service);
-  const possible = [...nodes, ...nodesOf(doubtfulIn(progress, service, role))];
+  const state = stateText(scene, service);
+  const possible = [...nodes, ...nodesOf(doubtfulIn(scene, service, role))];
   switch (condition.kind) {
     case 'on':
-      return nodeNames(progress, condition.node).every((node) => nodes.includes(node)) ? undefined : state;
+      return nodeNames(scene, condition.node).every((node) => nodes.includes(node)) ? undefined : state;
     case 'not-on':
-      return nodeNames(progress, condition.node).some((node) => possible.includes(node)) ? state : undefined;
+      return nodeNames(scene, condition.node).some((node) => possible.includes(node)) ? state : undefined;
     case 'instances':
       return nodes.length === condition.count && possible.length === condition.count ? undefined : state;
     case 'with':
     case 'apart': {
-      const mismatch = placesOf(progress, condition.resource).find((other) => {
+      const mismatch = placesOf(scene, condition.resource).find((other) => {
         if (condition.kind === 'with') return nodes.some((node) => !other.nodes.includes(node));
-        const doubtful = nodesOf(doubtfulIn(progress, other.service, condition.resource.role));
+        const doubtful = nodesOf(doubtfulIn(scene, other.service, condition.resource.role));
         return [...other.nodes, ...doubtful].some((node) => possible.includes(node));
       });
-      return mismatch && `${state}; ${stateText(progress, mismatch.service)}`;
+      return mismatch && `${state}; ${stateText(scene, mismatch.service)}`;
     }
   }
 }

@@ -4,10 +4,10 @@ import { cloneOf, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { serviceOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
-import { nearest } from '../command/suggest.js';
+import { unknownIdText } from '../command/suggest.js';
 import { hostsOf } from '../health/survey.js';
 import { subjectNamed } from '../scheduler/explain/subject.js';
-import { referencesIn, type ScenarioStep, type TestFile } from './scenario.js';
+import { referencesIn, type Statement, type TestFile } from './scenario.js';
 
 /** The configured primitives that provide the services of a resource. */
 export const primitivesNamed = (cluster: Cluster, id: string): Primitive[] =>
@@ -18,12 +18,12 @@ export function checkNames({ file, scenarios }: TestFile, cluster: Cluster): voi
   const steps = scenarios.flatMap((scenario) => scenario.steps);
   throwAll(
     steps.flatMap((step) =>
-      [...problemsOf(step, cluster)].map((text) => new CibError('ENXIO', text, { file, line: step.line })),
+      [...nameProblems(step, cluster)].map((text) => new CibError('ENXIO', text, { file, line: step.line })),
     ),
   );
 }
 
-function* problemsOf(step: ScenarioStep, cluster: Cluster): Iterable<string> {
+export function* nameProblems(step: Statement, cluster: Cluster): Iterable<string> {
   const { nodes, resources } = referencesIn(step);
   for (const node of nodes)
     if (node.kind === 'name')
@@ -64,7 +64,5 @@ function attributeNames({ cib, nodes }: Cluster): string[] {
 }
 
 function checkName(kind: string, name: string, known: readonly string[]): string[] {
-  if (known.includes(name)) return [];
-  const near = nearest(name, known);
-  return [`unknown ${kind} '${name}'${near === undefined ? '' : ` (did you mean ${near}?)`}`];
+  return known.includes(name) ? [] : [unknownIdText([kind], name, known)];
 }

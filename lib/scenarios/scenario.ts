@@ -80,6 +80,9 @@ export type ScenarioExpectation =
   | { readonly kind: 'none-twice' | 'one-fenced' }
   | { readonly kind: 'fenced'; readonly node: NodeReference; readonly is: boolean };
 
+/** The expectations that one state of the cluster decides. The others are about events. */
+export type PlacementExpectation = Extract<ScenarioExpectation, { kind: 'active' | 'stopped' }>;
+
 export type Statement = { readonly event: ScenarioEvent } | { readonly expectation: ScenarioExpectation };
 
 export type ScenarioStep = Statement & { readonly line: number; readonly text: string };

@@ -8,7 +8,7 @@ export function outline(shape: Shape): string {
 function lines(name: string, shape: Shape, depth: number, expanded: Set<string>): string[] {
   const mark = shape.optional ? '?' : '';
   const about = shape.about === undefined ? '' : `  ${shape.about}`;
-  const line = `${'  '.repeat(depth)}${name}${mark}: ${kindOf(shape)}${about}\n`;
+  const line = `${'  '.repeat(depth)}${name}${mark}: ${kindOf(shape)}${shape.nullable ? ' or null' : ''}${about}\n`;
   return [line, ...childLines(shape, depth + 1, expanded)];
 }
 
@@ -35,7 +35,7 @@ function either(shapes: readonly Shape[], depth: number, expanded: Set<string>):
   const choices = shapes.filter((each) => childLines(each, depth, new Set(expanded)).length > 0);
   if (choices.length < 2) return choices.flatMap((each) => childLines(each, depth, expanded));
   return choices.flatMap((each, at) => [
-    `${'  '.repeat(depth)}${at === 0 ? 'either' : 'or'}\n`,
+    `${'  '.repeat(depth)}${at === 0 ? 'either' : 'or'}${each.about === undefined ? '' : `  ${each.about}`}\n`,
     ...childLines(each, depth + 1, expanded),
   ]);
 }

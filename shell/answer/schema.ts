@@ -56,6 +56,10 @@ const record = (properties: Readonly<Record<string, unknown>>, required: readonl
 /** Named shapes are added to `definitions` once, and referenced. */
 function schemaOf(shape: Shape, definitions: Record<string, JsonSchema>): JsonSchema {
   const about = shape.about === undefined ? {} : { description: shape.about };
+  if (shape.nullable) {
+    const plain = schemaOf({ ...shape, nullable: false, about: undefined }, definitions);
+    return { ...about, anyOf: [plain, { type: 'null' }] };
+  }
   switch (shape.kind) {
     case 'text':
       return { type: 'string', ...(shape.values && { enum: shape.values }), ...about };

@@ -3,6 +3,8 @@ export type Shape = (Scalar | List | Members | Table | Either | Named) & {
   readonly about?: string | undefined;
   /** As a member, it may be absent. */
   readonly optional?: boolean;
+  /** The value may be null. */
+  readonly nullable?: boolean;
 };
 
 type Scalar =
@@ -48,5 +50,6 @@ export const byName = (of: Shape, about?: string): Shape => ({ kind: 'byName', o
 export const either = (...of: readonly Shape[]): Shape => ({ kind: 'either', of });
 export const named = (name: string, of: () => Shape): Shape => ({ kind: 'named', name, of });
 export const maybe = (shape: Shape): Shape => ({ ...shape, optional: true });
+export const orNull = (shape: Shape): Shape => ({ ...shape, nullable: true });
 
 export const LINES: Shape = list('line', text());

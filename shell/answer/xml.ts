@@ -11,7 +11,8 @@ function valueXml(name: string, value: unknown, shape: Shape | undefined): Eleme
   if (value instanceof Elements) return new Element(name, {}, copies(value));
   const plain = shape?.kind === 'named' ? shape.of() : shape;
   if (Array.isArray(value)) {
-    const items = listsOf(plain)[0];
+    const lists = listsOf(plain);
+    const items = lists.find(({ of }) => fits(of, value[0])) ?? lists[0];
     return new Element(
       name,
       {},
@@ -27,6 +28,7 @@ function valueXml(name: string, value: unknown, shape: Shape | undefined): Eleme
   }
   const members = membersOf(plain, value);
   for (const [key, each] of entries) {
+    if (each === null && members[key]?.nullable) continue;
     if (!NAME.test(key)) element.append(entryXml(toXmlText(key), each, members[key]));
     else if (typeof each !== 'object' || each === null) element.set(key, toXmlText(String(each)));
     else element.append(valueXml(key, each, members[key]));
@@ -51,9 +53,12 @@ const listsOf = (shape: Shape | undefined) => choices(shape).filter((each) => ea
 /** The members of the alternative that matches the value. */
 function membersOf(shape: Shape | undefined, value: object): Readonly<Record<string, Shape>> {
   const records = choices(shape).filter((each) => each.kind === 'object');
-  const fits = records.find(({ members }) => Object.keys(value).every((key) => key in members));
-  return (fits ?? records[0])?.members ?? {};
+  return (records.find((each) => fits(each, value)) ?? records[0])?.members ?? {};
 }
+
+/** Whether the value is a record that has only members of the shape. */
+const fits = (shape: Shape, value: unknown): boolean =>
+  shape.kind === 'object' && value instanceof Object && Object.keys(value).every((key) => key in shape.members);
 
 const copies = ({ list }: Elements): Element[] => list.map((element) => element.clone());
 

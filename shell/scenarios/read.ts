@@ -4,21 +4,13 @@ import { epochSeconds } from '../../cib/time/arithmetic.js';
 import { durationSeconds, parseDuration } from '../../cib/time/duration.js';
 import { localTime } from '../../cib/time/local.js';
 import { parseDate } from '../../cib/time/parse.js';
-import type {
-  Condition,
-  NodeReference,
-  OperationReference,
-  ResourceReference,
-  ScenarioEvent,
-  ScenarioExpectation,
-  ScenarioStep,
-  Statement,
-  TestFile,
-} from '../../lib/scenarios/scenario.js';
+import type { ScenarioEvent, ScenarioStep, Statement, TestFile } from '../../lib/scenarios/scenario.js';
 import { free } from '../grammar/expectation.js';
 import { located } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { logicalLines, splitWords } from '../grammar/words.js';
+import { readExpectation } from './expectation.js';
+import { acceptPhrase, oneOf, readId, readNode, readOnNode, readResource, TASKS } from './references.js';
 
 const EVENTS = [
   'fail',
@@ -36,7 +28,6 @@ const EVENTS = [
   'time',
 ] as const;
 const COMMANDS = ['move', 'ban', 'clear', 'stop', 'start', 'maintenance'] as const;
-const TASKS = ['start', 'stop', 'promote', 'demote'];
 
 /** @throws CibError with every error and its position */
 export function readTestFile(text: string, file: string, now: Date): TestFile {
@@ -68,13 +59,6 @@ export function readTestFile(text: string, file: string, now: Date): TestFile {
     ),
   );
   return { file, scenarios };
-}
-
-function oneOf<const Word extends string>(reader: Reader, ...words: readonly Word[]): Word {
-  return (
-    (reader.keyword(...words) as Word | undefined) ??
-    reader.fail(`Expected ${words.join(', ').replace(/, (?=\w+$)/, ' or ')}`)
-  );
 }
 
 function readStatement(reader: Reader, now: Date): Statement {
@@ -125,14 +109,6 @@ function readStatement(reader: Reader, now: Date): Statement {
   }
 }
 
-/** Reads all of these words or none, since a node or a resource may have the first one as its name. */
-function acceptPhrase(reader: Reader, text: string): boolean {
-  const words = text.split(' ');
-  const matches = words.every((word, at) => reader.words[reader.at + at]?.text.toLowerCase() === word);
-  if (matches) for (const word of words) reader.keyword(word);
-  return matches;
-}
-
 function readSplit(reader: Reader): ScenarioEvent {
   const sides = [readNode(reader)];
   while (reader.keyword('from')) sides.push(readNode(reader));
@@ -175,81 +151,4 @@ function readTime(reader: Reader, now: Date): ScenarioEvent {
   if (date !== '') return { kind: 'time', ms: 1000 * epochSeconds(parseDate(date, localTime(now))), isRelative: false };
   const seconds = duration ? durationSeconds(parseDuration(duration)) : Number(count) * (UNIT_SECONDS[unit] ?? 1);
   return { kind: 'time', ms: 1000 * seconds, isRelative: true };
-}
-
-const readId = (reader: Reader): ResourceReference => ({
-  id: reader.need(/[^:]+/, 'Expected a resource without a role')[0],
-});
-
-function readResource(reader: Reader): ResourceReference {
-  const pattern = /([^:]+)(?::(?:(promoted|master)|(unpromoted|slave)|started))?/i;
-  const [, id = '', promoted, unpromoted] = reader.need(pattern, 'Expected <rsc>, <rsc>:Promoted or <rsc>:Unpromoted');
-  return { id, role: promoted ? 'promoted' : unpromoted ? 'unpromoted' : undefined };
-}
-
-function readNode(reader: Reader): NodeReference {
-  const first = readOneNode(reader);
-  const items = [first];
-  while (reader.keyword('and')) items.push(readOneNode(reader));
-  return items.length > 1 ? { kind: 'list', items } : first;
-}
-
-function readOneNode(reader: Reader): NodeReference {
-  if (acceptPhrase(reader, 'nodes with')) {
-    const [, name = '', value = ''] = reader.need(/([^=]+)=(.+)/, 'Expected <name>=<value>');
-    return { kind: 'selection', name, value };
-  }
-  const kind = reader.keyword('each', 'all', 'that', 'node');
-  if (kind === 'each' || kind === 'all' || kind === 'that') {
-    oneOf(reader, kind === 'all' ? 'nodes' : 'node');
-    return { kind };
-  }
-  if (kind && reader.keyword('of')) return { kind: 'host', resource: readResource(reader) };
-  return { kind: 'name', name: reader.need(/.+/, 'Expected a node')[0] };
-}
-
-const readOnNode = (reader: Reader): NodeReference | undefined => (reader.keyword('on') ? readNode(reader) : undefined);
-
-function readOperation(reader: Reader): OperationReference {
-  const task = oneOf(reader, ...TASKS);
-  oneOf(reader, 'of');
-  return { task, resource: readId(reader) };
-}
-
-function readExpectation(reader: Reader): ScenarioExpectation {
-  if (reader.next !== 'node' && reader.words[reader.at + 1]?.text === 'of') {
-    const second = readOperation(reader);
-    oneOf(reader, 'after');
-    return { kind: 'order', second, first: readOperation(reader) };
-  }
-  if (acceptPhrase(reader, 'no resource active twice')) return { kind: 'none-twice' };
-  if (acceptPhrase(reader, 'one node fenced')) return { kind: 'one-fenced' };
-  if (reader.takeLast(/fenced/i)) {
-    if (!reader.keyword('no')) return { kind: 'fenced', node: readNode(reader), is: !reader.keyword('not') };
-    oneOf(reader, 'node');
-    return { kind: 'fenced', node: { kind: 'all' }, is: false };
-  }
-  const takesRole = reader.words.slice(reader.at + 1, reader.at + 3).some(({ text }) => /^restarted$/i.test(text));
-  const resource = takesRole ? readResource(reader) : readId(reader);
-  const isNegated = reader.keyword('not') !== undefined;
-  if (acceptPhrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
-  const state = isNegated
-    ? oneOf(reader, 'restarted', 'promoted')
-    : oneOf(reader, 'started', 'promoted', 'unpromoted', 'stopped', 'restarted');
-  if (state === 'restarted') return { kind: state, resource, node: readOnNode(reader), is: !isNegated };
-  const role = state === 'promoted' || state === 'unpromoted' ? state : undefined;
-  if (state === 'stopped' || isNegated)
-    return { kind: 'stopped', resource: { ...resource, role }, node: readOnNode(reader) };
-  const conditions: Condition[] = [];
-  while (!reader.done) conditions.push(readCondition(reader));
-  return { kind: 'active', resource: { ...resource, role }, conditions };
-}
-
-function readCondition(reader: Reader): Condition {
-  const kind = oneOf(reader, 'on', 'not', 'with', 'apart', 'instances');
-  if (kind === 'instances') return { kind, count: Number(reader.need(/[1-9]\d*/, 'Expected a positive number')[0]) };
-  if (kind === 'not') oneOf(reader, 'on');
-  if (kind === 'on' || kind === 'not') return { kind: kind === 'on' ? kind : 'not-on', node: readNode(reader) };
-  if (kind === 'apart') oneOf(reader, 'from');
-  return { kind, resource: readResource(reader) };
 }

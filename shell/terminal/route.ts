@@ -36,7 +36,7 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   if (!first || first.text.startsWith('#')) return here;
   const isAbsolute = first.text === 'crm' && second !== undefined;
   // A whole name beats an abbreviation: `ra` is the level, though `resource` has `restart`.
-  const isTopLevel = isAbsolute || root.entries.some(({ name }) => name === first.text);
+  const isTopLevel = isAbsolute || root.entries.some((entry) => entry.name === first.text && !('later' in entry));
   if (!isTopLevel && entryOf(here.level, first.text)) return here;
   const enclosingIndex = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
   if (enclosingIndex > 0 || enclosingIndex === stack.length - 1) return at(enclosingIndex + 1, line);

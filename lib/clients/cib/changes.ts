@@ -7,7 +7,7 @@ export type Sleep = (milliseconds: number, signal?: AbortSignal) => Promise<void
 export const realSleep: Sleep = (milliseconds, signal) => setTimeout(milliseconds, undefined, signal ? { signal } : {});
 
 /** Waiters also wake without a change, because rules can depend on the time. */
-const POLL_INTERVAL_MS = 2000;
+export const POLL_INTERVAL_MS = 2000;
 
 /** Waits for CIB changes, for commands that wait until the cluster reaches some state. */
 export class Changes {

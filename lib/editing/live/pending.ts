@@ -81,11 +81,11 @@ export const pendingLines = ({ actions }: Cluster): string[] => [
   ...actions.filter(isPending).reverse().map(actionText),
 ];
 
-export function progressText({ actions }: Cluster, elapsedMs: number): string {
+export function progressText({ actions }: Cluster, elapsedMs: number, given?: string): string {
   const pending = actions.filter(isPending);
   const action = pending.find(({ task }) => task !== 'monitor') ?? pending[0];
   const example = action && [action.task, action.resource?.id, action.node && `on ${action.node.name}`].filter(Boolean);
   const more = pending.length > 1 ? ` and ${pending.length - 1} more` : '';
-  const subject = example ? `${example.join(' ')}${more}` : 'running operations';
+  const subject = given ?? (example ? `${example.join(' ')}${more}` : 'running operations');
   return `Waiting (${Math.floor(elapsedMs / 1000)} s): ${subject}`.slice(0, PROGRESS_COLUMNS);
 }

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import { Changes, realSleep, type Sleep } from '../../clients/cib/changes.js';
+import { Changes, POLL_INTERVAL_MS, realSleep, type Sleep } from '../../clients/cib/changes.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib } from '../../clients/cib/find.js';
 import type { ControllerClient } from '../../clients/controller/controller.js';
@@ -28,6 +28,8 @@ export interface Waiter {
   controller(): Promise<ControllerClient>;
   /** Replaces the line of progress; an empty text erases it. */
   readonly progress?: ((text: string) => void) | undefined;
+  /** What the line of progress reports, instead of the pending actions. */
+  readonly subject?: () => string | undefined;
   /** An hour if absent or 0. */
   readonly timeoutMs?: number | undefined;
   /** Registers a clean-up to run if the command is cancelled without the process exiting. */
@@ -92,10 +94,11 @@ export async function waitUntil(
       if (elapsed >= timeoutMs) throw new WaitTimeout(timeoutMs, await read());
       if (progress && elapsed - shownAt >= PROGRESS_INTERVAL_MS) {
         shownAt = elapsed;
-        progress(progressText(await read(), elapsed));
+        progress(progressText(await read(), elapsed, waiter.subject?.()));
       }
       const pollMs = Math.min(POLL_MS.most, POLL_MS.least + elapsed / 10);
-      await (changes?.next(result === 'poll' ? pollMs : undefined) ?? sleep(pollMs));
+      const pauseMs = Math.min(changes && result !== 'poll' ? POLL_INTERVAL_MS : pollMs, timeoutMs - elapsed);
+      await (changes?.next(pauseMs) ?? sleep(pauseMs));
     }
   } finally {
     changes?.end();

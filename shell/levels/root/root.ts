@@ -2,6 +2,8 @@ import type { Sublevel } from '../../level.js';
 import { level } from '../define.js';
 import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { AUDIT } from './audit.js';
+import { EXPECT } from './expect.js';
+import { GET } from './get.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
 import { SNAPSHOT } from './snapshot.js';
@@ -79,5 +81,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, TEST, SNAPSHOT, REPORT, SCHEMA, WEB],
+  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, SNAPSHOT, REPORT, SCHEMA, WEB],
 });

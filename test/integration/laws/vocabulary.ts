@@ -43,6 +43,8 @@ const LIST = '(<param>=<value> | meta <attr>=<value> | op monitor interval=15s)'
 /** Replacements for the usage lines that are too free to draw from. */
 export const USAGE: readonly (readonly [command: RegExp, ...syntaxes: string[]])[] = [
   [/^crm resource meta/, ATTRIBUTE, '<rsc> (show|delete) target-role', '<rsc> set resource-stickiness 9'],
+  [/^crm get/, '(resources|failures|constraints) [<resource>]', '(nodes|attributes|tickets)'],
+  [/^crm expect/, '<resource> (started|stopped)'],
   [/^crm resource utilization/, '<rsc> (set cpu 2 | delete cpu | show cpu)'],
   [/^crm node attribute/, '<node> (set rack 9 | set standby off | delete rack | show rack | show standby)'],
   [/^crm node utilization/, '<node> (set cpu 2 | delete cpu | show cpu)'],

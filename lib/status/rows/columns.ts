@@ -1,0 +1,98 @@
+/** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
+
+export interface Column {
+  readonly type: 'text' | 'number' | 'flag';
+  readonly about: string;
+  readonly values?: readonly string[];
+  readonly isNullable?: true;
+}
+
+const text = (about: string) => ({ type: 'text', about }) as const;
+const number = (about: string) => ({ type: 'number', about }) as const;
+const flag = (about: string) => ({ type: 'flag', about }) as const;
+const oneOf = (values: readonly string[], about: string) => ({ type: 'text', values, about }) as const;
+const orNull = <Plain extends Column>(column: Plain) => ({ ...column, isNullable: true }) as const;
+
+/** Scripts address columns by position, so add new ones only at the end. */
+export const COLUMNS = {
+  resources: {
+    id: text('The primitive; with :N in a globally unique clone'),
+    role: text('Started, Promoted, Unpromoted, Stopped, or a change such as Starting'),
+    node: orNull(text('In a bundle, the node that runs the container')),
+    failed: flag('It has failed, and is not recovered yet'),
+    state: oneOf(
+      ['active', 'changing', 'stopping', 'failed', 'unreachable', 'stopped'],
+      'Only active is known to work',
+    ),
+    managed: flag('The cluster may start and stop it'),
+    target_role: orNull(text('The configured target-role')),
+    parent: orNull(text('Its group, clone or bundle')),
+    agent: text('class:provider:type'),
+  },
+  nodes: {
+    name: text('The name of the node'),
+    state: oneOf(['unclean', 'pending', 'offline', 'maintenance', 'standby', 'online'], 'The first that applies'),
+    online: flag('Also true in standby and in maintenance'),
+    standby: flag('It may run no resources'),
+    maintenance: flag('Its resources are unmanaged'),
+    dc: flag('It is the Designated Controller'),
+    type: oneOf(['cluster', 'remote', 'guest'], 'A cluster node, or a kind of Pacemaker Remote node'),
+    resources: number('The number of instances on it'),
+    id: text('The node id'),
+  },
+  failures: {
+    resource: text('The primitive'),
+    node: text('Where the operation ran'),
+    operation: text('Such as start or monitor'),
+    interval_ms: number('0 unless the operation recurs'),
+    fail_count: number('Of the resource on that node; INFINITY is 1000000'),
+    time: orNull(text('ISO 8601, in UTC')),
+    exit_code: number("The agent's exit status"),
+    result: text('The meaning of the exit status, or why there is none'),
+    reason: orNull(text("The agent's own message")),
+  },
+  attributes: {
+    node: text('The name of the node'),
+    name: text('The name of the attribute'),
+    lifetime: oneOf(['forever', 'reboot'], 'Permanent or transient'),
+    value: text('The value in effect'),
+  },
+  constraints: {
+    id: text('The constraint'),
+    type: oneOf(['location', 'colocation', 'order', 'ticket'], 'The type of constraint'),
+    resource: text('The dependent resource, tag or template, or a /pattern/'),
+    role: orNull(text('Its role or, in an order, its action')),
+    target: orNull(text('The node, the ticket, or the resource that it is placed with or ordered after')),
+    target_role: orNull(text('The role or action of that resource')),
+    score: orNull(number('INFINITY is 1000000')),
+    kind: orNull(text('The kind of an order, or the loss-policy of a ticket')),
+    set: orNull(number('The position of its resource set, from 1')),
+    rule: orNull(text('The id of the rule under which a location applies')),
+    expires: orNull(text('The end of a move or ban: ISO 8601, in UTC')),
+  },
+  tickets: {
+    id: text('The ticket'),
+    granted: flag('This site has it'),
+    standby: flag('Its resources must stop, although it may be granted'),
+    last_granted: orNull(text('ISO 8601, in UTC')),
+  },
+} satisfies Record<string, Record<string, Column>>;
+
+export type TableName = keyof typeof COLUMNS;
+
+export type Cell = string | number | boolean | null;
+
+type CellOf<Of> =
+  | (Of extends { type: 'number' } ? number : Of extends { type: 'flag' } ? boolean : string)
+  | (Of extends { isNullable: true } ? null : never);
+
+export type Row<Name extends TableName> = {
+  readonly [Key in keyof (typeof COLUMNS)[Name]]: CellOf<(typeof COLUMNS)[Name][Key]>;
+};
+
+/** The value of a time column. @param seconds since 1970; 0 or less if the time is unknown */
+export function timeCell(seconds: number): string | null {
+  // `toJSON` gives null for a time that is out of range.
+  const text: string | null = seconds > 0 ? new Date(seconds * 1000).toJSON() : null;
+  return text?.replace('.000Z', 'Z') ?? null;
+}

@@ -1,0 +1,150 @@
+/** The state of a cluster as flat rows. */
+import { failureIndex } from '../../../cib/cluster/failcounts.js';
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { historyKey } from '../../../cib/cluster/history/operation.js';
+import { executionText, exitText } from '../../../cib/cluster/history/text.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { bundleOf, isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { parseRole, Role, roleName } from '../../../cib/cluster/model/role.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { int } from '../../../cib/number/int.js';
+import { maskedValue } from '../../../cib/options/secrets.js';
+import { transientAttributes } from '../../../cib/view/view.js';
+import { shownFailures } from '../failures.js';
+import { parseOperationKey } from '../operation-key.js';
+import { agentText, stateText } from '../primitive.js';
+import { ALL } from '../view.js';
+import { type Row, type TableName, timeCell } from './columns.js';
+import { constraintRows } from './constraints.js';
+import { type IdKind, type RowSelection, selectionOf, selects } from './selection.js';
+
+function resourceRows(cluster: Cluster, selection: RowSelection): Row<'resources'>[] {
+  const isOnNode = (instance: Instance | undefined): boolean =>
+    selects(selection.node, instance?.place, instance && cluster.nodesByName.get(instance.node.toLowerCase()));
+  return primitivesOf(cluster)
+    .filter((primitive) => selects(selection.resource, primitive))
+    .flatMap((primitive) => {
+      const instances = instancesWithin(primitive);
+      const listed = instances.length > 0 || primitive.removed ? instances : [undefined];
+      return listed.filter(isOnNode).map((instance) => resourceRow(primitive, instance));
+    });
+}
+
+function resourceRow(primitive: Primitive, instance: Instance | undefined): Row<'resources'> {
+  const targetRole = parseRole(primitive.meta.get('target-role'));
+  return {
+    id: printableId(primitive),
+    role: stateText(primitive, true),
+    node: instance?.node ?? null,
+    failed: primitive.failed,
+    state: instance?.state ?? 'stopped',
+    managed: primitive.managed,
+    target_role: targetRole === Role.unknown ? null : roleName(targetRole),
+    parent: (bundleOf(primitive) ?? primitive.parent)?.xml.id ?? null,
+    agent: agentText(primitive),
+  };
+}
+
+const nodeRows = ({ nodes, dc }: Cluster, selection: RowSelection): Row<'nodes'>[] =>
+  nodes
+    .filter((node) => selects(selection.node, node))
+    .map((node) => ({
+      name: node.name,
+      state: nodeState(node),
+      online: node.online,
+      standby: node.standby,
+      maintenance: node.maintenance,
+      dc: node === dc,
+      type: isGuest(node) ? 'guest' : node.kind,
+      resources: node.running.length,
+      id: node.id,
+    }));
+
+function nodeState({ unclean, pending, online, maintenance, standby }: Node): string {
+  if (unclean) return 'unclean';
+  if (pending) return 'pending';
+  if (!online) return 'offline';
+  if (maintenance) return 'maintenance';
+  return standby ? 'standby' : 'online';
+}
+
+function failureRows(cluster: Cluster, selection: RowSelection): Row<'failures'>[] {
+  const selected = selection.resource && new Set([...selection.resource].map(printableId));
+  return shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap((entry) => {
+    const key = parseOperationKey(historyKey(entry));
+    const node = cluster.nodesByName.get(entry.get('uname')?.toLowerCase() ?? '');
+    if (!key || !node) return [];
+    if (!selects(selected, key.resource, withoutInstance(key.resource)) || !selects(selection.node, node)) return [];
+    const { exact, stripped } = failureIndex(cluster, node);
+    const [exitCode, status] = [int(entry.get('rc-code'), 0), int(entry.get('op-status'), 0)];
+    return {
+      resource: key.resource,
+      node: node.name,
+      operation: key.task,
+      interval_ms: key.intervalMs,
+      fail_count: (stripped.get(key.resource) ?? exact.get(key.resource))?.failCount ?? 0,
+      time: timeCell(int(entry.get('last-rc-change'), 0)),
+      exit_code: exitCode,
+      result: status === 0 ? exitText(exitCode) : executionText(status),
+      reason: entry.get('exit-reason') || null,
+    };
+  });
+}
+
+/** Attributes that the cluster keeps for itself. */
+const INTERNAL_ATTRIBUTE = /^(?:fail-count-|last-failure-|shutdown$|terminate$|#(?!health))/;
+
+function attributeRows({ cib, nodes }: Cluster, selection: RowSelection, secret?: RegExp): Row<'attributes'>[] {
+  return nodes
+    .filter((node) => selects(selection.node, node))
+    .flatMap((node) => {
+      const state = cib.child('status')?.child('node_state', node.id);
+      const transient = state && transientAttributes(state).values();
+      return [...node.attributes]
+        .filter(([name]) => !INTERNAL_ATTRIBUTE.test(name))
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([name, value]) => ({
+          node: node.name,
+          name,
+          lifetime: transient?.get(name) === value ? 'reboot' : 'forever',
+          value: maskedValue(name, value, secret),
+        }));
+    });
+}
+
+const ticketRows = ({ tickets }: Cluster, selection: RowSelection): Row<'tickets'>[] =>
+  [...tickets.values()]
+    .filter(({ id }) => selects(selection.ticket, id))
+    .map(({ id, granted, standby, lastGranted }) => ({ id, granted, standby, last_granted: timeCell(lastGranted) }));
+
+interface Table<Name extends TableName> {
+  /** What an id may name. */
+  readonly kinds: readonly IdKind[];
+  rows(cluster: Cluster, selection: RowSelection, secret?: RegExp): Row<Name>[];
+}
+
+const TABLES: { readonly [Name in TableName]: Table<Name> } = {
+  resources: { kinds: ['resource', 'node'], rows: resourceRows },
+  nodes: { kinds: ['node'], rows: nodeRows },
+  failures: { kinds: ['resource', 'node'], rows: failureRows },
+  attributes: { kinds: ['node'], rows: attributeRows },
+  constraints: { kinds: ['constraint', 'resource', 'node'], rows: constraintRows },
+  tickets: { kinds: ['ticket'], rows: ticketRows },
+};
+
+/**
+ * @param cluster with its constraints unpacked, if any is about a ticket
+ * @param secret the names of the attributes to mask
+ * @throws CibError `ENXIO` for an unknown id
+ */
+export function rowsOf<Name extends TableName>(
+  cluster: Cluster,
+  name: Name,
+  ids: readonly string[],
+  secret?: RegExp,
+): Row<Name>[] {
+  const { kinds, rows }: Table<Name> = TABLES[name];
+  return rows(cluster, selectionOf(cluster, kinds, ids), secret);
+}

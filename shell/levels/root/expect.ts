@@ -1,0 +1,113 @@
+import { CibError } from '../../../cib/result/error.js';
+import { tryInterval } from '../../../cib/time/interval.js';
+import { type PlacementExpectation, referencesIn, type ScenarioExpectation } from '../../../lib/scenarios/scenario.js';
+import { flag, maybe, object, text } from '../../answer/shape.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { withOptions } from '../../grammar/options.js';
+import { Reader } from '../../grammar/reader.js';
+import { plainWords } from '../../grammar/words.js';
+import { command } from '../../level.js';
+import { readExpectation } from '../../scenarios/expectation.js';
+
+const DEFAULT_TIMEOUT = '60s';
+const OPTIONS = { timeout: { flags: ['--timeout'], value: 'DURATION', summary: 'How long to wait; 0 checks once' } };
+
+/** Words that need the events of a test, and that Tab therefore omits. */
+const TEST_WORDS = ['restarted', 'each', 'that'];
+
+interface Input {
+  readonly expectation: ScenarioExpectation;
+  readonly timeout: string;
+}
+
+const GRAMMAR: Grammar<Input> = {
+  usage: '<rsc> {started|promoted|unpromoted|stopped} [<condition> ...] [--timeout <duration>]',
+  read(reader, session) {
+    const { options, words } = withOptions(OPTIONS, free('')).read(reader, session);
+    const statement = new Reader(plainWords(['expect', ...words]));
+    statement.keyword('expect');
+    try {
+      const expectation = readExpectation(statement);
+      statement.finish();
+      return { expectation, timeout: options.timeout ?? DEFAULT_TIMEOUT };
+    } finally {
+      reader.expected.push(...statement.expected.filter(({ title }) => !TEST_WORDS.includes(title)));
+    }
+  },
+};
+
+const TWICE = ['`active twice`', '`expect <rsc> started instances <n>`'] as const;
+const FENCED = ['`fenced`', '`stonith_admin --history <node>`'] as const;
+/** The wording of each expectation about events, and what to use instead. */
+const ABOUT_EVENTS = {
+  order: ['an order of operations', '`history`'],
+  restarted: ['`restarted`', '`history resource <rsc>`'],
+  twice: TWICE,
+  'none-twice': TWICE,
+  fenced: FENCED,
+  'one-fenced': FENCED,
+} as const;
+
+const onlyInTests = (subject: string, alternative: string): CibError =>
+  new CibError(
+    'EINVAL',
+    `${subject} needs the events of a failover test (see \`help test\`): here, use ${alternative}`,
+  );
+
+/** @throws CibError if the present state cannot decide it */
+function requirePresent(expectation: ScenarioExpectation): PlacementExpectation {
+  if (expectation.kind !== 'active' && expectation.kind !== 'stopped') {
+    const [subject, alternative] = ABOUT_EVENTS[expectation.kind];
+    throw onlyInTests(subject, alternative);
+  }
+  const relative = referencesIn({ expectation }).nodes.find(({ kind }) => kind === 'each' || kind === 'that');
+  if (relative) throw onlyInTests(`\`${relative.kind} node\``, 'a name or `all nodes`');
+  return expectation;
+}
+
+function timeoutMsOf(timeout: string): number {
+  const milliseconds = /^(?:\d|P)/.test(timeout) ? tryInterval(timeout) : undefined;
+  if (milliseconds !== undefined) return milliseconds;
+  throw new CibError('EINVAL', `invalid timeout '${timeout}': expected a time such as 30s, 5min or 1h`);
+}
+
+const HELP = `Succeeds as soon as the expectation holds. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once.
+
+The language is that of \`test\`, without the expectations about events:
+
+  expect <rsc> {started|promoted|unpromoted} [[not] on <node>]
+      [with <rsc>] [apart from <rsc>] [instances <n>]
+  expect <rsc> {stopped|not promoted} [on <node>]
+
+A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped.`;
+
+interface Verdict {
+  readonly holds: boolean;
+  readonly problem?: string;
+  readonly why?: string | undefined;
+}
+
+export const EXPECT = command<Input, Verdict>({
+  name: 'expect',
+  later: true,
+  summary: 'Wait until a resource is started, promoted or stopped',
+  help: HELP,
+  examples: ['expect vip started', 'expect vip started on beta --timeout 2min', 'expect db stopped on beta'],
+  grammar: GRAMMAR,
+  output: object({
+    holds: flag(),
+    problem: maybe(text('The actual state')),
+    why: maybe(text('The answer of `resource why`')),
+  }),
+  render: { text: () => '' },
+  async run({ expectation, timeout }, session) {
+    const { awaitExpectation } = await import('../../scenarios/await.js');
+    const unmet = await awaitExpectation(session, requirePresent(expectation), timeoutMsOf(timeout));
+    if (!unmet) return { value: { holds: true } };
+    const { problem, why, hasWaited } = unmet;
+    session.say('error', `expectation not met${hasWaited ? ` within ${timeout}` : ''}: ${problem}`);
+    if (why && session.options.format === 'text') session.console.err(`\n${why}`);
+    return { failed: true, value: { holds: false, problem, why } };
+  },
+});

@@ -1,0 +1,111 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { nearest } from '../../../lib/command/suggest.js';
+import { COLUMNS, type Column, type TableName } from '../../../lib/status/rows/columns.js';
+import { either, list, object, orNull, type Shape } from '../../answer/shape.js';
+import { type Grammar, word } from '../../grammar/argument.js';
+import { type Expectation, fromSources, oneOf } from '../../grammar/expectation.js';
+import { withOptions } from '../../grammar/options.js';
+import { command } from '../../level.js';
+import type { Session } from '../../session.js';
+import { currentCib } from '../schedule.js';
+import type { Rows } from './rows-text.js';
+
+const TABLE_NAMES = Object.keys(COLUMNS) as TableName[];
+const TABLE = oneOf(`{${TABLE_NAMES.join('|')}}`, TABLE_NAMES);
+
+const NODES = fromSources('<id>', (sources) => sources.nodes());
+const RESOURCES_AND_NODES = fromSources('<id>', (sources) => [
+  ...sources.resources(),
+  ...sources.ids('tag'),
+  ...sources.nodes(),
+]);
+const IDS: Readonly<Record<TableName, Expectation>> = {
+  resources: RESOURCES_AND_NODES,
+  nodes: NODES,
+  failures: RESOURCES_AND_NODES,
+  attributes: NODES,
+  constraints: fromSources('<id>', (sources) => [
+    ...sources.idsWhere(({ parent }) => parent?.name === 'constraints'),
+    ...sources.resources(),
+    ...sources.nodes(),
+  ]),
+  tickets: fromSources('<id>', (sources) => sources.tickets()),
+};
+
+const OPTIONS = { header: { flags: ['--header'], summary: 'In a pipe, print the names of the columns first' } };
+
+interface Query {
+  readonly name: TableName;
+  readonly ids: readonly string[];
+  readonly hasHeader: boolean;
+}
+
+const GRAMMAR: Grammar<Query> = {
+  usage: `${TABLE.title} [--header] [<id> ...]`,
+  read(reader, session) {
+    const hasLeadingHeader = reader.next === '--header' && reader.keyword('--header') !== undefined;
+    const given = word(TABLE).read(reader, session);
+    const name = TABLE_NAMES.find((each) => each === given || each === `${given}s`);
+    if (!name) return reader.fail(expectedTable(given), reader.at - 1);
+    const { options, words } = withOptions(OPTIONS, IDS[name]).read(reader, session);
+    return { name, ids: words, hasHeader: hasLeadingHeader || options.header };
+  },
+};
+
+function expectedTable(given: string): string {
+  const near = nearest(given, TABLE_NAMES);
+  const hint = near ? `did you mean ${near}?` : 'for an option, use `configure get_property` or `corosync get`';
+  return `Expected one of ${TABLE_NAMES.join(', ')} (${hint})`;
+}
+
+function shapeOf({ type, values, about, isNullable }: Column): Shape {
+  const shape: Shape = type === 'text' ? { kind: type, about, ...(values && { values }) } : { kind: type, about };
+  return isNullable ? orNull(shape) : shape;
+}
+
+const tableShape = (name: TableName): Shape =>
+  list(
+    'row',
+    object(Object.fromEntries(Object.entries(COLUMNS[name]).map(([key, column]) => [key, shapeOf(column)]))),
+    `The result of \`get ${name}\``,
+  );
+
+const HELP = `Prints flat rows, for scripts. A resource has a row for each instance. Staged edits are not included.
+
+In a pipe, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
+
+${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(' ')}`).join('\n')}
+
+An <id> selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
+
+async function clusterFor(session: Session): Promise<Cluster> {
+  const { unpack } = await import('../../../cib/cluster/unpack.js');
+  let cib = await currentCib(session);
+  if (cib.get('have-quorum') === '0' && (await session.cib()).backend === 'live')
+    cib = (await import('../../../lib/hosts/corosync/unrecorded.js')).withUnrecordedNodes(cib, session.env);
+  const cluster = unpack(cib, { now: session.now().getTime(), noCounts: true });
+  // Only these constraints affect the present state: they add tickets, and freeze resources or make nodes unclean.
+  if (cib.child('configuration')?.child('constraints')?.child('rsc_ticket'))
+    (await import('../../../lib/scheduler/constraints/constraints.js')).unpackConstraints(cluster);
+  return cluster;
+}
+
+export const GET = command<Query, Rows | string>({
+  name: 'get',
+  later: true,
+  summary: 'List resources, nodes, failures and more as rows, for scripts',
+  help: HELP,
+  examples: ['get resources', 'get resources vip', 'get nodes --header', 'get failures'],
+  grammar: GRAMMAR,
+  output: either(...TABLE_NAMES.map(tableShape)),
+  async run({ name, ids, hasHeader }, session) {
+    const { rowsOf } = await import('../../../lib/status/rows/rows.js');
+    const secret = name === 'attributes' ? await (await import('../secrets.js')).secretNames(session) : undefined;
+    const rows: Rows = rowsOf(await clusterFor(session), name, ids, secret);
+    if (session.options.format !== 'text') return { value: rows };
+    const { rowsTable, tabSeparated } = await import('./rows-text.js');
+    const columns = Object.keys(COLUMNS[name]);
+    if (!session.isOnTerminal) return { value: tabSeparated(columns, rows, hasHeader) };
+    return { value: rows.length === 0 ? `No ${name}\n` : rowsTable(columns, rows, session.console.paint) };
+  },
+});

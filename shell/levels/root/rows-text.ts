@@ -1,0 +1,38 @@
+/** The rows of `get` as text. */
+import type { Cell } from '../../../lib/status/rows/columns.js';
+import type { Paint } from '../../syntax/paint.js';
+
+export type Rows = readonly Readonly<Record<string, Cell>>[];
+
+const ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\r': '\\r', '\\': '\\\\' };
+
+/** Never empty, because `read` and `awk` treat adjacent tabs as one. */
+const fieldText = (cell: Cell | undefined): string =>
+  String(cell ?? '').replace(/[\t\n\r\\]/g, (char) => ESCAPES[char] ?? char) || '-';
+
+const fieldsOf = (columns: readonly string[], rows: Rows): string[][] =>
+  rows.map((row) => columns.map((name) => fieldText(row[name])));
+
+export const tabSeparated = (columns: readonly string[], rows: Rows, hasHeader: boolean): string =>
+  [...(hasHeader ? [columns] : []), ...fieldsOf(columns, rows)].map((fields) => `${fields.join('\t')}\n`).join('');
+
+const ALARMING_STATES: readonly unknown[] = ['failed', 'unreachable', 'unclean'];
+
+/** For a terminal. To save width, it omits the columns that are empty in every row. */
+export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): string {
+  const columns = all.filter((name) => rows.some((row) => row[name] !== null));
+  const headings = columns.map((name) => name.toUpperCase());
+  const body = fieldsOf(columns, rows);
+  const widths = headings.map(({ length }, at) =>
+    body.reduce((most, row) => Math.max(most, row[at]?.length ?? 0), length),
+  );
+  const lineOf = (fields: readonly string[]): string =>
+    fields
+      .map((field, at) => field.padEnd(widths[at] ?? 0))
+      .join('  ')
+      .trimEnd();
+  const lines = body
+    .map(lineOf)
+    .map((line, at) => (ALARMING_STATES.includes(rows[at]?.['state']) ? paint.state.error(line) : line));
+  return `${[lineOf(headings), ...lines].join('\n')}\n`;
+}

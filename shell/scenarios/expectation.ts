@@ -1,0 +1,52 @@
+/** The syntax of an expectation, in a failover test and in the `expect` command. */
+import type { Condition, OperationReference, ScenarioExpectation } from '../../lib/scenarios/scenario.js';
+import { literal } from '../grammar/expectation.js';
+import type { Reader } from '../grammar/reader.js';
+import { acceptPhrase, oneOf, readId, readNode, readOnNode, readResource, TASKS } from './references.js';
+
+const CONDITION_WORDS = ['on', 'not', 'with', 'apart', 'instances'] as const;
+
+function readOperation(reader: Reader): OperationReference {
+  const task = oneOf(reader, ...TASKS);
+  oneOf(reader, 'of');
+  return { task, resource: readId(reader) };
+}
+
+export function readExpectation(reader: Reader): ScenarioExpectation {
+  if (reader.next !== 'node' && reader.words[reader.at + 1]?.text === 'of') {
+    const second = readOperation(reader);
+    oneOf(reader, 'after');
+    return { kind: 'order', second, first: readOperation(reader) };
+  }
+  if (acceptPhrase(reader, 'no resource active twice')) return { kind: 'none-twice' };
+  if (acceptPhrase(reader, 'one node fenced')) return { kind: 'one-fenced' };
+  if (reader.takeLast(/fenced/i)) {
+    if (!reader.keyword('no')) return { kind: 'fenced', node: readNode(reader), is: !reader.keyword('not') };
+    oneOf(reader, 'node');
+    return { kind: 'fenced', node: { kind: 'all' }, is: false };
+  }
+  const takesRole = reader.words.slice(reader.at + 1, reader.at + 3).some(({ text }) => /^restarted$/i.test(text));
+  const resource = takesRole ? readResource(reader) : readId(reader);
+  const isNegated = reader.keyword('not') !== undefined;
+  if (acceptPhrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
+  const state = isNegated
+    ? oneOf(reader, 'restarted', 'promoted')
+    : oneOf(reader, 'started', 'promoted', 'unpromoted', 'stopped', 'restarted');
+  if (state === 'restarted') return { kind: state, resource, node: readOnNode(reader), is: !isNegated };
+  const role = state === 'promoted' || state === 'unpromoted' ? state : undefined;
+  if (state === 'stopped' || isNegated)
+    return { kind: 'stopped', resource: { ...resource, role }, node: readOnNode(reader) };
+  const conditions: Condition[] = [];
+  while (!reader.done) conditions.push(readCondition(reader));
+  for (const word of CONDITION_WORDS) reader.expect(literal(word));
+  return { kind: 'active', resource: { ...resource, role }, conditions };
+}
+
+function readCondition(reader: Reader): Condition {
+  const kind = oneOf(reader, ...CONDITION_WORDS);
+  if (kind === 'instances') return { kind, count: Number(reader.need(/[1-9]\d*/, 'Expected a positive number')[0]) };
+  if (kind === 'not') oneOf(reader, 'on');
+  if (kind === 'on' || kind === 'not') return { kind: kind === 'on' ? kind : 'not-on', node: readNode(reader) };
+  if (kind === 'apart') oneOf(reader, 'from');
+  return { kind, resource: readResource(reader) };
+}
