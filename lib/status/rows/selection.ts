@@ -5,7 +5,7 @@ import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
-import { sectionEntries } from '../../../cib/view/view.js';
+import { sectionEntries, templateOf } from '../../../cib/view/view.js';
 import { unknownIdText } from '../../command/suggest.js';
 
 interface Selectable {
@@ -25,7 +25,7 @@ export const selects = <Item>(selected: ReadonlySet<Item> | undefined, ...items:
 
 /** The primitives that each id of a resource, instance, template or tag stands for. */
 export function primitivesById(cluster: Cluster): Map<string, Primitive[]> {
-  const idsOf = ({ id, xml, originalXml }: Resource) => new Set([id, xml.id, originalXml.get('template')]);
+  const idsOf = ({ id, xml, originalXml }: Resource) => new Set([id, xml.id, templateOf(originalXml, cluster.cib)?.id]);
   const entries = cluster.resources
     .flatMap((top) => [...within(top)])
     .flatMap((resource) => [...idsOf(resource)].flatMap((id) => (id === undefined ? [] : { id, resource })));
