@@ -1,5 +1,5 @@
 import { ignoreCibError, tryOrUndefined } from '../../cib/result/error.js';
-import type { Candidate } from '../grammar/expectation.js';
+import type { Candidate, Expectation } from '../grammar/expectation.js';
 import { Reader } from '../grammar/reader.js';
 import { scanWords, type Word } from '../grammar/words.js';
 import { type Command, isLevel, type Level } from '../level.js';
@@ -125,11 +125,7 @@ async function argumentsAfter(
     return { candidates: await levelPaths(session.stack, partial), expected: ['<path>'] };
   }
   const sources = await completionSources(session, words);
-  const reader = new Reader(words);
-  reader.any({ title: entry.name });
-  tryOrUndefined(() => entry.grammar.read(reader, session));
-  // A grammar may try the same thing several times.
-  const expectations = [...new Set(reader.expected)];
+  const expectations = expectationsAfter(session, entry, words);
   const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(ignoreCibError)));
   const all = [
     ...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []),
@@ -140,6 +136,15 @@ async function argumentsAfter(
     ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')
     : all;
   return { candidates, expected: [...new Set(expectations.map(({ title }) => title))].filter(Boolean) };
+}
+
+/** The arguments that a command's grammar would accept next. @param words the command's name and its arguments */
+export function expectationsAfter(session: Session, command: Command, words: readonly Word[]): Expectation[] {
+  const reader = new Reader(words);
+  reader.any({ title: command.name });
+  tryOrUndefined(() => command.grammar.read(reader, session));
+  // A grammar may try the same thing several times.
+  return [...new Set(reader.expected)];
 }
 
 function unique(candidates: readonly Candidate[]): Candidate[] {

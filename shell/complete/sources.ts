@@ -14,6 +14,7 @@ import { agentsFor } from './agents.js';
 import { OPERATIONS } from './descriptions.js';
 import { optionsFor } from './options.js';
 import { shadowNames } from './shadows.js';
+import type { Subject } from './subject.js';
 
 /**
  * The data for completion. Without a CIB, only the ids are missing.
@@ -22,7 +23,16 @@ import { shadowNames } from './shadows.js';
 export async function completionSources(session: Session, words: readonly Word[] = []): Promise<CompletionSources> {
   const workspace = await session.workspace().catch(ignoreCibError);
   const { subjectOf } = await import('./subject.js');
-  const subject = await subjectOf(session, workspace, words);
+  return sourcesOf(session, words, workspace, await subjectOf(session, workspace, words));
+}
+
+/** As `completionSources`, from a configuration and an agent's metadata that are already loaded, if any. */
+export function sourcesOf(
+  session: Session,
+  words: readonly Word[],
+  workspace?: Workspace,
+  subject?: Subject,
+): CompletionSources {
   const objects = workspace?.objects ?? [];
   const [command, id = ''] = words.map(({ text }) => text);
   // `resource meta` names a resource; the statements of `configure` begin with their kind.

@@ -22,6 +22,8 @@ export interface Expectation {
    * dash.
    */
   readonly options?: readonly string[] | 'any';
+  /** Valid words that are not among the completions. The prompt marks any other name that the CIB lacks. */
+  readonly unlisted?: RegExp;
   /** `partial` is the part of the word before the cursor. */
   readonly complete?: (sources: CompletionSources, partial: string) => readonly Candidate[];
   /** Further candidates that need I/O, such as reading a file or querying a daemon. */
@@ -39,6 +41,9 @@ export const except = (expectation: Expectation, given: readonly string[]): Expe
   complete: (sources, partial) =>
     expectation.complete?.(sources, partial).filter(({ text }) => !given.includes(text)) ?? [],
 });
+
+/** The completions are only suggestions: the name may be new, or that of a deleted object. */
+export const orAnyName = (expectation: Expectation): Expectation => ({ ...expectation, unlisted: /./ });
 
 export const oneOf = (title: string, texts: readonly string[]): Expectation => ({
   title,

@@ -26,7 +26,14 @@ export interface Paint {
     error(text: string): string;
     info(text: string): string;
   };
+  /** Absent without colours. */
+  readonly typing?: TypingPaint;
 }
+
+/** The styles of the line being typed. They do not change its width. */
+export type TypingPaint = Readonly<
+  Record<'keyword' | 'reference' | 'name' | 'value' | 'unknown' | 'suggestion', (text: string) => string>
+>;
 
 const identity = (text: string): string => text;
 

@@ -52,6 +52,15 @@ const colored = (palette: Palette): Paint => ({
     error: colorizer(palette('error')),
     info: colorizer(palette('info')),
   },
+  typing: {
+    keyword: colorizer(palette('keyword')),
+    reference: colorizer(palette('resource_reference')),
+    name: colorizer(palette('attr_name')),
+    value: colorizer(palette('attr_value')),
+    // Values are red too.
+    unknown: colorizer(`${palette('error')} underline`),
+    suggestion: colorizer('dim'),
+  },
 });
 
 /** Colours are off in a pipe and with NO_COLOR, except with `color-always`. */

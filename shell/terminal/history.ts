@@ -20,7 +20,7 @@ function pathFor(env: Environment): string | undefined {
 }
 
 /** Lines with secrets are not saved, even masked: rerunning a masked line would store the mask as the value. */
-const hasSecret = (line: string, secret: RegExp | undefined): boolean =>
+export const hasSecret = (line: string, secret: RegExp | undefined): boolean =>
   maskedLine(line, secret) !== line || SETS_SECRET.test(line);
 
 /** @param secret the names of the attributes whose values must not reach the file */

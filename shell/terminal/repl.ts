@@ -9,6 +9,8 @@ import type { Session } from '../session.js';
 import { assist } from './assistance.js';
 import { type Answer, Editor, type Output } from './editor/editor.js';
 import type { Input } from './editor/keyboard.js';
+import { decoratorFor } from './highlight/decorator.js';
+import { NameCache } from './highlight/names.js';
 import type { HistoryFile } from './history.js';
 import { Observer } from './observer.js';
 import { outputFor, pipelineOf } from './pipeline.js';
@@ -34,8 +36,12 @@ const SIGHUP_EXIT_STATUS = 129;
  */
 export async function runRepl(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
   const editor = new Editor(input, output, session.env);
+  const names = new NameCache(session);
   const observer = new Observer(session, {
-    changed: () => editor.refresh(),
+    changed() {
+      names.expire();
+      editor.refresh();
+    },
     announce(first = '', ...more) {
       editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`);
       for (const line of more) editor.announce(replaceControlCharacters(line));
@@ -55,7 +61,8 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
     for (let before = ''; !last.quits; ) {
       if (before === '') await observer.beforePrompt();
       const prompt = before === '' ? promptOf(session, observer, editor) : CONTINUATION_PROMPT;
-      const answer = await editor.read(prompt, assist(session, before, lines));
+      const decorator = await decoratorFor(session, names, before, lines);
+      const answer = await editor.read(prompt, { ...assist(session, before, lines), decorator });
       observer.afterPrompt();
       if (answer === 'end' && editor.ended) return await saveAndHangUp(session);
       if (answer === 'interrupted') before = '';

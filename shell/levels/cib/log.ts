@@ -12,7 +12,7 @@ import {
 } from '../../../lib/editing/journal.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { free, fromSources } from '../../grammar/expectation.js';
+import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
@@ -20,7 +20,7 @@ import { secretNames } from '../secrets.js';
 import { logText } from './log-text.js';
 
 const DEFAULT_COUNT = 20;
-const OBJECT = fromSources('<id>', (sources) => sources.ids());
+const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
 
 export interface LoggedObject {
   readonly change: 'create' | 'update' | 'delete';

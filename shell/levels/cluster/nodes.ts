@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
 import { flags, type Grammar } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { fromSources, orAnyName } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 
 /** The target nodes of a command. */
@@ -13,7 +13,7 @@ export interface NodeChoice {
   readonly nodes: readonly string[];
 }
 
-const NODES = fromSources('<node>', (sources) => ['--all', ...sources.nodes()]);
+const NODES = orAnyName(fromSources('<node>', (sources) => ['--all', ...sources.nodes()]));
 
 /** `[--now] [--all | <node> ...]` @param withNow accept --now instead of --dry-run */
 export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({

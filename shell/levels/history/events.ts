@@ -1,6 +1,7 @@
 import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
 import { many, nothing, word } from '../../grammar/argument.js';
+import { orAnyName } from '../../grammar/expectation.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { NODE, RESOURCE } from '../arguments.js';
@@ -73,7 +74,7 @@ export const NODE_EVENTS = command({
   name: 'node',
   summary: 'Show node events',
   help: 'Names may be regular expressions.',
-  grammar: many(word(NODE), 1),
+  grammar: many(word(orAnyName(NODE)), 1),
   skill: 'administrator',
   run: async (names, session): Promise<CommandResult<Entries>> => showEvents(session, 'node', names),
   ...asTimeline,
@@ -83,7 +84,7 @@ export const RESOURCE_EVENTS = command({
   name: 'resource',
   summary: 'Show resource events',
   help: 'A group or clone includes its members.',
-  grammar: many(word(RESOURCE), 1),
+  grammar: many(word(orAnyName(RESOURCE)), 1),
   skill: 'administrator',
   run: async (ids, session): Promise<CommandResult<Entries>> => showEvents(session, 'resource', ids),
   ...asTimeline,

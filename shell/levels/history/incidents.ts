@@ -5,7 +5,7 @@ import { parseMoment } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import { free, orAnyName } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
@@ -127,7 +127,7 @@ export const WHY = command({
   summary: 'Explain the last stop, move, restart or demotion of a resource',
   help: 'Shows the first cause, the chain from it to the resource, why the new node was chosen, and what the downtime consists of. With a time, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
-  grammar: sequence({ id: word(RESOURCE), time: optional(word(free('<time>'))) }),
+  grammar: sequence({ id: word(orAnyName(RESOURCE)), time: optional(word(free('<time>'))) }),
   skill: 'administrator',
   async run({ id, time }, session) {
     const given = time === undefined ? undefined : latestMoment(time, session.now());

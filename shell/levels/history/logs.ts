@@ -5,7 +5,7 @@ import { LIVE } from '../../../lib/history/timeline/report.js';
 import { clockText, dateText } from '../../../lib/history/timeline/time.js';
 import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
 import { choice, flags, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { FILE, free } from '../../grammar/expectation.js';
+import { FILE, free, orAnyName } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';
 import { NODE } from '../arguments.js';
@@ -132,7 +132,7 @@ export const LOG = command({
   name: 'log',
   summary: 'Show the merged logs of nodes',
   help: 'Defaults to all nodes.',
-  grammar: many(word(NODE)),
+  grammar: many(word(orAnyName(NODE))),
   skill: 'administrator',
   run: async (nodes, session) => ({ value: (await explorerOf(session)).log(nodes) }),
   output: LINES,
@@ -204,7 +204,7 @@ export const SETNODES = command({
   name: 'setnodes',
   summary: 'Choose the nodes whose logs are collected',
   help: 'Applies only to a live cluster, not to a report.',
-  grammar: many(word(NODE), 1),
+  grammar: many(word(orAnyName(NODE)), 1),
   skill: 'administrator',
   async run(names, session): Promise<CommandResult<never> | undefined> {
     if (!hasSource(session) || (await explorerOf(session)).live) {

@@ -15,6 +15,7 @@ const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 /** Completes the next argument: first a node, then a lifetime. */
 const targetAfter = (words: readonly string[]): Expectation => ({
   title: '<node>|<lifetime>|force',
+  unlisted: /^(P|reboot$|forever$)/,
   complete(sources) {
     const rest = words.filter((text) => text !== 'force');
     const [node] = rest;

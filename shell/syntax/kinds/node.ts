@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { NODE } from '../../../lib/editing/objects.js';
-import { free, fromSources } from '../../grammar/expectation.js';
+import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
 import { NODE_SETS, writeSets } from '../nvset.js';
@@ -28,7 +28,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
     const [, name = '', type] = reader.need(
       NAME_AND_TYPE,
       'Expected uname[:type]',
-      fromSources('<name>[:<type>]', (sources) => sources.nodes()),
+      orAnyName(fromSources('<name>[:<type>]', (sources) => sources.nodes())),
     );
     node.set('uname', name);
     if (type) node.set('type', type.toLowerCase());

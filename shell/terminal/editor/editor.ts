@@ -1,4 +1,5 @@
 import { type Paint, PLAIN } from '../../syntax/paint.js';
+import { Decoration, type Decorator } from './decoration.js';
 import { type Input, Keyboard } from './keyboard.js';
 import type { Key } from './keys.js';
 import { BLANK, changed, type Editing, EMPTY, edited, insert, type Line, lineOf } from './line.js';
@@ -19,6 +20,7 @@ export interface Assistance {
   /** Lines typed before, newest first. */
   readonly history: readonly string[];
   readonly paint: Paint;
+  readonly decorator?: Decorator | undefined;
   /** Tab completion: returns the candidates' common prefix, and a menu if there are several. */
   complete(before: string): Promise<{ readonly common: string; readonly menu?: Menu }>;
   /**
@@ -31,8 +33,8 @@ export interface Assistance {
 /** An entered line, Ctrl-C, or the end of input (including Ctrl-D on an empty line). */
 export type Answer = { readonly line: string } | 'interrupted' | 'end';
 
-/** The screen contents: a prompt, a line with the cursor in it, and rows below them. */
-type Frame = readonly [prompt: string, line: Line, below?: readonly string[]];
+/** The screen contents: a prompt, a line with the cursor in it, rows below them, and the line with its colours. */
+type Frame = readonly [prompt: string, line: Line, below?: readonly string[], decorated?: string];
 
 /** A line editor with readline's key bindings. It releases the terminal between lines. */
 export class Editor {
@@ -43,6 +45,7 @@ export class Editor {
   private prompt = (): string => '';
   private paint = PLAIN;
   private menu: Menu | undefined;
+  private decoration: Decoration | undefined;
   /** Shown instead of the line being edited. */
   private overlay: (() => Frame) | undefined;
   /** The next SIGCONT follows our own Ctrl-Z, after which the line has been drawn already. */
@@ -126,6 +129,10 @@ export class Editor {
     this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
     this.paint = help?.paint ?? PLAIN;
     this.editing = { ...BLANK, killed: this.editing.killed };
+    const decorator = this.view instanceof View ? help?.decorator : undefined;
+    const decoration: Decoration | undefined =
+      decorator && new Decoration(decorator, () => this.decoration === decoration && this.draw());
+    this.decoration = decoration;
     await this.keyboard.prepare();
     this.begin();
     try {
@@ -208,8 +215,7 @@ export class Editor {
         case 'enter':
           return this.finish({ line: text });
         case 'ctrl-c':
-          this.view.finish(this.prompt(), lineOf(`${text}\u0003`));
-          return 'interrupted';
+          return this.finish('interrupted', lineOf(`${text}\u0003`));
         case 'ctrl-d':
           if (text === '') return this.finish('end');
           break;
@@ -220,13 +226,17 @@ export class Editor {
           if (help) await this.searchHistory(help.history);
           continue;
       }
-      if (key.name === 'paste') this.paste(key.text, help === undefined);
+      const accepted = this.decoration?.acceptedBy(key.name);
+      if (accepted) this.setLine(insert(this.editing.line, accepted), 'completion');
+      else if (key.name === 'paste') this.paste(key.text, help === undefined);
       else if (!this.handledByHistory(recall, key.name) && !(await this.handledByHelp(help, key))) this.press(key);
     }
   }
 
-  private finish(answer: Answer): Answer {
-    this.view.finish(this.prompt(), this.editing.line);
+  private finish(answer: Answer, line = this.editing.line): Answer {
+    const prompt = this.prompt();
+    this.view.finish(prompt, line, this.fitsScreen(prompt, line) ? this.decoration?.painted(line.text) : undefined);
+    this.decoration = undefined;
     return answer;
   }
 
@@ -254,6 +264,9 @@ export class Editor {
   }
 
   private suspend(): void {
+    // Erase the suggestion.
+    this.editing = { ...this.editing, last: undefined };
+    this.draw();
     this.keyboard.release();
     this.wasSuspended = true;
     process.kill(0, 'SIGTSTP');
@@ -271,14 +284,31 @@ export class Editor {
   private frame(): Frame {
     const { menu, size } = this;
     const prompt = this.prompt();
-    if (!menu) return [prompt, this.editing.line];
+    if (!menu) return [prompt, this.editing.line, [], this.decorated(prompt, this.editing.line)];
     const line = insert(this.editing.line, menu.choices[menu.selected ?? -1]?.rest ?? '');
     const room = size.rows - 1 - placeAfter(prompt + drawable(line.text), size.columns).row;
-    return [prompt, line, menuRows(menu, size, Math.max(0, room), this.paint)];
+    return [prompt, line, menuRows(menu, size, Math.max(0, room), this.paint), this.decorated(prompt, line)];
   }
 
-  private setLine(line: Line): void {
-    this.editing = changed(this.editing, line);
+  private decorated(prompt: string, line: Line): string {
+    const { decoration, editing, keyboard, size } = this;
+    if (!decoration) return drawable(line.text);
+    const fits = this.fitsScreen(prompt, line);
+    const isIdle = fits && keyboard.keys.length === 0 && this.pasted.isEmpty;
+    if (isIdle) decoration.request(line);
+    // After a recalled line or a deletion, End and Right only move the cursor.
+    const isTyping = isIdle && !this.menu && (editing.last === 'text' || editing.last === 'completion');
+    const room = isTyping ? size.columns - 1 - placeAfter(prompt + drawable(line.text), size.columns).column : 0;
+    return (fits ? decoration.painted(line.text) : drawable(line.text)) + decoration.suggestion(line, room);
+  }
+
+  /** Rows that have scrolled off cannot be redrawn in new colours. */
+  private fitsScreen(prompt: string, { text }: Line): boolean {
+    return placeAfter(prompt + drawable(text), this.size.columns).row < this.size.rows - 1;
+  }
+
+  private setLine(line: Line, action?: Editing['last']): void {
+    this.editing = changed(this.editing, line, action);
     this.draw();
   }
 
@@ -317,7 +347,7 @@ export class Editor {
     if (this.beforeCursor.trim() === '' && this.keyboard.keys.length > 0) return;
     const { common, menu } = await help.complete(this.beforeCursor);
     this.menu = menu;
-    this.setLine(insert(this.editing.line, common));
+    this.setLine(insert(this.editing.line, common), 'completion');
   }
 
   private async handledByHelp(help: Assistance | undefined, key: Key): Promise<boolean> {

@@ -89,7 +89,7 @@ export interface Editing {
   /** Latest first. */
   readonly killed: readonly string[];
   /** The previous action, if the next key can continue it. */
-  readonly last?: 'kill' | 'yank' | 'text' | 'argument' | undefined;
+  readonly last?: 'kill' | 'yank' | 'text' | 'completion' | 'argument' | undefined;
 }
 
 export const BLANK: Editing = { line: EMPTY, undo: [], killed: [] };

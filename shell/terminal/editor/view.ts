@@ -22,14 +22,17 @@ export class View {
     this.shown = '';
   }
 
-  /** @param below rows under the line, each narrower than the terminal */
-  draw(prompt: string, { text, cursor }: Line, below: readonly string[] = []): void {
-    const whole = prompt + drawable(text);
+  /**
+   * @param below rows under the line, each narrower than the terminal
+   * @param decorated the line as it is drawn: with colours, and any suggestion after it
+   */
+  draw(prompt: string, { text, cursor }: Line, below: readonly string[] = [], decorated = drawable(text)): void {
+    const whole = prompt + decorated;
     const beforeCursor = prompt + drawable(text.slice(0, cursor));
     const columns = this.columns();
     const [end, at] = [placeAfter(whole, columns), placeAfter(beforeCursor, columns)];
     const typed = whole.slice(this.shown.length);
-    const isPlain = whole === beforeCursor && below.length === 0;
+    const isPlain = cursor === text.length && at.row === end.row && at.column === end.column && below.length === 0;
     const appended = isPlain && this.shown !== '' && whole.startsWith(this.shown);
     if (appended && end.row === this.row && end.column > 0) this.write(typed);
     else {
@@ -46,8 +49,8 @@ export class View {
   }
 
   /** Draw the final line, and move the cursor below it. */
-  finish(prompt: string, line: Line): void {
-    this.draw(prompt, { ...line, cursor: line.text.length });
+  finish(prompt: string, line: Line, decorated?: string): void {
+    this.draw(prompt, { ...line, cursor: line.text.length }, [], decorated);
     this.write('\r\n');
     this.begin();
   }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tap';
 import type { BenchOptions } from '../../harness.js';
+import { markedIn } from '../../terminal/marks.js';
 import { clusterBench, installAgent } from '../cluster.js';
 import { changesBetween } from './changes.js';
 
@@ -14,6 +15,8 @@ export interface Row {
   readonly run: string | readonly string[];
   /** It is refused: exit status not 0. */
   readonly fails?: true;
+  /** It names something that does not exist, and runs all the same. */
+  readonly isMarked?: true;
   /** All that the last line prints, or what that has to match. Not looked at if absent. */
   readonly prints?: string | RegExp;
   /** What is different in the CIB afterwards, as `changesBetween` tells it; nothing if absent. */
@@ -54,7 +57,10 @@ export async function tryRow(t: Test, level: LevelRows, row: Row, directory: str
   let ok = true;
   for (const line of lines) {
     on.output();
-    ok = await on.run(line.replaceAll('DIR', directory));
+    const typed = line.replaceAll('DIR', directory);
+    const marked = await markedIn(on.session, typed);
+    ok = await on.run(typed);
+    if (ok && marked.length > 0 && !row.isMarked) t.fail(`${line} runs, but the prompt marks ${marked} as unknown`);
     if (line !== title) t.ok(ok, `${line}: ${on.output()}`);
   }
   const printed = on.output().replaceAll(directory, 'DIR');
