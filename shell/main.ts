@@ -21,7 +21,8 @@ const VERSION = 'crm 5.0.0 (metronome)';
  */
 export async function runShell(args: readonly string[]): Promise<number> {
   useSystemZone();
-  if (args[0] === '--compgen') return (await import('./complete/command-line.js')).completeFor(args.slice(1));
+  if (args[0] === '--compgen')
+    return (await import('./complete/command-line.js')).completeFor(args.slice(1), () => new Date());
   let line: CommandLine;
   try {
     line = parseCommandLine(args);

@@ -4,16 +4,10 @@ import { processConsole } from '../terminal/console.js';
 import { complete } from './complete.js';
 
 /** Print the completions of a `crm` command line for bash. */
-export async function completeFor([, line = '']: readonly string[]): Promise<number> {
+export async function completeFor([, line = '']: readonly string[], now: () => Date): Promise<number> {
   const env = { ...process.env };
   const console = processConsole(env, 'plain');
-  const session = new Session(
-    env,
-    console,
-    { force: false, no: true, wait: false, format: 'text' },
-    '',
-    () => new Date(),
-  );
+  const session = new Session(env, console, { force: false, no: true, wait: false, format: 'text' }, '', now);
   session.stack.push(ROOT);
   const { candidates, word } = await complete(session, line.replace(/^\s*\S*crm(?=\s|$)\s*/, ''));
   // Bash splits words at colons, and expects only the part after the last one.

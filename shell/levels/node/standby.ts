@@ -19,7 +19,10 @@ import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
 const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--all']);
-const NODES = { ...many(word({ ...NODE_OR_ALL, options: ['--all'] })), usage: '[--all | <node> ...]' };
+const NODES = {
+  ...many(word({ ...NODE_OR_ALL, options: ['--all'], unlisted: /^(reboot|forever)$/ })),
+  usage: '[--all | <node> ...]',
+};
 const LIFETIMES = ['reboot', 'forever'];
 
 /** Edit several nodes in one CIB update. */

@@ -61,8 +61,8 @@ export class Slot {
   private acceptsUnlisted(word: string): boolean {
     return (
       this.candidates.some(({ text, open }) => open && word.startsWith(text)) ||
-      this.expectations.some(
-        ({ title, complete, find, unlisted }) => find || (complete ? unlisted?.test(word) : PLACEHOLDER.test(title)),
+      this.expectations.some(({ title, complete, find, unlisted }) =>
+        complete ? unlisted?.test(word) : find || PLACEHOLDER.test(title),
       )
     );
   }

@@ -35,7 +35,7 @@ export const CIBSTATUS_ROWS: LevelRows = {
     ],
     node: [
       { run: 'cibstatus node beta online', prints: '' },
-      { run: 'cibstatus node gamma online', prints: '' },
+      { run: 'cibstatus node gamma online', isMarked: true, prints: '' },
     ],
     ticket: [{ run: 'cibstatus ticket T grant', prints: '' }],
     op: [

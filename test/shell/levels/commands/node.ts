@@ -6,7 +6,7 @@ export const NODE_ROWS: LevelRows = {
     show: [
       { run: 'node show', prints: 'alpha(1): member\n\track=4\nbeta(2): member(offline)\n' },
       { run: 'node show alpha', prints: 'alpha(1): member\n\track=4\n' },
-      { run: 'node show gamma', prints: '' },
+      { run: 'node show gamma', isMarked: true, prints: '' },
     ],
     standby: [
       {

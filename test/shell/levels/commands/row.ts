@@ -60,7 +60,7 @@ export async function tryRow(t: Test, level: LevelRows, row: Row, directory: str
     const typed = line.replaceAll('DIR', directory);
     const marked = await markedIn(on.session, typed);
     ok = await on.run(typed);
-    if (ok && marked.length > 0 && !row.isMarked) t.fail(`${line} runs, but the prompt marks ${marked} as unknown`);
+    if (ok && marked.length > 0 && !row.isMarked) t.fail(`${line} runs, but the prompt shows ${marked}`);
     if (line !== title) t.ok(ok, `${line}: ${on.output()}`);
   }
   const printed = on.output().replaceAll(directory, 'DIR');
