@@ -31,6 +31,26 @@ const substitutes = {
   },
 };
 
+/** Emscripten's call that decodes a module from a string with one character for each byte. */
+const EMBEDDED_MODULE = /\w+\(('\0asm[^'\\]*(?:\\.[^'\\]*)*')\)/;
+
+/**
+ * Rewrites libxml2's WebAssembly module as base64, a form that Bun recognises and compiles ahead of time. Otherwise the
+ * executable would interpret it, about 30 times more slowly.
+ */
+const compiledLibxml = {
+  name: 'compiled libxml2',
+  setup(build) {
+    build.onLoad({ filter: /\/libxml2-wasm\/lib\/libxml2raw\.mjs$/ }, ({ path }) => {
+      const source = readFileSync(path, 'utf8');
+      const [call, literal = "''"] = EMBEDDED_MODULE.exec(source) ?? [];
+      const bytes = Buffer.from(new Function(`return ${literal}`)(), 'latin1');
+      if (!WebAssembly.validate(bytes)) throw new Error(`No WebAssembly module found in ${path}`);
+      return { contents: source.replace(call, `Buffer.from('${bytes.toString('base64')}', 'base64')`), loader: 'js' };
+    });
+  },
+};
+
 const LAZY_IMPORT = /^((?:import .*|\}) from ')node:(child_process|crypto|net|util|zlib)';$/gm;
 
 /**
@@ -66,7 +86,7 @@ const ACCEPTED_WARNINGS = [
 
 const { logs } = await Bun.build({
   entrypoints: [entry ?? join(import.meta.dir, 'main.js')],
-  plugins: aot ? [substitutes] : [substitutes, lazyBuiltins],
+  plugins: aot ? [substitutes, compiledLibxml] : [substitutes, lazyBuiltins],
   define: {
     COMPILED_BUILD: JSON.stringify(identity),
     ...(protocol && { COMPILED_PROTOCOL: JSON.stringify(protocol) }),
