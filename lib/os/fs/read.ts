@@ -30,13 +30,27 @@ function readStream(fd: number, source: string): Buffer {
   const buffer = Buffer.allocUnsafe(MIB);
   const chunks: Buffer[] = [];
   for (let size = 0; size <= MAX_INPUT_BYTES; ) {
-    const length = readSync(fd, buffer, 0, MIB, null);
+    const length = readWhenReady(fd, buffer);
     if (length === 0) return Buffer.concat(chunks);
     // Copy the chunk and reuse the buffer, because each read from a pipe fills only a small part of it.
     chunks.push(Buffer.from(buffer.subarray(0, length)));
     size += length;
   }
   throw tooLarge(source);
+}
+
+const RETRY_INTERVAL_MS = 5;
+
+/** Blocks even if another program has made the descriptor non-blocking. That flag is shared, so it stays as it is. */
+function readWhenReady(fd: number, buffer: Buffer): number {
+  for (;;) {
+    try {
+      return readSync(fd, buffer, 0, buffer.length, null);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_INTERVAL_MS);
+    }
+  }
 }
 
 export function readIfPresent(file: string): string | undefined {
