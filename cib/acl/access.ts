@@ -4,12 +4,17 @@ import type { Origin } from '../operations/request.js';
 import { isTrue } from '../options/boolean.js';
 import { configuredOptions } from '../options/read.js';
 import { CibError } from '../result/error.js';
-import { loadEngine } from '../xpath/select.js';
+import { loadEngine, type Semantics } from '../xpath/select.js';
 import { needsAcl, unpackAcl } from './acl.js';
 import { budgetFor } from './budget.js';
 import { Enforcer, type Trace } from './enforce.js';
 import { View } from './filter.js';
 import { Marks } from './marks.js';
+
+interface AccessOptions {
+  readonly trace?: Trace;
+  readonly semantics?: Semantics;
+}
 
 /**
  * A user's permissions on a CIB; undefined if ACLs are disabled or do not apply to the user. Call this before a change,
@@ -19,11 +24,11 @@ export async function accessOf(
   cib: Cib,
   { user, groups = [] }: Origin,
   now: number,
-  trace?: Trace,
+  options: AccessOptions = {},
 ): Promise<Access | undefined> {
   if (!areEnabled(cib, user, now)) return undefined;
   await loadEngine();
-  return permittedAccess(cib, user, groups, trace);
+  return permittedAccess(cib, user, groups, options);
 }
 
 /** Whether ACLs apply to this user at this time. */
@@ -31,8 +36,13 @@ export const areEnabled = (cib: Cib, user: string, now: number): boolean =>
   needsAcl(user) && isTrue(configuredOptions(cib.root, now).get('enable-acl'));
 
 /** The permissions of a user to whom ACLs apply. The XPath engine must have been loaded. */
-export function permittedAccess(cib: Cib, user: string, groups: readonly string[], trace?: Trace): Access {
-  const acl = unpackAcl(cib.root, user, groups);
+export function permittedAccess(
+  cib: Cib,
+  user: string,
+  groups: readonly string[],
+  { trace, semantics }: AccessOptions = {},
+): Access {
+  const acl = { ...unpackAcl(cib.root, user, groups), semantics };
   const marks = new Marks(cib, acl);
   let view: View | undefined;
   const getView = (): View => {
@@ -44,7 +54,7 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
     writes: trace !== undefined || acl.permissions.some(({ kind }) => kind === 'write'),
     budget: (request) => budgetFor(cib.root, request),
     readable: () => getView().root,
-    select: (xpath) => getView().select(xpath),
+    select: (xpath) => getView().select(xpath, semantics),
     canRead: (element) => marks.may(element, 'read'),
     check(editor) {
       const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.unchangedWrites);

@@ -1,5 +1,6 @@
 import { isPrivileged } from '../operations/request.js';
 import type { Element } from '../xml/element.js';
+import type { Semantics } from '../xpath/select.js';
 
 export type Kind = 'read' | 'write' | 'deny';
 
@@ -13,6 +14,8 @@ export interface Permission {
 export interface Acl {
   readonly user: string;
   readonly permissions: readonly Permission[];
+  /** What their XPaths mean. The default is `current`. */
+  readonly semantics?: Semantics | undefined;
 }
 
 /** A fault in the ACL section that a valid CIB cannot have; the permission is ignored or read leniently. */
@@ -90,7 +93,7 @@ function parsePermission(element: Element, report: (finding: AclFinding) => void
 }
 
 /** The XPath of a permission: its own expression, or one built from the type, id and attribute. */
-function selector(element: Element): string | undefined {
+export function selector(element: Element): string | undefined {
   const xpath = element.get('xpath');
   if (xpath !== undefined) return xpath;
   const [type, reference, attribute] = [element.get('object-type'), element.get('reference'), element.get('attribute')];

@@ -1,4 +1,5 @@
 import type { Cib } from '../document/cib.js';
+import { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
 import { selectElements } from '../xpath/select.js';
 import type { Acl, Kind } from './acl.js';
@@ -13,10 +14,10 @@ export class Marks {
   private readonly kinds = new Map<Element, Kind>();
   private readonly empty: boolean;
 
-  constructor(tree: Cib | Element, { permissions }: Acl) {
-    this.empty = permissions.length === 0;
-    for (const { kind, xpath } of permissions) {
-      for (const match of selectElements(tree, xpath)) {
+  constructor(tree: Cib | Element, acl: Acl) {
+    this.empty = acl.permissions.length === 0;
+    for (const { kind, xpath } of acl.permissions) {
+      for (const match of permitted(tree, xpath, acl)) {
         const other = this.kinds.get(match);
         if (other === undefined || WEIGHT[kind] > WEIGHT[other]) this.kinds.set(match, kind);
       }
@@ -49,6 +50,16 @@ export class Marks {
 
   may(element: Element, access: Access): boolean {
     return this.refusal(element, access) === undefined;
+  }
+}
+
+/** @throws CibError `E2BIG`, which blames the permission rather than the user's request */
+function permitted(tree: Cib | Element, xpath: string, { user, semantics }: Acl): Element[] {
+  try {
+    return selectElements(tree, xpath, semantics);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    throw new CibError(error.code, `Cannot evaluate an ACL permission of user ${user}: ${error.message}`);
   }
 }
 

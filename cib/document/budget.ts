@@ -7,12 +7,13 @@ export class Budget {
     private left: number,
     /** Names the operation in the error message. */
     private readonly subject: string,
+    private readonly limit = 'the complexity limit for this CIB',
   ) {}
 
   /** @throws CibError `E2BIG` */
   spend(steps: number): void {
     this.left -= steps;
-    if (this.left < 0) throw new CibError('E2BIG', `${this.subject} exceeds the complexity limit for this CIB`);
+    if (this.left < 0) throw new CibError('E2BIG', `${this.subject} exceeds ${this.limit}`);
   }
 }
 

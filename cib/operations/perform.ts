@@ -119,7 +119,7 @@ function edit(editor: Editor, request: Request, env: PerformEnv, access?: Access
   const { cib } = editor;
   if (request.operation === 'transaction') return editAll(editor, request.requests ?? [], env, access);
   if (request.operation === 'upgrade') return editByUpgrade(editor, request, env);
-  (OPERATIONS[request.operation] as UpdateOperation).run({ cib, editor, request, access });
+  (OPERATIONS[request.operation] as UpdateOperation).run({ cib, editor, request, access, semantics: env.semantics });
   return undefined;
 }
 

@@ -22,7 +22,7 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   const { noChildren = false, addressOnly = false } = request.options ?? {};
   const matches = select(cib, xpath);
   if (matches.length === 0) throw new CibError('ENXIO');
-  const found = matches.map((match) => (addressOnly ? (elementOf(match, cib.root) ?? match) : match));
+  const found = addressOnly ? matches.map((match) => elementOf(match, cib.root) ?? match) : withoutCollisions(matches);
   const [first] = found;
   if (found.length === 1 && first?.kind === 'element' && (noChildren || !addressOnly)) {
     return noChildren ? first.cloneShallow() : first;
@@ -39,6 +39,16 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
     else if (match.kind !== 'document') list.append(match.clone());
   }
   return list;
+}
+
+/**
+ * Attributes are returned as those of the wrapper, as in Pacemaker 3. It cannot hold two of one name, so then their
+ * elements are returned instead, as in Pacemaker 2.1.5.
+ */
+function withoutCollisions(matches: Match[]): Match[] {
+  const names = matches.flatMap((match) => (match.kind === 'attribute' ? [match.name] : []));
+  if (new Set(names).size === names.length) return matches;
+  return [...new Set(matches.map((match) => (match.kind === 'attribute' ? match.element : match)))];
 }
 
 /** The matched element, the owner of another node, or the root for the document node. */

@@ -1,11 +1,11 @@
 import { costOf } from '../document/budget.js';
 import { type VersionTriple, versionOf } from '../patch/patchset.js';
 import { CibError } from '../result/error.js';
-import type { Element } from '../xml/element.js';
+import { type Element, positionOf } from '../xml/element.js';
 import { findBelow } from './find.js';
 import { copyOf, inputOf, selectFor, type UpdateContext, type UpdateOperation } from './operation.js';
 
-/** Replace the element that has the input's name and id. */
+/** Replace the element that has the input's name and id, or the matches of an XPath, in place. */
 export const replace: UpdateOperation = {
   changes: true,
   transaction: true,
@@ -55,9 +55,11 @@ function replaceMatches(change: UpdateContext, xpath: string): void {
     // An earlier replacement may have removed it.
     if (!parent) continue;
     cib.budget?.spend(costOf(input));
+    // Older releases append the replacement.
+    const position = match.kind === 'attribute' || change.semantics === 'legacy' ? undefined : positionOf(match);
     if (match.kind === 'attribute') editor.removeAttribute(match.element, match.name);
     else editor.remove(match);
-    editor.insert(parent, copyOf(input));
+    editor.insert(parent, copyOf(input), position);
   }
 }
 

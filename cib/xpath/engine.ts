@@ -1,41 +1,53 @@
-import xpath from 'xpath';
-import { CibError } from '../result/error.js';
+/**
+ * XPath 1.0 as libxml2, and therefore Pacemaker, evaluates it. The `xpath` package parses an expression, and `engine/`
+ * evaluates the syntax tree.
+ */
 import type { Element } from '../xml/element.js';
-import { FacadeDocument, type FacadeNode, inOrder } from './facade.js';
+import type { Diagnosis } from './diagnose.js';
+import { compile } from './engine/compile.js';
+import { parse } from './engine/parse.js';
+import { InvalidXpath } from './engine/tokens.js';
+import { DOCUMENT, Tree } from './engine/tree.js';
+import { NodeSet, stringOf, type Value } from './engine/values.js';
 import type { Match } from './select.js';
 
-// The package's own duplicate check is quadratic, and is not charged to the budget.
-xpath.XNodeSet.prototype.addArray = function (nodes) {
-  this.nodes = [...new Set([...this.nodes, ...nodes])];
-  this.size = this.nodes.length;
-  this.tree = null;
-};
+export { evaluateLegacy } from './legacy/evaluate.js';
 
 /**
  * The matches of an expression in document order; none if it is invalid or scalar.
- * @throws CibError `E2BIG` if that would take too long
+ * @throws CibError `E2BIG`, which names the limit that the expression exceeds
  */
 export function evaluate(root: Element, expression: string): Match[] {
-  const result = resultOf(root, expression);
-  if (!isNodeSet(result)) return [];
-  return (result.toUnsortedArray() as FacadeNode[]).sort(inOrder).map((node) => node.match);
+  const tree = new Tree(root);
+  const value = evaluateIn(tree, expression);
+  return value instanceof NodeSet ? value.nodes.flatMap((node) => tree.matchOf(node) ?? []) : [];
 }
 
 /** The number, string or boolean value of an expression; undefined if it is invalid or selects nodes. */
 export function scalarOf(root: Element, expression: string): string | undefined {
-  const result = resultOf(root, expression);
-  return result === undefined || isNodeSet(result) ? undefined : String(result);
+  const tree = new Tree(root);
+  const value = evaluateIn(tree, expression);
+  return value === undefined || value instanceof NodeSet ? undefined : stringOf(tree, value);
 }
 
-function resultOf(root: Element, expression: string): unknown {
+/**
+ * The first error in an expression, even in a part that evaluation might not reach.
+ * @throws CibError `E2BIG` if it is nested too deeply
+ */
+export function faultOf(expression: string): Diagnosis | undefined {
   try {
-    return xpath.parse(expression).evaluate({ node: new FacadeDocument(root, expression) });
+    return parse(expression).faults[0];
   } catch (error) {
-    if (error instanceof CibError) throw error;
-    return undefined;
+    if (error instanceof InvalidXpath) return error.diagnosis;
+    throw error;
   }
 }
 
-function isNodeSet(value: unknown): value is { toUnsortedArray(): unknown[] } {
-  return typeof value === 'object' && value !== null && 'toUnsortedArray' in value;
+function evaluateIn(tree: Tree, expression: string): Value | undefined {
+  try {
+    return compile(parse(expression).expression, tree)({ node: DOCUMENT, position: 1, size: 1 });
+  } catch (error) {
+    if (error instanceof InvalidXpath) return undefined;
+    throw error;
+  }
 }

@@ -1,6 +1,7 @@
 import type { Cib } from '../document/cib.js';
 import { CibError } from '../result/error.js';
 import type { Comment, Element, Text } from '../xml/element.js';
+import type { Diagnosis } from './diagnose.js';
 import { parsePlain, selectPlain } from './plain.js';
 
 /** A node that an expression selects. */
@@ -16,7 +17,16 @@ export interface DocumentMatch {
   readonly kind: 'document';
 }
 
+/** A change that is replicated to an older release has that release's meaning: see docs/design/versions.md. */
+export type Semantics = 'current' | 'legacy';
+
 export const MAX_XPATH_LENGTH = 10_000;
+
+/** @throws CibError `E2BIG` */
+export function checkLength(expression: string): void {
+  if (expression.length > MAX_XPATH_LENGTH)
+    throw new CibError('E2BIG', `XPath expression exceeds the limit of ${MAX_XPATH_LENGTH} characters`);
+}
 
 type Engine = typeof import('./engine.js');
 let engine: Engine | undefined;
@@ -36,21 +46,30 @@ export function loadEngine(): Promise<void> | undefined {
 /**
  * The matches of an XPath 1.0 expression, in document order. As in Pacemaker, an invalid expression matches nothing.
  * Plain paths use the id index of a Cib, or walk a bare root. For other expressions, await `loadEngine()` first.
+ * @throws CibError `E2BIG`, which names the limit that the expression exceeds
  */
-export function select(tree: Cib | Element, expression: string): Match[] {
+export function select(tree: Cib | Element, expression: string, semantics: Semantics = 'current'): Match[] {
   const plain = parsePlain(expression);
   if (plain) return selectPlain(tree, plain);
-  if (expression.length > MAX_XPATH_LENGTH)
-    throw new CibError('E2BIG', `XPath expression exceeds the limit of ${MAX_XPATH_LENGTH} characters`);
+  const { evaluate, evaluateLegacy } = engineFor(expression);
+  return (semantics === 'legacy' ? evaluateLegacy : evaluate)('root' in tree ? tree.root : tree, expression);
+}
+
+/** The first error in an expression. Unless it is plain, await `loadEngine()` first. */
+export const faultIn = (expression: string): Diagnosis | undefined =>
+  parsePlain(expression) ? undefined : engineFor(expression).faultOf(expression);
+
+function engineFor(expression: string): Engine {
+  checkLength(expression);
   if (!engine) throw new Error(`XPath engine is not loaded, and needed for ${expression}`);
-  return engine.evaluate('root' in tree ? tree.root : tree, expression);
+  return engine;
 }
 
 /** The elements an expression selects, or that hold the attributes and comments it selects. */
-export function selectElements(tree: Cib | Element, expression: string): Element[] {
+export function selectElements(tree: Cib | Element, expression: string, semantics?: Semantics): Element[] {
   const root = 'root' in tree ? tree.root : tree;
   const elements = new Set<Element>();
-  for (const match of select(tree, expression)) {
+  for (const match of select(tree, expression, semantics)) {
     if (match.kind === 'element') elements.add(match);
     else if (match.kind === 'document') elements.add(root);
     else {

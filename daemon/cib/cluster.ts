@@ -21,6 +21,9 @@ import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
 import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
 
+/** From this protocol version on, XPath means what it means in libxml2, and a replacement keeps its position. */
+const CURRENT_SEMANTICS_SINCE = 3;
+
 /**
  * Orders changes in a cluster: each is multicast to the process group, and performed when it is delivered.
  * @param pid of this process, as the group knows it
@@ -44,6 +47,8 @@ class ClusterOrdering implements Ordering {
   private readonly replication: Replication<Update>;
   /** Changes from local clients that await delivery, by update number. */
   private readonly localJobs = new Map<number, Job>();
+  /** The delivered changes that were sent with an older protocol version. */
+  private readonly legacyUpdates = new WeakSet<Update>();
   private lastNumber = 0;
   private shouldRetryNodeCount = false;
   private ticks = 0;
@@ -141,7 +146,10 @@ class ClusterOrdering implements Ordering {
     // The group may deliver events before the join's promise resolves.
     const joining: Promise<void> = this.group.join(membership, this.log, {
       changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
-      received: (message, from) => void joining.then(() => this.step({ kind: 'received', message, from })),
+      received: (message, from, version) => {
+        if (message.kind === 'update' && version < CURRENT_SEMANTICS_SINCE) this.legacyUpdates.add(message.update);
+        void joining.then(() => this.step({ kind: 'received', message, from }));
+      },
       agreed: this.agreed,
       echoed: () => this.delivery.echoed(),
     });
@@ -200,7 +208,8 @@ class ClusterOrdering implements Ordering {
   private entryOf({ update, from, sequence, quorate, established, isProvisional }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
-    return { kind: 'request', job, sequence, quorate, established, isProvisional };
+    const semantics = this.legacyUpdates.has(update) ? 'legacy' : 'current';
+    return { kind: 'request', job, sequence, quorate, established, isProvisional, semantics };
   }
 
   private removeLocalJob({ number }: Update): Job | undefined {

@@ -126,7 +126,7 @@ export class LiveDocument {
     const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
-      const outcome = performNow(this.cib, request, daemonEnvironment(this.validation, now));
+      const outcome = performNow(this.cib, request, daemonEnvironment(this.validation, now, entry.semantics));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.errorResult(error)) : done(outcome);
     } catch (error) {
       return this.errorResult(error);

@@ -1,4 +1,5 @@
 import type { Request, Version } from '../../cib/operations/request.js';
+import type { Semantics } from '../../cib/xpath/select.js';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import type { ReplicaDocument } from './replication/message.js';
 
@@ -36,6 +37,8 @@ export type Entry =
       readonly isProvisional?: boolean;
       /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;
+      /** Follows from the protocol version that the change was sent with. The default is `current`. */
+      readonly semantics?: Semantics;
     }
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }

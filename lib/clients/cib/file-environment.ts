@@ -24,7 +24,7 @@ export function fileEnvironment(now: number, steps: UpgradeStep[], log: Log | un
       const accounts = systemAccounts();
       const account = accounts.byName(origin.user);
       const groups = origin.groups ?? (account ? accounts.groupsOf(account) : []);
-      return accessOf(cib, { ...origin, groups }, now, (source, text) => log?.('trace', source, text));
+      return accessOf(cib, { ...origin, groups }, now, { trace: (source, text) => log?.('trace', source, text) });
     },
     async upgrade(root, schema) {
       const { upgrade } = await import('../../../cib/upgrade/upgrade.js');

@@ -136,10 +136,21 @@ const CASES: Case[] = [
     after: 'ENXIO',
   },
   {
-    name: 'replace by an XPath: the new one comes last',
+    name: 'replace by an XPath: the new one keeps the position',
     before: resources('<primitive id="a"/><primitive id="b"/>'),
     request: { operation: 'replace', xpath: "//primitive[@id='a']", input: '<clone id="c"/>' },
-    after: resources('<primitive id="b"/><clone id="c"/>', EPOCH),
+    after: resources('<clone id="c"/><primitive id="b"/>', EPOCH),
+  },
+  {
+    name: 'replace several by an XPath, one of them by an element of the same id',
+    before: resources('<primitive id="a"/><!--x--><primitive id="b"/><group id="g"/>'),
+    request: {
+      operation: 'replace',
+      xpath: '//primitive',
+      input: '<primitive id="b" x="1"/>',
+      options: { ...quiet, multiple: true },
+    },
+    after: resources('<primitive id="b" x="1"/><!--x--><primitive id="b" x="1"/><group id="g"/>', EPOCH),
   },
   {
     name: 'replace everything by something newer',
@@ -325,7 +336,11 @@ t.test('queries', async (t) => {
       { operation: 'query', xpath: '//op', options: { addressOnly: true } },
       `<xpath-query><xpath-query-path id="/cib/configuration/resources/primitive[@id='a']/op[@id='o']"/></xpath-query>`,
     ],
-    [{ operation: 'query', xpath: '//primitive/@x' }, '<xpath-query x="2"/>'],
+    [{ operation: 'query', xpath: '//primitive[2]/@*' }, '<xpath-query id="b" x="2"/>'],
+    [
+      { operation: 'query', xpath: '//primitive/@*' },
+      '<xpath-query><primitive id="a" x="1"><op id="o"/></primitive><primitive id="b" x="2"/></xpath-query>',
+    ],
     [{ operation: 'query', section: 'nowhere' }, 'ENXIO'],
     [{ operation: 'query', xpath: '//nothing' }, 'ENXIO'],
     [{ operation: 'query', xpath: '//[' }, 'ENXIO'],

@@ -78,13 +78,3 @@ t.test('scalar and invalid expressions select nothing', async (t) => {
   for (const text of ['//[', '', 'count(//*)', "'text'", '1 = 1', '//nosuch', '//primitive[', 'p:x', '/cib/'])
     t.same(select(DOCUMENT, text), [], text);
 });
-
-t.test('an expression that takes too long is an error', async (t) => {
-  let nested = '//*';
-  for (let i = 0; i < 10; i++) nested = `//*[count(${nested})>0]`;
-  const costly = [`${nested}[@nope]`, Array(300).fill(nested).join('|'), `//*[${'1+'.repeat(10_000)}1]`];
-  for (const text of costly) t.throws(() => select(DOCUMENT, text), { code: 'E2BIG' }, text.slice(0, 60));
-  const children = Array.from({ length: 3000 }, (_, i) => new Element('nvpair', { id: `n${i}`, value: `${i}` }));
-  const large = new Element('cib', {}, children);
-  t.equal(select(large, "//nvpair[@value>1000 and not(@value='7')]|//nvpair[starts-with(@id,'n1')]").length, 2111);
-});

@@ -33,6 +33,8 @@ t.test('errors show their position and change nothing', async (t) => {
     ['show //op[frob(@id)]', "unknown function 'frob' at column 6"],
     ['show //op/', 'expected a name or a value at column 6'],
     ["delete //primitive[@id='x']/operations", `nothing matches [@id='x'] at column 12`],
+    ['show //op[count(/)=2]', 'nothing matches [count(/)=2] at column 5'],
+    ['show //op[not()]', 'wrong number of arguments for not(): expected 1 at column 6'],
     ['show //op/nope', 'ERROR:   //op/nope\nERROR:       ^\n'],
     ['show //op[@name=monitor]', 'a string needs quotes'],
     ['delete count(//op)', 'it is a value, not a path'],

@@ -1,6 +1,6 @@
-import { Budget } from '../document/budget.js';
-import type { Comment, Element, Node, Text } from '../xml/element.js';
-import type { Match } from './select.js';
+import { Budget } from '../../document/budget.js';
+import type { Comment, Element, Node, Text } from '../../xml/element.js';
+import type { Match } from '../select.js';
 
 /**
  * Adapts our tree to the DOM that the `xpath` package reads. Wrappers are created lazily and store their index, so
