@@ -54,7 +54,18 @@ const CASES: Record<string, Case> = {
     argv: ['-Q', '-o', 'nowhere'],
     code: 105,
     stderr:
-      "Invalid value 'nowhere' for '--scope'. Operation will apply to the entire CIB\ncibadmin: CIB API call failed: No such device or address\n",
+      "Invalid value 'nowhere' for '--scope': expected one of status, configuration, crm_config, nodes, resources, constraints, op_defaults, rsc_defaults, acls, fencing-topology, tags, alerts\ncibadmin: CIB API call failed: No such device or address\n",
+  },
+  'query the scope all': {
+    argv: ['-Q', '-o', 'all'],
+    stdout: /^<cib /,
+    stderr: "Invalid value 'all' for '--scope'. Operation will apply to the entire CIB\n",
+  },
+  'an XPath beyond a limit': {
+    argv: ['-Q', '-A', `${'-'.repeat(300)}1`],
+    code: 1,
+    stderr:
+      'cibadmin: CIB API call failed: Argument list too long\nXPath expression exceeds the limit of 200 levels of nesting\n',
   },
   'the last of scope and XPath counts': { argv: ['-Q', '-A', '//nothing', '-o', 'nodes'], stdout: '<nodes/>\n' },
   create: {

@@ -1,3 +1,4 @@
+import { SECTIONS } from '../../cib/document/sections.js';
 import { OperationError } from '../../cib/operations/failure.js';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
@@ -72,9 +73,7 @@ export class CibCall {
 
   private request({ input, user }: CallInput): Request {
     const selector = this.args.last('scope', 'xpath');
-    if (selector?.name === 'scope' && !SCOPES.includes(selector.value as string)) {
-      this.warn(`Invalid value '${selector.value}' for '--scope'. Operation will apply to the entire CIB`);
-    }
+    if (selector?.name === 'scope') this.checkScope(selector.value as string);
     const { operation, options }: CibCommand = COMMANDS[this.name];
     const { program, argv } = this.context;
     return {
@@ -84,6 +83,14 @@ export class CibCall {
       options: { ...options?.(this.args) },
       ...(user !== undefined && { origin: { user, client: program, command: [program, ...argv].join(' ') } }),
     };
+  }
+
+  /** A misspelt scope never widens an operation to the whole CIB. Most operations fail with it. */
+  private checkScope(scope: string): void {
+    if (SCOPES.includes(scope)) return;
+    const invalid = `Invalid value '${scope}' for '--scope'`;
+    if (SECTIONS.includes(scope)) this.warn(`${invalid}. Operation will apply to the entire CIB`);
+    else this.warn(`${invalid}: expected one of ${SCOPES.join(', ')}`);
   }
 
   private async perform(
@@ -112,7 +119,9 @@ export class CibCall {
       return { value: { note: `Upgrade unnecessary: ${rc.description}` }, errors: this.warnings };
     }
     const reason = error instanceof RenderError ? error.message : `${what}: ${rc.description}`;
-    const errors = [...this.warnings, `${this.context.program}: ${reason}`, ...(detailed ? details : [])];
+    // The description of this code, "Argument list too long", does not say which limit was exceeded.
+    const limit = code === 'E2BIG' && error.message !== rc.description ? [error.message] : [];
+    const errors = [...this.warnings, `${this.context.program}: ${reason}`, ...limit, ...(detailed ? details : [])];
     if (error instanceof OperationError) return { value: { xml: error.output }, exit: rc.exit, errors };
     return { exit: error instanceof RenderError ? 'CONFIG' : rc.exit, errors };
   }

@@ -5,7 +5,7 @@ const command = { group: 'commands' } as const;
 const data = { group: 'data' } as const;
 const additional = { group: 'additional' } as const;
 
-/** The valid values of --scope. Any other value selects the whole CIB. */
+/** The valid values of --scope. `cib` and `all` select the whole CIB, with a warning. */
 export const SCOPES = SECTIONS.filter((name) => name !== 'cib' && name !== 'all');
 
 export const OPTIONS = {
