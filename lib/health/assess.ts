@@ -9,6 +9,7 @@ import { checkFencing } from './checks/fencing.js';
 import { checkLinks } from './checks/links.js';
 import { checkOperations } from './checks/operations.js';
 import { checkOrderings } from './checks/orderings.js';
+import { checkPermissions } from './checks/permissions.js';
 import { checkQuorum } from './checks/quorum.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
@@ -34,6 +35,7 @@ const CHECKS = [
   checkDrill,
   checkVersions,
   checkNames,
+  checkPermissions,
   checkOrderings,
   checkFailover,
 ];

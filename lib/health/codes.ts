@@ -52,6 +52,7 @@ export const CODES = {
   'name-differs': ['configuration', 'warning'],
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
+  'permission-invalid': ['configuration', 'warning'],
 
   'primary-unmonitored': ['advice', 'warning'],
   'colocation-without-effect': ['advice', 'warning'],

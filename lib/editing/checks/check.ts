@@ -6,7 +6,7 @@ import { checkAgent, checkUnique } from './agents.js';
 import { checkAliases } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { checkFailIgnore } from './fail-ignore.js';
-import type { CheckFinding } from './finding.js';
+import { type CheckFinding, warning } from './finding.js';
 import { checkIgnored } from './ignored.js';
 import { checkReferences } from './references.js';
 
@@ -18,6 +18,12 @@ export interface CheckOptions {
   readonly ignoreMissing: boolean;
   /** Leave out the checks that cost a pass over all objects. */
   readonly isLocal?: boolean;
+}
+
+/** Warnings only: Pacemaker accepts such a permission too. The parser is loaded lazily, since most CIBs have no ACLs. */
+async function checkPermissions({ element }: ConfiguredObject): Promise<CheckFinding[]> {
+  const { invalidPermissions } = await import('../../../cib/acl/invalid.js');
+  return invalidPermissions(element).map(warning);
 }
 
 /** Run the semantic checks on objects, sorted by id. */
@@ -39,6 +45,7 @@ export async function check(
       ...checkAliases(object),
       ...checkFailIgnore(object),
     );
+    if (object.element.name === 'acl_role') findings.push(...(await checkPermissions(object)));
     if (!isLocal) findings.push(...checkReferences(workspace, object));
     if (agents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
       findings.push(...(await checkAgent(workspace, object, options, metadata)));

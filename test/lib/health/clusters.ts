@@ -19,6 +19,7 @@ export interface Variation extends Partial<Situation> {
   readonly trial?: Trial;
   /** Elements of the status section. */
   readonly notices?: string;
+  readonly acls?: string;
 }
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -56,6 +57,7 @@ export function cibFor({
   topology,
   probe,
   notices = '',
+  acls,
   ...rest
 }: Variation): string {
   const options = { 'fencing-enabled': 'true', ...rest.options };
@@ -64,6 +66,7 @@ export function cibFor({
     operation="monitor" call-id="1" rc-code="${probe}" op-status="0" interval="0" transition-key="1:1:7:x"/></lrm_resource>`;
   return xml
     .replace('</status>', `${notices}$&`)
+    .replace('</configuration>', acls ? `<acls>${acls}</acls>$&` : '$&')
     .replace('<tags></tags>', topology ? `<fencing-topology>${topology}</fencing-topology>` : '')
     .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
 }
@@ -284,6 +287,10 @@ export const BROKEN_IN_CIB: Broken = {
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
   'an unconfirmed commit': [{ trial: { revision: '0.2.0', user: 'root', deadline: 0 } }, 'commit-unconfirmed'],
+  'a denial with an invalid XPath': [
+    { acls: '<acl_role id="r"><acl_permission id="p" kind="deny" xpath="//primitive[@id=]]"/></acl_role>' },
+    'permission-invalid',
+  ],
   'a failed rollback': [{ notices: '<failed_rollback id="f" revision="0.2.0"/>' }, 'rollback-failed'],
   'a failed drill': [{ facts: { drill: [{ resource: 'web', verdict: 'failed', reason: 'no file' }] } }, 'drill-failed'],
   'a missing mount point': [

@@ -1,0 +1,15 @@
+import t from 'tap';
+import { bench } from '../../../shell/harness.js';
+
+t.test('verify reports a permission with an invalid XPath, which blocks no commit', async (t) => {
+  const { run, output } = bench(t.testdir());
+  const role = `role r read xpath:"//op[not (@timeout)]" deny xpath:"//primitive[@id=]]" deny xpath:"//op[frob()]"`;
+  t.ok(await run('configure', role, 'commit'), output());
+  t.ok(await run('primitive other Dummy', 'commit'));
+  t.notMatch(output(), /XPath/);
+  await run('verify');
+  t.same(output().match(/.*XPath.*/g), [
+    "WARNING: r: deny permission r-1 has an invalid XPath: unexpected ']' at column 17 of //primitive[@id=]]",
+    "WARNING: r: deny permission r-2 has an invalid XPath: unknown function 'frob' at column 6 of //op[frob()]",
+  ]);
+});
