@@ -2,22 +2,18 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from '../lib/command/command.js';
 import { TOOLS } from '../tools/registry.js';
-import { bashCompletion, CRM_COMPLETION } from './bash.js';
-import { CRM_FISH_COMPLETION, fishCompletion } from './fish.js';
 import { manPage } from './man.js';
 import { crmManPage } from './man-crm.js';
 import { pcsdManPage, pcsManPage } from './man-pcs.js';
 import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from './pcs.js';
 import { referencePages } from './reference.js';
-import { CRM_ZSH_COMPLETION, zshCompletion } from './zsh.js';
+import { completionScripts } from './scripts.js';
 
 /** Where each generated file goes below the share directory of an installation. */
 export function generatedFiles(command: Command): Record<string, string> {
   const { name } = command;
   return {
-    [`bash-completion/completions/${name}`]: bashCompletion(command),
-    [`zsh/site-functions/_${name}`]: zshCompletion(command),
-    [`fish/vendor_completions.d/${name}.fish`]: fishCompletion(command),
+    ...completionScripts(name),
     [`man/man8/${name}.8`]: manPage(command),
   };
 }
@@ -25,11 +21,9 @@ export function generatedFiles(command: Command): Record<string, string> {
 /** The generated files of crm, pcs and pcsd, which are not in the registry of tools. */
 export async function shellFiles(): Promise<Record<string, string>> {
   return {
-    'bash-completion/completions/crm': CRM_COMPLETION,
+    ...completionScripts('crm'),
     'bash-completion/completions/pcs': await pcsCompletion(),
-    'zsh/site-functions/_crm': CRM_ZSH_COMPLETION,
     'zsh/site-functions/_pcs': await pcsZshCompletion(),
-    'fish/vendor_completions.d/crm.fish': CRM_FISH_COMPLETION,
     'fish/vendor_completions.d/pcs.fish': await pcsFishCompletion(),
     'man/man8/crm.8': await crmManPage(),
     'man/man8/pcs.8': await pcsManPage(),

@@ -18,8 +18,8 @@ export interface CommandLine {
 }
 
 export const OPTIONS = {
-  file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f' }),
-  cib: value('NAME', 'work on this shadow copy', { short: 'c' }),
+  file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f', complete: 'file' }),
+  cib: value('NAME', 'work on this shadow copy', { short: 'c', complete: 'shadow' }),
   force: flag('answer every question with yes', { short: 'F' }),
   no: flag('answer every question with no', { short: 'n' }),
   wait: flag('wait for the transition to complete after each change', { short: 'w' }),
@@ -32,16 +32,16 @@ export const OPTIONS = {
   'regression-tests': flag('show each line of a script before it is run', { short: 'R' }),
   help: flag('show this help', { short: 'h' }),
   version: flag('show the version'),
-  history: value('SOURCE', 'history source: a report or a saved session', { short: 'H' }),
-  profile: value('FILE', "write a profile of the run, for Chrome's developer tools", { short: 'X' }),
+  history: value('SOURCE', 'history source: a report or a saved session', { short: 'H', complete: 'file' }),
+  profile: value('FILE', "write a profile of the run, for Chrome's developer tools", { short: 'X', complete: 'file' }),
   debug: flag('print debug messages', { short: 'd' }),
-  scriptdir: value('DIR', 'extra directory of cluster scripts'),
+  scriptdir: value('DIR', 'extra directory of cluster scripts', { complete: 'directory' }),
 };
 
 /** The options, as help lists them. */
 export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map(optionLine).join('\n');
 
-const FORMATS = ['text', 'xml', 'json'];
+export const FORMATS = ['text', 'xml', 'json'];
 
 /** Options precede the command; all later arguments belong to it. @throws UsageError */
 export function parseCommandLine(args: readonly string[]): CommandLine {

@@ -27,7 +27,7 @@ const OPTIONS = {
     short: 'd',
     group: 'additional',
   }),
-  set: value('SET', '(Advanced) Attribute set to use', { short: 's', group: 'additional' }),
+  set: value('SET', '(Advanced) Attribute set to use', { short: 's', group: 'additional', complete: 'set' }),
   node: value('NODE', 'Target node (default: the local node)', {
     short: 'N',
     group: 'additional',

@@ -24,6 +24,7 @@ const OPTIONS = {
     short: 'i',
     aliases: ['attr-id'],
     group: 'selections',
+    complete: 'nvpair',
   }),
   name: value('NAME', 'Operate on the attribute or option of this name; a query without it shows all', {
     short: 'n',
@@ -43,6 +44,7 @@ const OPTIONS = {
   'set-name': value('NAME', '(Advanced) Operate on the attribute within the set of this XML id', {
     short: 's',
     group: 'selections',
+    complete: 'set',
   }),
   'list-options': value('TYPE', 'List all options of a type, with their defaults', {
     short: 'L',

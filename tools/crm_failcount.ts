@@ -55,7 +55,11 @@ export const crmFailcount = command({
       group: 'additional',
       complete: 'resource',
     }),
-    operation: value('value', 'Only failures of this operation', { short: 'n', group: 'additional' }),
+    operation: value('value', 'Only failures of this operation', {
+      short: 'n',
+      group: 'additional',
+      complete: 'operation',
+    }),
     interval: value('value', 'Interval of the operation', { short: 'I', group: 'additional' }),
     node: value('value', 'Target node (default: the local node)', {
       short: 'N',

@@ -1,20 +1,66 @@
+import { ignoreCibError } from '../../cib/result/error.js';
+import type { OptionTable } from '../../lib/os/arguments/option.js';
+import type { Args } from '../../lib/os/arguments/parse.js';
+import { positionOf } from '../../lib/os/arguments/position.js';
+import type { Environment } from '../../lib/os/environment.js';
+import { writeAll } from '../../lib/os/stdio.js';
+import type { Candidate } from '../grammar/expectation.js';
 import { ROOT } from '../levels/root/root.js';
+import { FORMATS, OPTIONS } from '../options.js';
+import { valuesOf } from '../preferences/preference.js';
+import { PREFERENCES } from '../preferences/table.js';
 import { Session } from '../session.js';
-import { processConsole } from '../terminal/console.js';
+import { PLAIN } from '../syntax/paint.js';
 import { complete } from './complete.js';
+import { NO_OFFER, type Offer, optionOffer, reply, typedLine } from './outer-shell.js';
 
-/** Print the completions of a `crm` command line for bash. */
-export async function completeFor([, line = '']: readonly string[], now: () => Date): Promise<number> {
-  const env = { ...process.env };
-  const console = processConsole(env, 'plain');
-  const session = new Session(env, console, { force: false, no: true, wait: false, format: 'text' }, '', now);
-  session.stack.push(ROOT);
-  const { candidates, word } = await complete(session, line.replace(/^\s*\S*crm(?=\s|$)\s*/, ''));
-  // Bash splits words at colons, and expects only the part after the last one.
-  const from = word.lastIndexOf(':') + 1;
-  // Bash inserts candidates verbatim, and names in the CIB are untrusted.
-  const quoted = candidates.map(({ text }) => text.slice(from).replace(/[ !"#$&'()*;<>?[\\\]`{|}~]/g, '\\$&'));
-  console.out(quoted.map((text) => `${text}\n`).join(''));
-  await session.disconnect();
+/** `crm --compgen POINT LINE [SHELL [WORD]]` prints the completions of a command line of `crm`. */
+export async function completeFor([, line = '', shell, replaced]: readonly string[], now: () => Date): Promise<number> {
+  writeAll(1, reply(await crmOffer(line, process.env, now), line, shell, replaced));
   return 0;
+}
+
+export async function crmOffer(line: string, env: Environment, now: () => Date): Promise<Offer> {
+  const table: OptionTable = OPTIONS;
+  const { before, word, quoted } = typedLine(line, env);
+  const position = positionOf(table, before, word, { leading: true });
+  if (!position) return NO_OFFER;
+  if (position.kind === 'option') return optionOffer(table, word);
+  const { args } = position;
+  if (position.kind === 'argument')
+    return commandOffer(quoted.slice(-args.positional.length).join(' '), args, env, now);
+  const { name, partial } = position;
+  if (name === 'opt') return { candidates: settingsFor(partial), partial };
+  const { valuesFor } = await import('./values.js');
+  return { candidates: await valuesFor(table[name] ?? {}, { partial, args, env }), partial };
+}
+
+/** The values of `-o`. */
+function settingsFor(partial: string): Candidate[] {
+  const preference = PREFERENCES.find(({ name }) => partial.startsWith(`${name}=`));
+  if (preference) return valuesOf(preference).map((value) => ({ text: `${preference.name}=${value}` }));
+  // The sections come first, so that the many options do not hide the formats.
+  const names = PREFERENCES.map(({ name, summary }) =>
+    partial.includes('.') ? { text: `${name}=`, about: summary } : { text: name.slice(0, name.indexOf('.') + 1) },
+  );
+  return [...FORMATS.map((text) => ({ text })), ...names.map((name) => ({ ...name, open: true }))];
+}
+
+async function commandOffer(command: string, args: Args, env: Environment, now: () => Date): Promise<Offer> {
+  const cib = args.value('cib');
+  const silent = () => {};
+  const session = new Session(
+    { ...env, ...(cib !== undefined && { CIB_shadow: cib === 'live' ? undefined : cib }) },
+    { out: silent, err: silent, paint: PLAIN, color: false },
+    { force: false, no: true, wait: false, format: 'text', scripts: args.value('scriptdir') },
+    '',
+    now,
+  );
+  session.stack.push(ROOT);
+  try {
+    const completion = await complete(session, command).catch(ignoreCibError);
+    return completion ? { candidates: completion.candidates, partial: completion.word } : NO_OFFER;
+  } finally {
+    await session.disconnect();
+  }
 }

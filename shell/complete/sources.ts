@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { CONTAINERS, RESOURCES } from '../../cib/document/elements.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
@@ -12,6 +11,7 @@ import type { Word } from '../grammar/words.js';
 import type { Session } from '../session.js';
 import { agentsFor } from './agents.js';
 import { OPERATIONS } from './descriptions.js';
+import { filesFor } from './files.js';
 import { optionsFor } from './options.js';
 import { shadowNames } from './shadows.js';
 import type { Subject } from './subject.js';
@@ -100,15 +100,4 @@ const namesOf = ({ name, alias, short, long, advanced, deprecated, default: init
 function valuesOf(option: Option | undefined): Candidate[] {
   const values = option?.values ?? (option?.type === 'boolean' ? ['true', 'false'] : []);
   return values.map((text) => (text === option?.default ? { text, about: 'default' } : { text }));
-}
-
-function filesFor(partial: string): string[] {
-  const directory = partial.slice(0, partial.lastIndexOf('/') + 1);
-  try {
-    return readdirSync(directory || '.', { withFileTypes: true }).map(
-      (entry) => `${directory}${entry.name}${entry.isDirectory() ? '/' : ''}`,
-    );
-  } catch {
-    return [];
-  }
 }

@@ -49,9 +49,12 @@ export const OPTIONS = {
   }),
   'list-standards': flag('List the classes of agents on this host', QUERY),
   'list-ocf-providers': flag('List the providers of OCF agents', QUERY),
-  'list-agents': value('STD:PROV', 'List the agents of a class or class:provider', QUERY),
-  'list-ocf-alternatives': value('AGENT', 'List the providers of an OCF agent', QUERY),
-  'show-metadata': value('SPEC', 'Show the metadata of an agent, class:agent or class:provider:agent', QUERY),
+  'list-agents': value('STD:PROV', 'List the agents of a class or class:provider', { ...QUERY, complete: 'class' }),
+  'list-ocf-alternatives': value('AGENT', 'List the providers of an OCF agent', { ...QUERY, complete: 'type' }),
+  'show-metadata': value('SPEC', 'Show the metadata of an agent, class:agent or class:provider:agent', {
+    ...QUERY,
+    complete: 'agent',
+  }),
   'query-xml': flag('Show the configuration of the resource, with its template expanded', { short: 'q', ...QUERY }),
   'query-xml-raw': flag('Show the configuration of the resource without expanding its template', {
     short: 'w',
@@ -60,6 +63,7 @@ export const OPTIONS = {
   'get-parameter': value('PARAM', 'Show the value of a parameter (see also --meta, -z and --element)', {
     short: 'g',
     ...QUERY,
+    complete: 'parameter',
   }),
   'get-property': value('PROPERTY', 'Show an XML attribute of the resource, like --get-parameter --element', {
     short: 'G',
@@ -95,10 +99,12 @@ export const OPTIONS = {
   'set-parameter': value('PARAM', 'Set a parameter to the value of -v (see also --meta, -z and --element)', {
     short: 'p',
     ...COMMAND,
+    complete: 'parameter',
   }),
   'delete-parameter': value('PARAM', 'Delete a parameter (see also --meta, -z and --element)', {
     short: 'd',
     ...COMMAND,
+    complete: 'parameter',
   }),
   'set-property': value('PROPERTY', 'Set an XML attribute of the resource, like --set-parameter --element', {
     short: 'S',
@@ -161,17 +167,24 @@ export const OPTIONS = {
   meta: flag('Operate on a meta-attribute instead of a parameter', { short: 'm', ...ADDITIONAL }),
   utilization: flag('Operate on a utilization attribute instead of a parameter', { short: 'z', ...ADDITIONAL }),
   element: flag('Operate on an attribute of the XML element instead of a parameter', ADDITIONAL),
-  operation: value('OPERATION', 'Operation to clean up (with -C -r)', { short: 'n', ...ADDITIONAL }),
+  operation: value('OPERATION', 'Operation to clean up (with -C -r)', {
+    short: 'n',
+    ...ADDITIONAL,
+    complete: 'operation',
+  }),
   interval: value('N', 'Interval of that operation, 0 if not given (with -C -r -n)', { short: 'I', ...ADDITIONAL }),
-  class: value('CLASS', 'Agent class, such as ocf (with --validate)', ADDITIONAL),
-  agent: value('AGENT', 'Agent type, such as IPaddr2 (with --validate)', ADDITIONAL),
-  provider: value('PROVIDER', 'Agent provider, such as heartbeat (with --validate)', ADDITIONAL),
+  class: value('CLASS', 'Agent class, such as ocf (with --validate)', { ...ADDITIONAL, complete: 'class' }),
+  agent: value('AGENT', 'Agent type, such as IPaddr2 (with --validate)', { ...ADDITIONAL, complete: 'type' }),
+  provider: value('PROVIDER', 'Agent provider, such as heartbeat (with --validate)', {
+    ...ADDITIONAL,
+    complete: 'provider',
+  }),
   option: value('PARAM', 'A parameter as NAME=VALUE; may be repeated (with --validate, without -r)', {
     check: (text, option) => (/^[^=]+=/.test(text) ? undefined : unparsable(option)),
     ...ADDITIONAL,
   }),
-  'set-name': value('ID', '(Advanced) Attribute set ID (with -p, -d)', { short: 's', ...ADDITIONAL }),
-  nvpair: value('ID', '(Advanced) nvpair ID (with -p, -d)', { short: 'i', ...ADDITIONAL }),
+  'set-name': value('ID', '(Advanced) Attribute set ID (with -p, -d)', { short: 's', ...ADDITIONAL, complete: 'set' }),
+  nvpair: value('ID', '(Advanced) nvpair ID (with -p, -d)', { short: 'i', ...ADDITIONAL, complete: 'nvpair' }),
   timeout: value('N', '(Advanced) Timeout (with --restart, --wait, --force-*)', {
     short: 'T',
     check: checkTime,

@@ -18,23 +18,24 @@ export const OPTIONS = {
     short: 'R',
     ...DEFINITION,
   }),
-  deregister: value('DEVICE', 'Unregister a device', { short: 'D', ...DEFINITION }),
+  deregister: value('DEVICE', 'Unregister a device', { short: 'D', ...DEFINITION, complete: 'device' }),
   'register-level': value(
     'TARGET',
     'Register a fencing level for a node, @PATTERN or ATTRIBUTE=VALUE; requires --index and --device',
-    { short: 'r', ...DEFINITION },
+    { short: 'r', ...DEFINITION, complete: 'node' },
   ),
   'deregister-level': value('TARGET', 'Unregister a fencing level; requires --index', {
     short: 'd',
     ...DEFINITION,
+    complete: 'node',
   }),
 
   list: value('HOST', 'List the devices that can fence a host', { short: 'l', complete: 'node', ...QUERIES }),
   'list-registered': flag('List the registered devices', { short: 'L', ...QUERIES }),
   'list-installed': flag('List the installed fence agents', { short: 'I', ...QUERIES }),
-  'list-targets': value('DEVICE', 'List the targets of a device', { short: 's', ...QUERIES }),
+  'list-targets': value('DEVICE', 'List the targets of a device', { short: 's', ...QUERIES, complete: 'device' }),
   metadata: flag('Show the metadata of an agent; requires --agent', { short: 'M', ...QUERIES }),
-  query: value('DEVICE', 'Check the state of a device', { short: 'Q', ...QUERIES }),
+  query: value('DEVICE', 'Check the state of a device', { short: 'Q', ...QUERIES, complete: 'device' }),
   history: value(
     'NODE',
     "Show the last fencing of a node, or of all ('*'); -V shows the full history and pending actions",
@@ -61,7 +62,11 @@ export const OPTIONS = {
 
   cleanup: flag('Clear the fencing history (with --history)', { short: 'c', ...ADDITIONAL }),
   broadcast: flag('Synchronize the history from all nodes (with --history)', { short: 'b', ...ADDITIONAL }),
-  agent: value('AGENT', 'Fence agent to use, such as fence_ipmilan', { short: 'a', ...ADDITIONAL }),
+  agent: value('AGENT', 'Fence agent to use, such as fence_ipmilan', {
+    short: 'a',
+    ...ADDITIONAL,
+    complete: 'fence-agent',
+  }),
   option: value('NAME=VALUE', 'Device parameter; may be repeated', {
     short: 'o',
     check: checkNameValue,
@@ -75,6 +80,7 @@ export const OPTIONS = {
   device: value('DEVICE', 'Device of a level; with --validate, the one whose secrets to use', {
     short: 'v',
     ...ADDITIONAL,
+    complete: 'device',
   }),
   index: value('LEVEL', 'Level of the topology, 1 to 9', { short: 'i', check: checkInteger, ...ADDITIONAL }),
   timeout: value('SECONDS', 'Timeout in seconds (default: 120)', { short: 't', check: checkInteger, ...ADDITIONAL }),

@@ -15,7 +15,18 @@ export type ValueKind =
   | 'rule'
   | 'set'
   | 'date'
-  | 'command'
+  | 'nvpair'
+  | 'device'
+  | 'operation'
+  /** Of the resource that `--resource` names. */
+  | 'parameter'
+  /** With its class and provider. */
+  | 'agent'
+  | 'class'
+  | 'provider'
+  /** An agent's name alone. */
+  | 'type'
+  | 'fence-agent'
   | 'text';
 
 export interface OptionSpec {
