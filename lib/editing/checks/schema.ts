@@ -8,7 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { enclosingObject, objectName } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
-import { invalidEnumValues } from './values.js';
+import { schemaFaults } from './values.js';
 
 /** Validate a configuration against its schema, and check its references. @returns the errors */
 export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
@@ -18,7 +18,7 @@ export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<strin
   const { retiredOptions } = await import('./retired.js');
   const explained = [
     ...(await duplicateIds(workspace.cib)),
-    ...invalidEnumValues(workspace.cib),
+    ...schemaFaults(workspace.cib),
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];

@@ -1,50 +1,70 @@
-import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
+/** Schema violations in the words of crm syntax: the object, the word at fault, and what is expected. */
+import { type Fault, faultsIn } from '../../../cib/schema/faults.js';
+import { schemaAt } from '../../../cib/schema/forms.js';
+import type { Datatype } from '../../../cib/schema/grammar/pattern.js';
+import { VERSIONS, type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { nearest } from '../../command/suggest.js';
+import { enclosingObject } from '../objects/configured.js';
 
-/** Checks enumerated attributes, for which the schema's own errors are hard to understand. */
-
-const BOOLEAN = ['true', 'false'];
-const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'];
-const OLD_ROLES = ['Stopped', 'Started', 'Master', 'Slave'];
-const ACTIONS = ['start', 'promote', 'demote', 'stop'];
 export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
 
-type Values = Readonly<Record<string, readonly string[]>>;
-const valuesBy = (roles: readonly string[]): Readonly<Record<string, Values>> => ({
-  op: { 'on-fail': ON_FAIL, role: roles, enabled: BOOLEAN, 'record-pending': BOOLEAN },
-  rsc_location: { role: roles, 'resource-discovery': ['always', 'never', 'exclusive'] },
-  rsc_colocation: { 'rsc-role': roles, 'with-rsc-role': roles },
-  rsc_order: {
-    kind: ['Optional', 'Mandatory', 'Serialize'],
-    symmetrical: BOOLEAN,
-    'first-action': ACTIONS,
-    'then-action': ACTIONS,
-  },
-  rsc_ticket: { 'rsc-role': roles, 'loss-policy': ['stop', 'demote', 'fence', 'freeze'] },
-  resource_set: { sequential: BOOLEAN, 'require-all': BOOLEAN, action: ACTIONS, role: roles },
-  node: { type: ['normal', 'member', 'ping', 'remote'] },
-  rule: { 'boolean-op': ['and', 'or'], role: roles },
-  acl_permission: { kind: ['read', 'write', 'deny'] },
-});
+const LATEST_VERSION = VERSIONS.at(-1) as Version;
+const AN_ID = 'an id of letters, digits, _, . and - that starts with a letter';
 
-/** A message for each invalid value. @param part the subtree to check */
-export function invalidEnumValues(cib: Element, part = cib.child('configuration')): string[] {
-  const schema = cib.get('validate-with');
-  const promoted = !isKnown(schema) || schema === 'none' || compareSchemas(schema, 'pacemaker-3.7') >= 0;
-  const table = valuesBy(promoted ? ROLES : OLD_ROLES);
-  const faults: string[] = [];
-  const visit = (element: Element, owner: string) => {
-    const id = element.name === 'op' ? owner : (element.get('uname') ?? element.id ?? owner);
-    for (const [name, values] of Object.entries(table[element.name] ?? {})) {
-      const value = element.get(name);
-      if (value === undefined || values.includes(value)) continue;
-      // XML Schema's booleans include 0 and 1.
-      if (values === BOOLEAN && /^[01]$/.test(value)) continue;
-      const what = element.name === 'op' ? `${name} of ${element.get('name')}` : name;
-      faults.push(`${id}: invalid value '${value}' for ${what}: expected one of ${values.join(', ')}`);
+const DATATYPES: Readonly<Record<Datatype, string>> = {
+  ID: AN_ID,
+  IDREF: AN_ID,
+  boolean: 'true or false',
+  integer: 'an integer',
+  nonNegativeInteger: 'an integer from 0',
+  positiveInteger: 'an integer from 1 to 9',
+  string: 'ids separated by commas',
+};
+
+/** The names that crm syntax has for elements. */
+const PART_NAMES: Readonly<Record<string, string>> = {
+  date_expression: 'date',
+  date_spec: 'date spec',
+  resource_set: 'resource set',
+  'fencing-level': 'level',
+  'storage-mapping': 'storage',
+};
+
+/** A message for each schema violation that can be traced to one word. @param part the subtree to check */
+export function schemaFaults(cib: Element, part = cib.child('configuration')): string[] {
+  const version = versionOf(cib.get('validate-with'));
+  const schema = part && schemaAt(version ?? LATEST_VERSION, part);
+  const faults = part && schema ? faultsIn(schema, part) : [];
+  // Without a schema the structure is free, but the cluster still reads only the known keywords.
+  return faults.filter((fault) => version || (fault.problem === 'value' && fault.words.length > 0)).map(faultText);
+}
+
+function faultText(fault: Fault): string {
+  const { element, name } = fault;
+  const object = enclosingObject(element);
+  const subject = object ? (object.element.get('uname') ?? object.id) : element.name;
+  const part = element.name === 'op' || element.name === 'nvpair' ? element.get('name') : PART_NAMES[element.name];
+  const of = !object || object.element === element ? '' : ` of ${part ?? element.name}`;
+  switch (fault.problem) {
+    case 'value':
+      return `${subject}: invalid value '${element.get(name)}' for ${name}${of}: expected ${expected(fault)}`;
+    case 'unknown': {
+      const known = fault.known.filter((each) => each !== 'id');
+      const near = nearest(name, known);
+      const hint = near ? `did you mean ${near}?` : `expected ${known.join(', ') || 'none'}`;
+      return `${subject}: invalid ${fault.kind === 'attribute' ? 'option' : 'element'} '${name}'${of} (${hint})`;
     }
-    for (const child of element.elements()) visit(child, id);
-  };
-  if (part) visit(part, '');
-  return faults;
+    case 'missing':
+      return `${subject}: ${PART_NAMES[name] ?? name}${of} is missing`;
+    case 'conflict':
+      return `${subject}: ${name}${of} cannot be combined with ${fault.others.join(', ') || 'the other options'}`;
+  }
+}
+
+function expected({ name, words, types }: Fault & { readonly problem: 'value' }): string {
+  if (name === 'range') return 'a range such as 8000-8080';
+  if (name === 'score') return 'an integer, inf or -inf';
+  const texts = [...types.map((type) => DATATYPES[type]), ...(words.length > 0 ? [`one of ${words.join(', ')}`] : [])];
+  return texts.join(' or ');
 }

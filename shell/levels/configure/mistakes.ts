@@ -4,8 +4,8 @@ import {
   check,
   checkTypos,
   error,
-  invalidEnumValues,
   retiredOptions,
+  schemaFaults,
   withHint,
 } from '../../../lib/editing/checks.js';
 import { type ConfiguredObject, NODE } from '../../../lib/editing/objects.js';
@@ -50,7 +50,7 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
   const objects = [...ids].flatMap((id) => workspace.named(id));
   const invalid = objects.flatMap(({ element }) => [
     ...retiredOptions(element),
-    ...invalidEnumValues(workspace.cib, element),
+    ...schemaFaults(workspace.cib, element),
   ]);
   const isLocal = session.prompter === undefined;
   return [

@@ -239,7 +239,7 @@ t.test('a configuration that breaks its schema is not committed unless forced', 
   await run('configure', bad);
   output();
   t.equal(await run('commit'), false);
-  t.match(output(), /ERROR: .*rsc_location/s);
+  t.match(output(), /ERROR: l: invalid value 'nonsense' for score/);
   t.equal(saved(), SMALL);
 });
 

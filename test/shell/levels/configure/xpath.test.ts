@@ -42,7 +42,7 @@ t.test('errors show their position and change nothing', async (t) => {
     ['delete /', 'cannot edit /cib'],
     ['set //op', 'Expected <name>=<value>'],
     ['set //op nonsense=1', 'invalid attribute'],
-    ['delete //op/@name', 'failed to validate'],
+    ['delete //op/@name', 'vip: name of op is missing'],
     ["set //primitive[@id='web'] id=www", "refers to 'web', which does not exist"],
   ] as const) {
     t.notOk(await run(`configure xpath ${line}`), line);
