@@ -64,8 +64,9 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   [
     'edits one stored set, pair or operation',
     'lib/editing/workspace/operations.ts',
+    'lib/editing/workspace/values.ts',
     'lib/hosts/sbd/nodes.ts',
-    'shell/levels/configure/set.ts',
+    'shell/levels/configure/paths/',
     'shell/levels/resource/trace.ts',
     'tools/pcs/editing/nvset.ts',
     'tools/pcs/resource/operation-commands.ts',

@@ -52,26 +52,42 @@ export interface Maker {
   pair(set: Element, name: string, value: string): Element;
   /** The position of a new set, if the owner has none of its kind. */
   readonly position: number;
+  /** Performs the changes, for an editor that logs them. By default, elements are changed directly. */
+  readonly writer?: Writer | undefined;
 }
+
+export interface Writer {
+  set(element: Element, name: string, value: string): void;
+  insert(parent: Element, element: Element, position: number): Element;
+  detach(element: Element): void;
+}
+
+const DIRECT: Writer = {
+  set: (element, name, value) => element.set(name, value),
+  insert: (parent, element, position) => parent.insert(element, position),
+  detach: (element) => element.remove(),
+};
 
 /**
  * Sets a value wherever the owner has it, under either of its names. A value in a template or a shared set stays there
  * for its other users, and is overridden. Undefined removes the owner's value.
  */
 export function assign(owner: Element, kind: string, name: string, value: string | undefined, make: Maker): void {
+  const { writer = DIRECT } = make;
   releaseHolds(holdsEndedBy(owner, kind, name), true);
   const before = settingsOf(owner, kind);
   const names = new Set([name, ...before.definitions(name).map((each) => each.name)]);
   for (const pair of [...names].flatMap((each) => plainPairs(owner, kind, each))) {
-    if (value === undefined || pair.has('id-ref')) pair.remove();
-    else pair.set('value', value);
+    if (value === undefined || pair.has('id-ref')) writer.detach(pair);
+    else writer.set(pair, 'value', value);
   }
   if (value === undefined) return;
   const winner = settingsOf(owner, kind).get(name).definitions.at(-1);
-  const add = (set: Element, spelling: string): unknown => set.append(make.pair(set, spelling, value));
+  const add = (set: Element, spelling: string): unknown =>
+    writer.insert(set, make.pair(set, spelling, value), set.children.length);
   if (winner && !winner.rule && !winner.isOwn) {
     const spelling = winner.name === name ? name : before.currentName(name);
-    for (const pair of plainPairs(owner, kind, spelling)) pair.remove();
+    for (const pair of plainPairs(owner, kind, spelling)) writer.detach(pair);
     add(setAbove(owner, winner.set, make), spelling);
   } else if (plainPairs(owner, kind, name).length === 0) add(firstPlainSet(owner, kind, make), name);
 }
@@ -96,7 +112,8 @@ export function firstPlainSet(owner: Element, kind: string, make: Maker): Elemen
   const plain = sets.find(isPlainSet);
   if (plain) return plain;
   const shared = sets.findLast((set) => !hasRule(resolved(set)));
-  return owner.insert(make.set(), shared ? positionOf(shared) + 1 : sets[0] ? positionOf(sets[0]) : make.position);
+  const position = shared ? positionOf(shared) + 1 : sets[0] ? positionOf(sets[0]) : make.position;
+  return (make.writer ?? DIRECT).insert(owner, make.set(), position);
 }
 
 /** A set without a rule that overrides a template's or a shared set. Of two with equal scores, the later one wins. */
@@ -109,7 +126,8 @@ function setAbove(owner: Element, weaker: Element, make: Maker): Element {
   const set = make.set();
   if (score > 0) set.set('score', weaker.get('score') as string);
   const [reference, first] = [sets[at], sets[0]];
-  return owner.insert(set, reference ? positionOf(reference) + 1 : first ? positionOf(first) : make.position);
+  const position = reference ? positionOf(reference) + 1 : first ? positionOf(first) : make.position;
+  return (make.writer ?? DIRECT).insert(owner, set, position);
 }
 
 /**

@@ -10,4 +10,5 @@ export { isOnlyMember, type Remark, remove } from './workspace/remove.js';
 export { rename, rewriteNames } from './workspace/rename.js';
 export { revise } from './workspace/revise.js';
 export { define, update, updateThrough } from './workspace/update.js';
+export { changeValues, type ValueChange } from './workspace/values.js';
 export * from './workspace/xpath.js';

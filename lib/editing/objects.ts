@@ -6,5 +6,6 @@ export { assignIds, isValidId, makeId, resolveReferences, withIds } from './obje
 export { isInterval, sameInterval } from './objects/interval.js';
 export * from './objects/kinds.js';
 export { defaultsOf, group, pairsOf, primitive, properties } from './objects/make.js';
+export * from './objects/paths.js';
 export { keepMasks, maskedCib } from './secrets/masked-cib.js';
 export { maskedLine, maskedPatch } from './secrets/objects.js';

@@ -19,18 +19,18 @@ export interface DescribedConfiguration {
   readonly objects: readonly DescribedObject[];
 }
 
+export const DESCRIBED_OBJECTS: Shape = list(
+  'object',
+  object({
+    id: text(),
+    kind: text('Command that defines the object; xml for a whole CIB'),
+    text: text('The command'),
+    definition: { ...ELEMENTS, about: 'The CIB element, in the generic element format' },
+  }),
+);
+
 /** The shape of `DescribedConfiguration`. */
-export const CONFIGURATION: Shape = object({
-  objects: list(
-    'object',
-    object({
-      id: text(),
-      kind: text('Command that defines the object; xml for a whole CIB'),
-      text: text('The command'),
-      definition: { ...ELEMENTS, about: 'The CIB element, in the generic element format' },
-    }),
-  ),
-});
+export const CONFIGURATION: Shape = object({ objects: DESCRIBED_OBJECTS });
 
 /** @param secret names of attributes whose values are not shown */
 export const describeObjects = (

@@ -1,5 +1,5 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
-import { assign, plainPairs, resourceView, settingsOf } from '../../../cib/view/view.js';
+import { assign, plainPairs, resourceView, settingsOf, type Writer } from '../../../cib/view/view.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../objects/identity.js';
@@ -67,10 +67,12 @@ export function setAttribute(
   [setting, wanted]: readonly [name: string, value: string | undefined],
   used: TakenIds = new Set([...rootOf(owner).walk()].flatMap(({ id }) => id ?? [])),
   setId = `${owner.id}-${kind}`,
+  writer?: Writer,
 ): void {
   // Members come last in their container.
   const firstMember = owner.children.findIndex((child) => child.kind === 'element' && MEMBERS.has(child.name));
   assign(owner, kind, setting, wanted, {
+    writer,
     position: firstMember < 0 ? owner.children.length : firstMember,
     set: () => new Element(kind, { id: freeId(setId, used) }),
     pair(set, name, value) {

@@ -36,6 +36,13 @@ export function ownOperations(
   return list;
 }
 
+/** Whether a resource needs its own copies of inherited or shared operations before one of this name can change. */
+export function needsOwnOperations(resource: Element, name: string): boolean {
+  const { operations, template } = resourceView(resource);
+  // A new list would replace a referenced one, but only the template's operations of the same name.
+  return operations.some((op) => !op.isOwn && (op.name === name || op.element.parent?.parent !== template));
+}
+
 /** Changes a resource's operations of one name. It first gets its own copies of those that it inherits or shares. */
 export function editOperations(
   workspace: Workspace,
@@ -46,9 +53,7 @@ export function editOperations(
 ): void {
   const find = (configuration: Configuration): Element =>
     (configuration.findResource(id) ?? configuration.find(id))?.element as Element;
-  const { operations, template } = resourceView(find(workspace));
-  // A new list would replace a referenced one, but only the template's operations of the same name.
-  const copies = operations.some((op) => !op.isOwn && (op.name === name || op.element.parent?.parent !== template));
+  const copies = needsOwnOperations(find(workspace), name);
   workspace[copies ? 'edit' : 'editInPlace']((editor) => {
     if (copies) {
       ownOperations(editor, find(editor), name, remark);

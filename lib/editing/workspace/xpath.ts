@@ -1,13 +1,19 @@
 /** Edits of a workspace by XPath. The XPath engine must be loaded. */
 
+import { MEMBERS } from '../../../cib/document/elements.js';
+import { fieldsOf, HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { deleteWithDependants } from '../../../cib/references/dependants.js';
+import { ownId } from '../../../cib/references/names.js';
 import { plainTree } from '../../../cib/references/tree.js';
 import { CibError } from '../../../cib/result/error.js';
 import { detach, type Element, type Node, positionOf } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { type Diagnosis, firstMismatch, syntaxFault } from '../../../cib/xpath/diagnose.js';
 import { type AttributeMatch, select, selectElements } from '../../../cib/xpath/select.js';
+import { schemaFaults } from '../checks/values.js';
 import { changedObjects } from '../objects/changes.js';
+import { withIds } from '../objects/identity.js';
+import type { ConfigurationEditor } from './configuration.js';
 import type { Workspace } from './workspace.js';
 
 export type XpathMatch = Node | AttributeMatch;
@@ -36,9 +42,9 @@ export function checkEditable(matches: readonly XpathMatch[]): void {
     throw new CibError('EINVAL', `cannot edit ${pathOf(outside)}: expected a match below /cib/configuration`);
 }
 
-function stage(workspace: Workspace, change: (cib: Element) => void): void {
+function stage(workspace: Workspace, change: (cib: Element, editor: ConfigurationEditor) => void): void {
   workspace.edit((editor) => {
-    change(editor.cib);
+    change(editor.cib, editor);
     const changes = changedObjects(workspace.cib, editor.cib);
     for (const { id, change } of changes) if (change === 'delete') editor.markRemoved(id);
     return changes.filter(({ change }) => change !== 'delete').map(({ id }) => id);
@@ -49,6 +55,34 @@ export function setByXpath(workspace: Workspace, expression: string, attributes:
   stage(workspace, (cib) => {
     for (const element of selectElements(cib, expression)) {
       for (const [name, value] of attributes) element.set(name, value);
+    }
+  });
+}
+
+/**
+ * Inserts a copy of an element into each match, with the ids that it lacks.
+ * @throws CibError if the schema does not allow it there, or one of its ids is taken
+ */
+export function addByXpath(workspace: Workspace, expression: string, element: Element): void {
+  if (fieldsOf(element, (name, value) => value === HIDDEN || hasMaskedPart(name, value)).length > 0)
+    throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
+  stage(workspace, (cib, editor) => {
+    for (const parent of matchesOf(cib, expression)) {
+      if (parent.kind !== 'element' || !parent.parent)
+        throw new CibError('EINVAL', `cannot add to ${expression}: expected an element in /cib/configuration`);
+      const taken = [...element.walk()].map(ownId).find((id) => id !== undefined && editor.ids.has(id));
+      if (taken !== undefined)
+        throw new CibError('EEXIST', `the id ${taken} is already used; leave it out to have one generated`);
+      const known = new Set(schemaFaults(cib, parent));
+      const copy = withIds(editor, element, parent.id ?? parent.parent.id ?? element.name);
+      // A container's members come last.
+      const member =
+        MEMBERS.has(copy.name) || parent.name === 'resources'
+          ? undefined
+          : parent.elements().find(({ name }) => MEMBERS.has(name));
+      parent.insert(copy, member ? positionOf(member) : parent.children.length);
+      const [fault, ...others] = schemaFaults(cib, parent).filter((text) => !known.has(text));
+      if (fault !== undefined) throw new CibError('EINVAL', fault, {}, others);
     }
   });
 }

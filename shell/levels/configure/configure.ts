@@ -29,7 +29,7 @@ import { RESUME } from './resume.js';
 import { RSCTEST } from './rsctest.js';
 import { SAVE } from './save.js';
 import { SCHEMA } from './schema.js';
-import { SET } from './set.js';
+import { SET, UNSET } from './set.js';
 import { SHOW } from './show.js';
 import { SIMULATE } from './simulate.js';
 import { REDO, UNDO } from './undo.js';
@@ -50,6 +50,7 @@ export const CONFIGURE = level({
     EDIT,
     FILTER,
     SET,
+    UNSET,
     XPATH,
     UNDO,
     REDO,

@@ -1,149 +1,111 @@
-import { ATTRIBUTE_SETS, RESOURCES, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
-import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
-import { isPlainSet, nameOfPair, needsAssign, resourceView, settingsOf } from '../../../cib/view/view.js';
-import { Element } from '../../../cib/xml/element.js';
-import { editOperations, ownerOf, setAttribute } from '../../../lib/editing/edits.js';
-import { sameInterval, withIds } from '../../../lib/editing/objects.js';
-import type { ConfigurationEditor, Workspace } from '../../../lib/editing/workspace.js';
-import { sequence, word } from '../../grammar/argument.js';
-import { type Candidate, type Expectation, verbatim } from '../../grammar/expectation.js';
-import { command } from '../../level.js';
-import type { Session } from '../../session.js';
-import { isOptionName } from '../../syntax/option.js';
-import { vocabularyOf } from '../../syntax/vocabulary.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
+import { maybe, number, object } from '../../answer/shape.js';
+import { type Grammar, word } from '../../grammar/argument.js';
+import type { Expectation } from '../../grammar/expectation.js';
+import type { Word } from '../../grammar/words.js';
+import { type Command, command } from '../../level.js';
+import type { Outcome, Request } from './paths/stage.js';
+import { countSelectors, isXpath } from './paths/subjects.js';
+import { splitAtExpression } from './xpath.js';
 
-const PATH: Expectation = {
-  title: '<id>.[<operation>.][<interval>.]<name>',
-  complete: (sources, partial) =>
-    partial.includes('.') ? [] : sources.ids().map((id) => ({ text: `${id}.`, open: true })),
-  find: ({ session }, partial) => settablePaths(session, partial.slice(0, partial.indexOf('.'))),
-};
-
-/** The paths of an object's settable values. */
-async function settablePaths(session: Session, id: string): Promise<Candidate[]> {
-  const element = id === '' ? undefined : (await session.workspace()).find(id)?.element;
-  const paths = [...(element?.walk() ?? [])].flatMap((part) => {
-    if (part.name === 'nvpair') return nameOfPair(part) ?? [];
-    if (!RESOURCES_AND_TEMPLATES.has(part.name)) return [];
-    const options = resourceView(part).operations.flatMap(({ name, element: op }) =>
-      op.attributeNames().flatMap((each) => (each === 'id' || each === 'name' ? [] : `${name}.${each}`)),
-    );
-    return [...[...ATTRIBUTE_SETS].flatMap((kind) => settingsOf(part, kind).names()), ...options];
-  });
-  return [...new Set(paths)].map((path) => ({ text: `${id}.${path}` }));
-}
-
-export const SET = command({
-  name: 'set',
-  summary: 'Change one value of an object',
-  help:
-    'Changes an existing attribute of an object or of one of its operations. If several operations have the same ' +
-    'name, specify the interval.',
-  examples: ['set vip.ip 192.168.1.20', 'set vip.monitor.timeout 30s', 'set vip.monitor.10s.timeout 30s'],
-  grammar: sequence({ path: word(PATH), value: word(verbatim('<value>')) }),
-  isStatement: true,
-  skill: 'administrator',
-  async run({ path, value }, session) {
-    if (value === HIDDEN || hasMaskedPart('', value))
-      throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
-    const workspace = await session.workspace();
-    const words = path.split('.');
-    // Ids and attribute names may contain dots.
-    const ids = words.slice(1).map((_, at) => words.slice(0, at + 1).join('.'));
-    const id = ids.findLast((each) => workspace.find(each)) ?? words[0] ?? '';
-    const object = workspace.find(id)?.element;
-    const name = path.slice(id.length + 1);
-    const places = object ? placesOf(object, name) : [];
-    const operation = name.split('.');
-    const option = operation.pop() as string;
-    if (places.length === 0 && (operation.length > 2 || !isOptionName(option))) {
-      throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
+/** Only the configuration tells a selector from a path, so the words are interpreted when the command runs. */
+const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
+  usage,
+  read(reader, session) {
+    const before: string[] = [];
+    for (;;) {
+      const isValue = isSet && before.length > 0;
+      const expectation: Expectation = {
+        title: isValue ? '<value>' : '<path>',
+        ...(isValue && { options: 'any' }),
+        find: async (sources, partial) =>
+          (await import('./paths/complete.js')).completeArguments(sources, { before, partial, isSet }),
+      };
+      if (reader.done && before.length > 0) {
+        reader.expect(expectation);
+        return before;
+      }
+      before.push(word(expectation).read(reader, session));
     }
-    if (!object) throw new CibError('ENXIO', `Object ${id} not found`);
-    if (places.length > 1) throw new CibError('EINVAL', `Expected 1 attribute named ${name}, found ${places.length}`);
-    if (places[0]) setValue(session, workspace, id, places[0], [name, value]);
-    else if (operation.length > 0) setOption(session, workspace, id, operation, [option, value]);
-    else throw new CibError('ENXIO', `Attribute not found: ${path}`);
   },
 });
 
-/** One stored pair, or a setting that the owner has in several sets, from its template or by reference. */
-type Place = { readonly owner: Element } & ({ readonly pair: Element } | { readonly kind: string });
-
-/** Where the object has this name. If it has none, where its members have. */
-function placesOf(object: Element, name: string): Place[] {
-  const owners = [...object.walk()].filter((each) => each === object || RESOURCES.has(each.name));
-  const settings = owners.flatMap((owner) =>
-    [...ATTRIBUTE_SETS].flatMap((kind) => (needsAssign(owner, kind, name) ? { owner, kind } : [])),
-  );
-  const isCovered = ({ parent: set }: Element): boolean =>
-    settings.some(({ owner, kind }) => set?.parent === owner && set.name === kind && isPlainSet(set));
-  const pairs = [...object.walk()].filter((each) => each.name === 'nvpair' && nameOfPair(each) === name);
-  const all = [...settings, ...pairs.flatMap((pair) => (isCovered(pair) ? [] : { owner: ownerOf(pair), pair }))];
-  const own = all.filter(({ owner }) => owner === object);
-  return own.length > 0 ? own : all;
-}
-
-type Assignment = readonly [name: string, value: string];
-
-function setValue(session: Session, workspace: Workspace, id: string, place: Place, [name, value]: Assignment): void {
-  const isMember = place.owner !== workspace.find(id)?.element;
-  const ownerIn = (editor: ConfigurationEditor): Element =>
-    (isMember ? editor.findResource(place.owner.id ?? '') : editor.find(id))?.element as Element;
-  if (isMember) session.say('info', `${id} has no ${name}; changed that of its member ${place.owner.id}`);
-  if ('kind' in place) {
-    workspace.edit((editor) => {
-      setAttribute(ownerIn(editor), place.kind, [name, value], editor.ids);
-      return [id];
-    });
-    return;
+function readAssignments(workspace: Workspace, words: readonly string[]): Request {
+  const isAssignment = (text: string): boolean => /^[^=]+=/.test(text);
+  // In `set a.b x=1`, `a.b` is a path even if an object has that id.
+  const isPlain = words.length === 2 && workspace.find(words[0] as string) !== undefined && words[0]?.includes('.');
+  const count = isPlain ? 0 : countSelectors(workspace, words.slice(0, isAssignment(words.at(-1) ?? '') ? -1 : -2));
+  const [selectors, rest] = [words.slice(0, count), words.slice(count)];
+  if (rest.every(isAssignment)) {
+    const split = (text: string) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const;
+    return { selectors, assignments: rest.map(split) };
   }
-  workspace.editInPlace((editor) => {
-    const [{ pair }] = placesOf(editor.find(id)?.element as Element, name) as [Place & { pair: Element }];
-    if (!pair.has('id-ref')) editor.set(pair, 'value', value);
-    else editor.swap(pair, withIds(editor, new Element('nvpair', { name, value }), pair.parent?.id ?? id));
-    return [id];
-  });
-}
-
-function setOption(
-  session: Session,
-  workspace: Workspace,
-  id: string,
-  path: readonly string[],
-  [name, value]: Assignment,
-): void {
-  editOperations(
-    workspace,
-    id,
-    path[0] ?? '',
-    (text) => session.say('info', text),
-    (editor, object) => {
-      const op = operationOf(object, id, path);
-      const { opAttributes } = vocabularyOf(editor.cib.get('validate-with'));
-      if (!op.has(name) && !opAttributes.has(name)) {
-        throw new CibError(
-          'EINVAL',
-          `invalid operation option '${name}' (expected one of ${[...opAttributes].join(', ')})`,
-        );
-      }
-      editor.set(op, name, value);
-    },
-  );
-}
-
-function operationOf(object: Element, id: string, [operation = '', interval]: readonly string[]): Element {
-  const operations = object.child('operations')?.elements('op') ?? [];
-  const named = operations.filter((op) => op.get('name') === operation);
-  if (interval !== undefined) {
-    const found = named.find(
-      (op) => sameInterval(op.get('interval') ?? '0', interval) || op.id === `${id}-${operation}-${interval}`,
+  const [path = '', value, extra] = rest;
+  if (value === undefined) throw new CibError('EINVAL', `Expected a value after ${path}; \`unset\` removes one`);
+  if (extra !== undefined)
+    throw new CibError(
+      'EINVAL',
+      `Expected one value after ${path}, or an object named so; quote a value that has spaces`,
     );
-    if (found) return found;
-    throw new CibError('ENXIO', `Operation "${operation}" interval "${interval}" not found for resource ${id}`);
-  }
-  if (named.length > 1) throw new CibError('EINVAL', `Should specify interval of ${operation}`);
-  if (!named[0]) throw new CibError('ENXIO', `Operation "${operation}" not found for resource ${id}`);
-  return named[0];
+  if (countSelectors(workspace, [path]) > 0 && !workspace.find(path))
+    throw new CibError('EINVAL', `Expected a path and a value after ${path}`);
+  return { selectors, assignments: [[path, value]] };
 }
+
+const COMMON = {
+  isStatement: true,
+  skill: 'administrator',
+  edits: () => true,
+  split: (words: readonly Word[], line: string) =>
+    isXpath(words[0]?.text ?? '') ? splitAtExpression(words, line) : words,
+  output: object({
+    selected: maybe(number('Objects that the selectors matched')),
+    changed: number('Objects that changed'),
+  }),
+  render: {
+    text: ({ selected, changed }: Outcome) =>
+      selected === undefined ? '' : `${changed} of ${selected} ${selected === 1 ? 'object' : 'objects'} changed\n`,
+  },
+} satisfies Partial<Command>;
+
+export const SET = command({
+  ...COMMON,
+  name: 'set',
+  summary: 'Add or change a value: a parameter, meta attribute, timeout, score or property',
+  help: [
+    'A path names one value, as `show flat` prints it: ID.params.NAME, ID.meta.NAME, ID.utilization.NAME, ID.OPERATION.OPTION, CONSTRAINT.score, NODE.attributes.NAME, property.NAME, rsc_defaults.NAME or op_defaults.NAME. Tab lists the names and their known values.',
+    '`params`, `meta` and `property` may be left out if only one place has or takes the name. If several operations have the same name, add the interval or the role. An operation that does not exist is added. A value from a template is overridden, and the template stays as it is.',
+    'After selectors as for `show`, or an XPath expression, the path has no ID and applies to every selected object. If it does not fit one of them, nothing changes.',
+  ].join('\n\n'),
+  examples: [
+    'set vip.params.ip 192.168.1.20',
+    'set vip.failure-timeout 10min',
+    'set vip.monitor.10s.timeout 30s',
+    'set vip.start.timeout=60s vip.stop.timeout=60s',
+    'set no-quorum-policy freeze',
+    'set type:primitive meta.migration-threshold 3',
+    "set //primitive[@type='IPaddr2'] meta.priority 5",
+  ],
+  grammar: argumentsOf('[<selector> ... | <xpath>] {<path> <value> | <path>=<value> ...}', true),
+  async run(words, session) {
+    const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];
+    return { value: await stage(session, workspace, readAssignments(workspace, words)) };
+  },
+});
+
+export const UNSET = command({
+  ...COMMON,
+  name: 'unset',
+  later: true,
+  summary: 'Remove a value or an operation, so that the default applies',
+  help: 'Takes the paths and selectors of `set`. The path of an operation removes the whole operation. A value that is not set is only a warning.',
+  examples: ['unset vip.monitor.timeout', 'unset vip.monitor', 'unset type:primitive meta.target-role'],
+  grammar: argumentsOf('[<selector> ... | <xpath>] <path> ...', false),
+  async run(words, session) {
+    const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];
+    const count = countSelectors(workspace, words.slice(0, -1));
+    const assignments = words.slice(count).map((path) => [path] as const);
+    return { value: await stage(session, workspace, { selectors: words.slice(0, count), assignments }) };
+  },
+});

@@ -1,18 +1,22 @@
-import { type ConfiguredObject, objectKey } from '../../../lib/editing/objects.js';
+import { type ConfiguredObject, inDisplayOrder, objectKey } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { maybe, object } from '../../answer/shape.js';
+import { many, word } from '../../grammar/argument.js';
+import type { Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Paint, PLAIN } from '../../syntax/paint.js';
 import { ConfigurationPrinter } from '../../syntax/printer.js';
 import {
-  CONFIGURATION,
+  DESCRIBED_OBJECTS,
   type DescribedConfiguration,
   definitions,
   describeCib,
   describeObjects,
 } from '../description.js';
 import { secretNames } from '../secrets.js';
-import { SELECTORS, selectShown } from './selection.js';
+import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
+import { SELECTOR, selectShown } from './selection.js';
 
 /** The printer, and the selected objects in the user's preferred order. */
 async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
@@ -44,6 +48,14 @@ function filterBySelectors(
   return objects.filter((object) => selectedKeys.has(objectKey(object)));
 }
 
+const SHOWN: Expectation = {
+  ...SELECTOR,
+  complete: (sources, partial) => [
+    ...(SELECTOR.complete?.(sources, partial) ?? []),
+    { text: 'flat', about: 'one path and value on each line', rank: 'keyword' },
+  ],
+};
+
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration, or a part of it',
@@ -51,10 +63,19 @@ export const SHOW = command({
     'Shows objects in crm syntax, or in XML after `xml`. Defaults to all objects. A selector is an ID, a glob ' +
     "pattern, a type, a tag, the objects related to a resource or to a part of an agent's name, or those changed since the last commit. " +
     '`and` intersects two selectors. obscure:<pattern> hides the values of matching attributes; the default is ' +
-    'core.obscure_pattern, which matches passwords.',
-  examples: ['show', 'show type:primitive', 'show xml vip', 'show related:vip', 'show obscure:secret*'],
-  grammar: SELECTORS,
-  async run(words, session): Promise<{ value: string | DescribedConfiguration }> {
+    'core.obscure_pattern, which matches passwords.\n\n' +
+    'After `flat`, shows one path and value on each line, for grep; `set` accepts each line. A value from a template ' +
+    'or an id-ref is listed under the object that stores it.',
+  examples: [
+    'show',
+    'show type:primitive',
+    'show xml vip',
+    'show flat vip',
+    'show related:vip',
+    'show obscure:secret*',
+  ],
+  grammar: many(word(SHOWN)),
+  async run(words, session): Promise<{ value: string | DescribedConfiguration | FlatConfiguration }> {
     const workspace = await session
       .workspace()
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
@@ -66,12 +87,18 @@ export const SHOW = command({
       const cib = partOf(workspace, selectors.slice(1), secret);
       return { value: session.answer ? describeCib(cib, textOf(cib)) : `${textOf(cib)}\n` };
     }
+    if (selectors[0] === 'flat' && !workspace.find('flat')) {
+      const values = flatValues(workspace, inDisplayOrder(selectShown(workspace, selectors.slice(1))), secret);
+      return { value: session.answer ? { values } : flatText(values, session.console.paint) };
+    }
     if (!session.answer) {
       return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
     }
     const { printer, objects } = await selection(session, workspace, selectors, secret);
     return { value: describeObjects(printer, objects, secret) };
   },
-  output: CONFIGURATION,
-  render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
+  output: object({ objects: maybe(DESCRIBED_OBJECTS), values: maybe(FLAT_VALUES) }),
+  render: {
+    xml: (value) => (typeof value === 'string' ? [] : 'values' in value ? flatElements(value) : definitions(value)),
+  },
 });

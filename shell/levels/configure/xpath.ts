@@ -9,6 +9,7 @@ import { tokenize } from '../../../cib/xpath/diagnose.js';
 import { isPlain, loadEngine, select } from '../../../cib/xpath/select.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import {
+  addByXpath,
   checkEditable,
   deleteByXpath,
   elementOfMatch,
@@ -22,18 +23,20 @@ import type { Workspace } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
 import { choice, type Grammar, word } from '../../grammar/argument.js';
-import type { Expectation } from '../../grammar/expectation.js';
+import { type Expectation, free } from '../../grammar/expectation.js';
 import { scanWords, type Word } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { secretNames } from '../secrets.js';
 
-const ACTIONS = ['show', 'set', 'delete', 'edit'] as const;
+const ACTIONS = ['show', 'set', 'delete', 'edit', 'add'] as const;
 
 interface XpathRequest {
   readonly action: (typeof ACTIONS)[number];
   readonly expression: string;
   readonly attributes: ReadonlyMap<string, string>;
+  /** The XML to add. */
+  readonly xml?: string;
 }
 
 interface XpathResult {
@@ -58,11 +61,12 @@ const assignmentFor = (expression: string): Expectation => ({
 });
 
 const GRAMMAR: Grammar<XpathRequest> = {
-  usage: '{show|delete|edit} <xpath> | set <xpath> <name>=<value> ...',
+  usage: '{show|delete|edit} <xpath> | set <xpath> <name>=<value> ... | add <xpath> <xml>',
   read(reader, session) {
     const action = choice(...ACTIONS).read(reader, session);
     const expression = word(EXPRESSION).read(reader, session);
     const attributes = new Map<string, string>();
+    if (action === 'add') return { action, expression, attributes, xml: word(free('<xml>')).read(reader, session) };
     if (action !== 'set') return { action, expression, attributes };
     const assignment = assignmentFor(expression);
     do {
@@ -77,9 +81,9 @@ const GRAMMAR: Grammar<XpathRequest> = {
 };
 
 /** An unquoted expression keeps its quotes, and ends at a space outside brackets that is not next to a `|`. */
-function splitArguments(words: readonly Word[], line: string): readonly Word[] {
-  const [action, first] = words;
-  if (!action || !first || /['"]/.test(line.charAt(first.start))) return words;
+export function splitAtExpression(words: readonly Word[], line: string): readonly Word[] {
+  const [first] = words;
+  if (!first || /['"]/.test(line.charAt(first.start))) return words;
   const { start } = first;
   let [end, previous] = [start, ''];
   // The extra token tells whether trailing spaces are still inside a bracket.
@@ -88,21 +92,32 @@ function splitArguments(words: readonly Word[], line: string): readonly Word[] {
     [end, previous] = [Math.min(line.length, start + offset + text.length), text];
   }
   const expression = line.slice(start, end).replace(/('[^']*'|"[^"]*")|\s/g, (_, literal) => literal ?? ' ');
-  return [action, { text: expression, start, end }, ...scanWords(' '.repeat(end) + line.slice(end))];
+  return [{ text: expression, start, end }, ...scanWords(' '.repeat(end) + line.slice(end))];
+}
+
+/** Unquoted XML keeps its quotes too, and is the rest of the line. */
+function splitArguments([action, ...words]: readonly Word[], line: string): readonly Word[] {
+  if (!action) return [];
+  const split = splitAtExpression(words, line);
+  const [expression, xml] = split;
+  if (action.text !== 'add' || !expression || !xml || line[xml.start] !== '<') return [action, ...split];
+  return [action, expression, { text: line.slice(xml.start), start: xml.start, end: line.length }];
 }
 
 export const XPATH = command({
   name: 'xpath',
   summary: 'Show or edit the parts of the configuration that an XPath expression selects',
-  help: '`show` prints the matches, or the value of an expression such as count(//op). `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
+  help: '`show` prints the matches, or the value of an expression such as count(//op). `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. `add` inserts an XML element into every matching element, and generates the ids that it lacks. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
   examples: [
     "xpath show //primitive[@type='IPaddr2']/@id",
     "xpath set //op[@name='monitor'] timeout=60s",
     "xpath delete //rsc_location[starts-with(@id, 'cli-')]",
     'xpath edit //op',
+    "xpath add //primitive[@id='vip']/operations <op name='stop' interval='0' timeout='60s'/>",
   ],
   grammar: GRAMMAR,
   split: splitArguments,
+  edits: ([action]) => action !== 'show',
   async run(request, session) {
     const { action, expression } = request;
     if (!isPlain(expression)) await loadEngine();
@@ -119,7 +134,7 @@ export const XPATH = command({
       ...(action === 'show' && { text: renderMatch(match, secret) }),
     }));
     if (action !== 'show') {
-      checkEditable(found);
+      if (action !== 'add') checkEditable(found);
       await checkAttributeNames(workspace.cib, found, [...request.attributes.keys()]);
       await change(session, workspace, request);
     }
@@ -187,8 +202,9 @@ function renderMatch(match: XpathMatch, secret: RegExp | undefined): string {
 async function change(
   session: Session,
   workspace: Workspace,
-  { action, expression, attributes }: XpathRequest,
+  { action, expression, attributes, xml = '' }: XpathRequest,
 ): Promise<void> {
+  if (action === 'add') return addByXpath(workspace, expression, parseXml(xml));
   if (action === 'set') return setByXpath(workspace, expression, attributes);
   if (action === 'edit') return edit(session, workspace, expression);
   for (const { name, id } of deleteByXpath(workspace, expression)) session.say('info', `hanging ${name}:${id} deleted`);

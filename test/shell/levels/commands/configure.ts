@@ -44,9 +44,11 @@ export const CONFIGURE_ROWS: LevelRows = {
       {
         run: 'configure set vip.nothing 1',
         fails: true,
-        prints: 'ERROR: configure.set: Attribute not found: vip.nothing\n',
+        prints:
+          'ERROR: configure.set: Attribute not found: vip.nothing (name its set: `set vip.params.nothing 1` or `set vip.meta.nothing 1` or `set vip.utilization.nothing 1`)\n',
       },
     ],
+    unset: [{ run: 'configure unset vip.monitor.timeout', prints: '', changes: ['vip-monitor-10s timeout: 20s → '] }],
     diff: [{ run: 'configure diff', prints: '' }],
     blame: [
       {

@@ -87,8 +87,6 @@ t.test('set changes an existing value', async (t) => {
     ['set a.b.c.d.e 1', 'Invalid path'],
     ['set zz.ip 1', 'Object zz not found'],
     ['set a.nothing 1', 'Attribute not found: a.nothing'],
-    ['set a.start.timeout 1', 'Operation "start" not found for resource a'],
-    ['set a.monitor.11s.timeout 1', 'interval "11s" not found'],
   ] as const) {
     t.match(await bad(line), fault, line);
   }
