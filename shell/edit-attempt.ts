@@ -10,11 +10,11 @@ const EDITING_WORDS = new Set(['set', 'delete', 'edit']);
  * @param words its name and arguments
  */
 export async function noteEditAttempt(
-  { env, level }: Session,
+  { env, level, previews }: Session,
   command?: Command,
   words: readonly Word[] = [],
 ): Promise<void> {
-  if (!env['CIB_shadow'] || !level.edits) return;
+  if (!env['CIB_shadow'] || !level.edits || previews) return;
   const args = words.slice(1).map(({ text }) => text);
   if (isEditAttempt(command, args)) (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
 }

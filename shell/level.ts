@@ -60,6 +60,10 @@ export interface Command<Input = any, Value = any> {
   readonly needsLive?: boolean;
   /** Overrides the level's `actsLive`. */
   readonly actsLive?: boolean;
+  /** Overrides the level's `previews`. */
+  readonly previews?: boolean;
+  /** Its result depends on the status section, which is outdated in a shadow copy. */
+  readonly readsStatus?: boolean;
   /** The exit status for a usage error; 1 by default. */
   readonly usageExitStatus?: number;
   /** The minimum `core.skill_level`. */
@@ -107,6 +111,8 @@ export interface Level {
    * nothing.
    */
   readonly edits?: boolean;
+  /** Its commands change nothing but the session and its CIB, so a dry run can preview them. */
+  readonly previews?: boolean;
   /** @throws CibError if the level cannot be used now */
   enter?(session: Session): Promise<void>;
   /**

@@ -8,7 +8,7 @@ import { isLevel } from './level.js';
 import { type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';
 import { report } from './report.js';
-import { runLine } from './run.js';
+import { answer, runLine } from './run.js';
 import { Session } from './session.js';
 import { processConsole } from './terminal/console.js';
 
@@ -55,7 +55,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
   try {
     await session.applyPreferences();
     if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
-    const execute = () => run(session, line);
+    const execute = () => (line.options.dryRun ? dryRun(session, line) : run(session, line));
     return line.profile === undefined
       ? await execute()
       : await (await import('./profile.js')).profiled(line.profile, execute);
@@ -65,8 +65,17 @@ export async function runShell(args: readonly string[]): Promise<number> {
     report(session, error);
     return 1;
   } finally {
-    await session.disconnect();
+    await session.close();
   }
+}
+
+/** A script's preview follows its last line. */
+async function dryRun(session: Session, line: CommandLine): Promise<number> {
+  const status = await run(session, line);
+  const { reportDryRun } = await import('./dry-run/report.js');
+  const preview = () => reportDryRun(session, { ok: status === 0, status });
+  const isText = session.options.format === 'text';
+  return (await (isText ? preview() : answer(session, 'crm --dry-run', preview))).status;
 }
 
 async function run(session: Session, { words, file, cib }: CommandLine): Promise<number> {

@@ -21,7 +21,8 @@ export const OPTIONS = {
   file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f', complete: 'file' }),
   cib: value('NAME', 'work on this shadow copy', { short: 'c', complete: 'shadow' }),
   force: flag('answer every question with yes', { short: 'F' }),
-  no: flag('answer every question with no', { short: 'n' }),
+  no: flag('answer every question with no; not a dry run, since most changes ask none', { short: 'n' }),
+  'dry-run': flag('preview a command or script: show its diff and the planned actions, and change nothing'),
   wait: flag('wait for the transition to complete after each change', { short: 'w' }),
   display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
@@ -70,6 +71,7 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
     options: {
       force: args.has('force'),
       no: args.has('no'),
+      dryRun: args.has('dry-run'),
       wait: args.has('wait'),
       format: format as ShellOptions['format'],
       regression: args.has('regression-tests'),

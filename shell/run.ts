@@ -34,9 +34,27 @@ type PrintWhen = 'always' | 'failure' | 'never';
 export async function runLine(session: Session, line: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
   const text = line.trim();
   if (text === '' || text.startsWith('#')) return DONE;
-  if (session.options.format === 'text') return executeLine(session, text);
+  const execute = () => (printWhen === 'always' ? executeOrPreview(session, text) : executeLine(session, text));
+  if (session.options.format === 'text') return execute();
   const path = session.stack.slice(1).map(({ name }) => name);
-  return answer(session, ['crm', ...path, text].join(' '), () => executeLine(session, text), printWhen);
+  return answer(session, ['crm', ...path, text].join(' '), execute, printWhen);
+}
+
+const DRY_RUN_WORD = /\s+--dry-run$/;
+
+/** In a dry run, a single command shows its preview. A script shows one at its end. */
+async function executeOrPreview(session: Session, text: string): Promise<LineResult> {
+  const line = text.replace(DRY_RUN_WORD, '');
+  if (line !== text) {
+    const { dryRunOf, isPreviewable } = await import('./dry-run/line.js');
+    if (await isPreviewable(session, line))
+      return session.previews
+        ? executeOrPreview(session, line)
+        : dryRunOf(session, (other) => executeLine(other, line));
+  }
+  const result = await executeLine(session, text);
+  if (!session.previews || session.line > 0) return result;
+  return (await import('./dry-run/report.js')).reportDryRun(session, result);
 }
 
 /** Run an action, and print its result and messages as one document. */
@@ -75,6 +93,7 @@ async function executeLine(session: Session, text: string): Promise<LineResult> 
   session.command = '';
   session.commandArguments = [];
   session.errors = [];
+  session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
   let command: Command | undefined;
@@ -183,6 +202,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     await help(session, command, words.slice(1, -1));
     return {};
   }
+  if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
   await noteEditAttempt(session, command, words);
   if (command.needsLive && (await session.cib()).backend !== 'live') {
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
@@ -204,13 +224,15 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   }
   const notice = (command.actsLive ?? session.level.actsLive) ? await liveNotice(session.env, 'crm') : undefined;
   if (notice !== undefined) session.say('warning', notice);
+  if (command.readsStatus && session.env['CIB_shadow'] && !session.options.regression)
+    await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
   await show(session, command, result);
   const given = words.slice(1).map(({ text }) => text);
-  if (!result.failed && !result.status) reportSuccess(path, given);
+  if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);
   if (result.failed || !command.waits || !session.options.wait) return result;
   return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
 }
@@ -255,7 +277,11 @@ export async function checkSkill(session: Session, needed: 'administrator' | 'ex
 }
 
 /** Print a command's messages and result. */
-async function show(session: Session, command: Command, { messages = [], value }: CommandResult): Promise<void> {
+export async function show(
+  session: Session,
+  command: Pick<Command, 'render' | 'output'>,
+  { messages = [], value }: CommandResult,
+): Promise<void> {
   for (const { level, text } of messages) session.say(level, text);
   if (value !== undefined && session.options.format === 'text') {
     const text = command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));

@@ -8,6 +8,7 @@ import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import type { Draft } from './drafts/draft.js';
+import { NO_DAEMONS, Previews, refuseOutside } from './dry-run/previews.js';
 import type { StagedConflict } from './following.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
@@ -25,6 +26,8 @@ export interface Console {
   aside?(text: string): void;
   /** Show a line of progress in place of the last one; an empty text erases it. Absent without a terminal. */
   progress?(text: string): void;
+  /** Standard input is a terminal, even if the output is not. */
+  readonly isTyped?: boolean;
   /** Ask for yes or no. Absent without a terminal. */
   ask?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */
@@ -49,6 +52,8 @@ export interface ShellOptions {
   readonly force: boolean;
   /** Answer every question with no. */
   readonly no: boolean;
+  /** Commands change only copies of the CIBs, in memory. */
+  readonly dryRun?: boolean;
   /** Wait until the cluster is idle after a change. */
   readonly wait: boolean;
   readonly format: 'text' | 'xml' | 'json';
@@ -97,6 +102,8 @@ export class Session implements SetupContext {
   commitFailed = false;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
+  /** The current line was given inside `configure`, as opposed to entering it. */
+  wasConfiguring = false;
   /** Collects the current line's output for JSON or XML. */
   answer: Answer | undefined;
   /** The arguments of the command being run, as the cluster's journal records them. */
@@ -105,6 +112,8 @@ export class Session implements SetupContext {
   command = '';
   /** The command-line options, combined with the user's preferences. */
   options: ShellOptions;
+  /** Present in a dry run. */
+  readonly previews: Previews | undefined;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
   readonly onCommit = new Map<string, () => void>();
@@ -123,6 +132,7 @@ export class Session implements SetupContext {
     readonly outside: Outside = {},
   ) {
     this.options = given;
+    this.previews = given.dryRun ? new Previews() : undefined;
   }
 
   get console(): Console {
@@ -130,10 +140,11 @@ export class Session implements SetupContext {
   }
 
   /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
-  fork(): Session {
-    const other = new Session({ ...this.env }, this.streams, this.given, this.host, this.now, this.outside);
+  fork(options: Partial<ShellOptions> = {}): Session {
+    const given = { ...this.given, ...options };
+    const other = new Session({ ...this.env }, this.streams, given, this.host, this.now, this.outside);
     other.stack.push(...this.stack.slice(0, 1));
-    other.options = this.options;
+    other.options = { ...this.options, ...options };
     other.loadedPreferences = this.loadedPreferences;
     other.prompter = this.prompter;
     other.editor = this.editor;
@@ -167,8 +178,14 @@ export class Session implements SetupContext {
     return this.options.force ? forced(await this.client) : this.client;
   }
 
+  /** The CIB that an environment names, or in a dry run its copy. */
+  openCib(env: Environment): Promise<CibClient> {
+    const connect = () => this.connect(env);
+    return this.previews?.open(env['CIB_shadow'], connect, this.now) ?? connect();
+  }
+
   /** A live connection reconnects, so that the shell survives the loss of its node. */
-  async openCib(env: Environment): Promise<CibClient> {
+  private async connect(env: Environment): Promise<CibClient> {
     const { openCib } = await import('../lib/clients/cib/open.js');
     const open = () => openCib(env, 'crm', undefined, { unchecked: true });
     const first = await open();
@@ -218,12 +235,14 @@ export class Session implements SetupContext {
   }
 
   daemons(program: string): Daemons {
+    if (this.previews?.isReading === false) return NO_DAEMONS;
     return this.outside.daemons ?? localDaemons(this.env, program);
   }
 
   /** Runs programs and accesses files on any node. */
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
+    if (this.previews?.isReading === false) return refuseOutside();
     if (this.outside.runner) return this.outside.runner;
     const [{ runnerFor }, preferences] = await Promise.all([import('./ssh.js'), this.preferences()]);
     return runnerFor(this, preferences, login);
@@ -302,7 +321,7 @@ export class Session implements SetupContext {
   }
 
   /** Resume a saved draft. */
-  async resume({ base, cib, changed, renames }: Draft): Promise<void> {
+  async resume({ base, cib, changed, renames }: Omit<Draft, 'time'>): Promise<void> {
     const { Workspace } = await import('../lib/editing/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
     await this.parseContextOf(this.space);
@@ -358,6 +377,12 @@ export class Session implements SetupContext {
     this.dropWorkspace();
   }
 
+  /** End the session. */
+  async close(): Promise<void> {
+    await this.disconnect();
+    await this.previews?.close();
+  }
+
   async disconnect(): Promise<void> {
     const client = this.client;
     this.client = undefined;
@@ -369,6 +394,8 @@ export class Session implements SetupContext {
 
   say(level: Message['level'], text: string): void {
     if (level === 'error') this.errors.push(text);
+    // A command reports what it has done, but a dry run does nothing.
+    if (level === 'info' && this.previews?.isReading === false) return;
     if (this.answer) {
       this.answer.messages.push({ level, text });
       return;
@@ -434,8 +461,9 @@ export class Session implements SetupContext {
     return this.console.rows !== undefined && this.options.format === 'text' && !this.options.regression;
   }
 
-  /** Whether the user can be prompted. */
+  /** Whether questions are answered. With `--no` that needs no prompt, so the output may go to a pipe. */
   get canAsk(): boolean {
-    return this.prompter !== undefined || this.console.ask !== undefined;
+    const { ask, isTyped = false } = this.console;
+    return this.prompter !== undefined || ask !== undefined || (this.options.no && isTyped);
   }
 }

@@ -29,7 +29,7 @@ export const argumentsIn = ({ words }: Target): string[] => words.slice(1).map((
 /** Commands with these names are read-only at every level, provided that they have an `output`. */
 const READ_ONLY_COMMANDS = new Set([
   ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
-  ...['diff', 'wdiff', 'impact', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
+  ...['diff', 'wdiff', 'impact', 'plan', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
   ...['test', 'log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs', 'expect'],
 ]);
 

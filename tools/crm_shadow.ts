@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { emptyCib } from '../cib/document/empty.js';
+import { configurationOf } from '../cib/merge/configuration.js';
 import { describePatchset } from '../cib/patch/describe.js';
 import { diff } from '../cib/patch/diff.js';
 import { type Patchset, writePatchset } from '../cib/patch/patchset.js';
@@ -16,6 +17,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { quoteWords } from '../lib/command/quote.js';
+import type { ConflictPolicy } from '../lib/editing/commit.js';
 import { impactText } from '../lib/editing/impact.js';
 import { maskedPatch } from '../lib/editing/objects.js';
 import {
@@ -26,6 +28,7 @@ import {
   type Shadow,
   ShadowStore,
 } from '../lib/editing/shadow.js';
+import { readCurrent } from '../lib/editing/workspace.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -43,6 +46,8 @@ interface Value {
   readonly diff?: readonly string[];
   /** The differences as a patchset. Secrets are not masked, because programs must be able to apply it. */
   readonly patchset?: string;
+  /** The actions that a commit would cause, as text. */
+  readonly actions?: string;
   /** Shown only in text output. */
   readonly notes?: readonly string[];
   /** What to do next. */
@@ -82,6 +87,9 @@ const OPTIONS = {
   }),
   force: flag('(Advanced) Allow overwriting or deleting data', { short: 'f', group: 'additional' }),
   merge: flag("With --commit: merge the copy's edits and keep the cluster's newer changes; fail on a conflict", {
+    group: 'additional',
+  }),
+  'dry-run': flag('With --commit: only show the changes, findings and actions; exit with 2 if there are changes', {
     group: 'additional',
   }),
   batch: flag('(Advanced) Do not start a shell', { short: 'b', group: 'additional' }),
@@ -249,9 +257,12 @@ function enter(run: Run, prefix: string, notes: readonly string[] = []): Command
 }
 
 async function commit(run: Run): Promise<CommandResult<Value>> {
+  if (run.args.has('dry-run')) return plan(run);
   if (run.args.has('merge')) return merge(run);
   if (!run.args.has('force')) {
-    return forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
+    const result = forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
+    const advice = "To commit only the copy's edits and keep everyone else's changes, use --merge instead.";
+    return { ...result, errors: [...(result.errors ?? []), advice] };
   }
   run.mustExist();
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
@@ -271,8 +282,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   let lines: string[] = [];
   const { warnings } = await run.withRealCib(async (client) =>
     commitByMerge(await Branch.require(await run.readWithBase(), client), {
-      secret: configuredSecrets(),
-      advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
+      ...mergePolicy(run),
       reviewer: {
         checks: defaultChecks(context.env),
         removal: { waiter: context },
@@ -288,6 +298,52 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   );
   return committed(run, [...lines, ...warnings]);
 }
+
+/** The exit status of a plan that would change something, as in `crm cib plan`. */
+const EXIT_CHANGES = 2;
+
+/** Preview the commit that the other options select; without --force, a merge. */
+async function plan(run: Run): Promise<CommandResult<Value>> {
+  run.mustExist();
+  const { context, args } = run;
+  const [{ defaultChecks }, { planCommit, Review, replacing }] = await Promise.all([
+    import('../lib/editing/checks.js'),
+    import('../lib/editing/commit.js'),
+  ]);
+  const [shadow, call] = [await run.readWithBase(), { dryRun: true }];
+  const removal = { waiter: context, force: args.has('force') };
+  const settings = { checks: defaultChecks(context.env), removal, now: () => context.now() };
+  const { edits, verdict, impact, refusal } = await run.withRealCib((client) =>
+    planCommit(settings, async (reviewer) => {
+      if (args.has('merge') || !args.has('force'))
+        return commitByMerge(await Branch.require(shadow, client), { ...mergePolicy(run), call, reviewer });
+      await new Review(client, reviewer).run(replacing((await readCurrent(client)).cib, shadow.cib));
+      return committed(run, (await commitByReplace(shadow, client, { call, removal })).warnings);
+    }),
+  );
+  committed(run, [...verdict.errors, ...verdict.findings.map(({ text }) => text)]);
+  const patch = edits && diff(configurationOf(edits.base), configurationOf(edits.cib), { ignoreVersion: true });
+  const errors = refusal && [`${context.program}: the commit would be refused: ${refusal.located}`, ...refusal.details];
+  if (!patch?.changes.length)
+    return errors
+      ? { exit: 'ERROR', errors }
+      : { value: { shows: 'diff', instance: run.instance, diff: ['Nothing to change.'] } };
+  const actions = impact ? impactText(impact).trimEnd() : undefined;
+  const lines = describePatchset(maskedPatch(patch, configuredSecrets(context.env)));
+  const value: Value = {
+    shows: 'diff',
+    instance: run.instance,
+    diff: lines,
+    patchset: serializePretty(writePatchset(patch)),
+    ...(actions && { actions }),
+  };
+  return errors ? { value, exit: 'ERROR', errors } : { value, exit: EXIT_CHANGES };
+}
+
+const mergePolicy = (run: Run): ConflictPolicy => ({
+  secret: configuredSecrets(),
+  advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
+});
 
 function committed({ context }: Run, warnings: readonly string[]): CommandResult<Value> {
   for (const warning of warnings) context.warn(`${context.program}: warning: ${warning}\n`);
@@ -372,6 +428,10 @@ export const crmShadow = command<Value, typeof OPTIONS>({
     { text: "Create a copy of the cluster's configuration", command: 'crm_shadow --create test' },
     { text: 'Start from an empty configuration', command: 'crm_shadow --create-empty test' },
     { text: 'See what the copy would change', command: 'crm_shadow --diff' },
+    {
+      text: 'Review a commit, with the actions that it would cause',
+      command: 'crm_shadow --commit test --merge --dry-run',
+    },
     { text: "Merge the copy's edits into the cluster", command: 'crm_shadow --commit test --merge' },
     { text: "Replace the cluster's configuration with the copy", command: 'crm_shadow --commit test --force' },
     { text: 'Delete the copy', command: 'crm_shadow --delete test --force' },
@@ -383,21 +443,25 @@ export const crmShadow = command<Value, typeof OPTIONS>({
     if (args.has('merge') && (chosen.name !== 'commit' || args.has('all'))) {
       throw new UsageError('--merge requires --commit and cannot be combined with --all');
     }
+    if (args.has('dry-run') && (chosen.name !== 'commit' || args.has('all'))) {
+      throw new UsageError('--dry-run requires --commit and cannot be combined with --all');
+    }
     const run = new Run(args, context, chosen.value);
     return RUNNERS[chosen.name](run);
   },
   render: {
-    text: ({ shows, instance, file, content, diff, notes = [], instruction }) => {
+    text: ({ shows, instance, file, content, diff, actions, notes = [], instruction }) => {
       const shown = { instance: [instance], file: [file], content: [content?.trimEnd()], diff, nothing: [] }[shows];
-      const lines = [...notes, instruction, ...(shown ?? [])].filter((line) => line !== undefined);
+      const lines = [...notes, instruction, ...(shown ?? []), actions].filter((line) => line !== undefined);
       return lines.map((line) => `${line}\n`).join('');
     },
-    xml: ({ instance, file, content, patchset, instruction, shows }) => {
+    xml: ({ instance, file, content, patchset, actions, instruction, shows }) => {
       if (instruction !== undefined) return [new Element('instruction', {}, [new Text(instruction)])];
       if (shows === 'nothing') return [];
       const shadow = element('shadow', { instance, file });
       if (content !== undefined) shadow.append(new Element('content', {}, [new Text(content, true)]));
       if (patchset !== undefined) shadow.append(new Element('xml-patchset', {}, [new Text(patchset, true)]));
+      if (actions !== undefined) shadow.append(new Element('actions', {}, [new Text(actions, true)]));
       return [shadow];
     },
   },

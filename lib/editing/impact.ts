@@ -1,5 +1,5 @@
 /** The actions that a change would cause. */
-export { impactOfEdits, withStatus } from './impact/edits.js';
+export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
 export { effectOf, predict, scheduleConfigured } from './impact/predict.js';

@@ -3,6 +3,15 @@ export { type Blamed, blame } from './journal/blame.js';
 export { changedIds } from './journal/changed-ids.js';
 export { dismissNotices, droppedChanges, failedRollbacks } from './journal/dropped.js';
 export { type PastChange, pastChanges } from './journal/objects.js';
-export { changesSince, configurationAt, readJournal, revisionIn, revisionOf } from './journal/past.js';
+export {
+  changesSince,
+  configurationAt,
+  type Journal,
+  readJournal,
+  renamesSince,
+  revisionIn,
+  revisionOf,
+} from './journal/past.js';
 export { redoChange } from './journal/redo.js';
+export { changeAsOf, isRevision, knownRevision } from './journal/revision.js';
 export { undoable, undoChange, undoEdits } from './journal/undo.js';

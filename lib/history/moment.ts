@@ -8,11 +8,22 @@ const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 /** `m` is a month, `M` a minute. */
 const UNITS: Readonly<Record<string, number>> = { Y: 365 * DAY, m: 30 * DAY, d: DAY, H: HOUR, M: MINUTE, S: 1000 };
+/** The units of `2 hours ago`. Any beginning of a name will do. */
+const AGO_UNITS = Object.entries({
+  seconds: 1000,
+  secs: 1000,
+  minutes: MINUTE,
+  mins: MINUTE,
+  hours: HOUR,
+  hrs: HOUR,
+  days: DAY,
+  weeks: 7 * DAY,
+});
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 
 /**
- * Parses an age (`12H`, `-2d`), a time of day (`2pm`, `18:00`, `10h30m`), a date (`2026-08-23`, `Aug 23`,
+ * Parses an age (`12H`, `-2d`, `1 hour ago`, `yesterday`), a time of day (`2pm`, `18:00`, `10h30m`), a date (`2026-08-23`, `Aug 23`,
  * `23-aug-26`), or a date and time in either order. Times are local unless they have an offset. The date defaults to
  * today, and a date without a year is its latest occurrence.
  * @returns milliseconds since 1970
@@ -21,9 +32,18 @@ const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 export function parseMoment(text: string, now: Date): number {
   const [, count, unit] = /^-?(\d+)([YmdHMS])$/.exec(text) ?? [];
   if (count !== undefined && unit !== undefined) return now.getTime() - Number(count) * (UNITS[unit] as number);
-  const time = parseAbsoluteTime(text, now);
+  const age = parseAge(text.trim().toLowerCase());
+  const time = age === undefined ? parseAbsoluteTime(text, now) : now.getTime() - age;
   if (time === undefined) throw new CibError('EINVAL', `parse_time ${text}: unknown string format`);
   return time;
+}
+
+/** @returns milliseconds */
+function parseAge(text: string): number | undefined {
+  if (text === 'yesterday') return DAY;
+  const [, count, name = '?'] = /^(\d+(?:\.\d+)?|an?(?= ))\s*([a-z]+)\s+ago$/.exec(text) ?? [];
+  const [, size] = AGO_UNITS.find(([unit]) => unit.startsWith(name)) ?? [];
+  return size && (count?.startsWith('a') ? 1 : Number(count)) * size;
 }
 
 function parseAbsoluteTime(text: string, now: Date): number | undefined {

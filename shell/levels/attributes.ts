@@ -12,7 +12,8 @@ import { askTool, showTool } from '../tool.js';
 /** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
 
-interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'waits'> {
+interface AttributeCommand
+  extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'waits' | 'previews'> {
   readonly owner: Expectation;
   readonly attribute: Expectation;
   /** The kind of set that the attribute is in, if its values can be listed. */

@@ -44,15 +44,17 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
   }
 }
 
-/** The impact of committing the staged edits now. */
+/** The command was typed at the prompt of `configure`, where users expect every edit to be staged. */
+export const isAtPrompt = ({ prompter, wasConfiguring }: Session): boolean => prompter !== undefined && wasConfiguring;
+
+/** The impact of committing the staged edits now; in a shadow copy, of committing the copy with them. */
 export async function impactNow(session: Session): Promise<Impact> {
   const { impactOfEdits } = await import('../../lib/editing/impact.js');
-  const { pendingCommit } = await import('../following.js');
-  return impactOfEdits(
-    await pendingCommit(session),
-    await session.cib(),
-    session.now().getTime(),
-    undefined,
-    exposureFinder(session),
-  );
+  const edits = await (await import('../following.js')).pendingCommit(session);
+  if (session.env['CIB_shadow']) {
+    const impact = await (await import('./cib/present.js')).impactOfCopy(session, edits);
+    if (impact) return impact;
+    session.say('warning', 'this covers only the staged edits, with the status in the shadow copy; see `cib plan`');
+  }
+  return impactOfEdits(edits, await session.cib(), session.now().getTime(), undefined, exposureFinder(session));
 }

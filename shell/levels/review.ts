@@ -29,7 +29,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
 }
 
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
-  canAsk && !force && !options.regression;
+  canAsk && !force && !options.regression && !options.dryRun;
 
 export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   /** The user has accepted whatever the change interrupts. */
@@ -38,11 +38,13 @@ export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   readonly logsImpact?: boolean;
   /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
   readonly isShadow?: boolean;
+  /** Asked on a terminal even if no resource is interrupted. */
+  readonly question?: string | undefined;
 }
 
 export async function reviewerFor(session: Session, options: ReviewOptions): Promise<Reviewer> {
   const shouldAsk = isInteractive(session, options) && !options.acceptsInterruption;
-  const shouldLog = options.logsImpact === true && !session.options.regression;
+  const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
   return {
     checks: await checkSettings(session),
     removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
@@ -50,6 +52,10 @@ export async function reviewerFor(session: Session, options: ReviewOptions): Pro
     verified: (verdict) => reviewVerdict(session, verdict, options.force),
     test: await testGateFor(session, options.test),
     findExposures: shouldAsk ? exposureFinder(session) : undefined,
+    alwaysPlans: options.question !== undefined,
+    impactOf: options.isShadow
+      ? async (edits) => (await import('./cib/present.js')).impactOfCopy(session, edits)
+      : undefined,
     planned: shouldAsk
       ? (impact) => confirmImpact(session, impact, options)
       : shouldLog
@@ -71,16 +77,19 @@ async function reviewVerdict(session: Session, { errors, findings, accepted }: V
   }
   if (accepted) return;
   if (force) session.say('info', 'commit forced');
+  else if (session.options.dryRun && !session.options.force) throw new Declined('EINVAL', 'verification failed');
   else if (!(await session.ask('Do you still want to commit?'))) {
     throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
   }
 }
 
-/** Asks for confirmation only if running resources would be interrupted. */
-async function confirmImpact(session: Session, impact: Impact, { isShadow = false }: ReviewOptions): Promise<void> {
-  session.narrate(impactText(impact, isShadow));
-  if (isShadow || !impact.interrupts) return;
-  if (!(await session.ask('Running resources will be interrupted. Do you want to commit?'))) throw cancelled();
+/** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
+async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions): Promise<void> {
+  session.narrate(impactText(impact, options.isShadow));
+  const question = impact.interrupts
+    ? 'Running resources will be interrupted. Do you want to commit?'
+    : options.question;
+  if (question !== undefined && !options.isShadow && !(await session.ask(question))) throw cancelled();
 }
 
 function log(session: Session, impact: Impact): void {
@@ -106,12 +115,17 @@ export async function conflictPolicy(
 }
 
 /** How the commands of the `cib` level commit to the cluster. @param line as for `conflictPolicy` */
-export async function commitRequest(session: Session, line: string, words: CommitWords): Promise<CommitRequest> {
+export async function commitRequest(
+  session: Session,
+  line: string,
+  words: CommitWords,
+  question?: string,
+): Promise<CommitRequest> {
   return {
     ...(await conflictPolicy(session, line, words.prefer)),
     confirmWithin: words.confirmWithin,
     note: words.note,
     call: { withoutQuorum: words.force },
-    reviewer: await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true }),
+    reviewer: await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true, question }),
   };
 }

@@ -13,6 +13,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
   const base: Console = {
     out: (text) => writeAll(1, text),
     err: (text) => writeAll(2, text),
+    isTyped: input,
     ...(errors && { progress: progressLine() }),
     paint: paintFor(wantsColor(output, env, display), display),
     color: wantsColor(errors, env, display),

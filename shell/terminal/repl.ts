@@ -35,6 +35,8 @@ const SIGHUP_EXIT_STATUS = 129;
  * @returns the exit status
  */
 export async function runRepl(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
+  if (session.previews)
+    throw new CibError('EINVAL', '--dry-run needs a command or a script; at the prompt, end a command with it');
   const editor = new Editor(input, output, session.env);
   const names = new NameCache(session);
   const observer = new Observer(session, {

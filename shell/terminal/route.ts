@@ -18,6 +18,8 @@ export interface Route {
   readonly enters?: readonly string[];
   /** The whole name of a command that was given without its level. */
   readonly inferred?: string;
+  /** The inferred command changes something at once, although the user is in `configure`, where edits are staged. */
+  readonly isUnstaged?: boolean;
 }
 
 export type IsResource = (id: string) => Promise<boolean>;
@@ -61,7 +63,11 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   }
   const routeDetails = {
     ...(words.length === 0 && { enters: levels.map(({ name }) => name) }),
-    ...(command && omitted.length > 0 && { inferred: [...omitted, command.name].join(' ') }),
+    ...(command &&
+      omitted.length > 0 && {
+        inferred: [...omitted, command.name].join(' '),
+        isUnstaged: stack.some(({ name }) => name === 'configure') && !isReadOnly(target),
+      }),
   };
   // Reuse a level that is already on the stack: re-entering `configure` would commit on leaving it again.
   const shared = stack.findLastIndex((level) => levels.includes(level));
@@ -74,8 +80,14 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
 }
 
 /** Run a line by its route. Afterwards the session is where it was, unless the line names a level. */
-export async function runRouted(session: Session, { depth, line, enters }: Route): Promise<LineResult> {
-  const { stack } = session;
+export async function runRouted(session: Session, route: Route): Promise<LineResult> {
+  const [{ stack }, { depth, line, enters, inferred, isUnstaged }] = [session, route];
+  const question = `\`${inferred}\` is not staged: it takes effect at once. Do you want to run it?`;
+  if (isUnstaged && !/\s(--dry-run|--help|-h)$/.test(line.trimEnd()) && !(await session.ask(question))) {
+    if (/^resource (param|meta|utilization)|^node (attribute|utilization)/.test(inferred ?? ''))
+      session.say('info', '`set` and `unset` stage such a change');
+    return { ok: false, status: 1 };
+  }
   if (enters) return runLine(session, `cd /${enters.join('/')}`);
   if (depth === stack.length) return runLine(session, line);
   if (depth === 1 && session.openWorkspace?.isChanged) return runInFork(session, line);

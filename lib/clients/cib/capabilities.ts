@@ -1,7 +1,7 @@
 /** Features that only some CIB clients support. Callers test for the capability, not for the kind of client. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from './client.js';
+import { type CibClient, liveSource } from './client.js';
 
 export type Capability = 'rollback' | 'comments' | 'nodeRemoval' | 'schemaUpgrade';
 
@@ -15,7 +15,7 @@ const WITHOUT_CLUSTER: Missing = {
 
 /** @returns undefined if the client has the capability */
 export const whyMissing = (client: CibClient, capability: Capability): string | undefined =>
-  (client.backend === 'live' ? client.missing : WITHOUT_CLUSTER)?.[capability];
+  (liveSource(client) ?? { missing: WITHOUT_CLUSTER }).missing?.[capability];
 
 /** @throws CibError `ENOTSUP` with the reason, unless the client has the capability */
 export function requireCapability(client: CibClient, capability: Capability): void {

@@ -17,7 +17,10 @@ export interface Reply {
 
 /** The common interface to a CIB in a file, a shadow copy or a daemon. */
 export interface CibClient {
-  readonly backend: 'file' | 'shadow' | 'live';
+  /** Only a `live` CIB has daemons that act on it. A `preview` is the copy in memory that a dry run changes. */
+  readonly backend: 'file' | 'shadow' | 'live' | 'preview';
+  /** The CIB that a preview was made from. */
+  readonly original?: CibClient | undefined;
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
   /** The capabilities that this cluster's daemons lack: see `whyMissing`. */
@@ -74,6 +77,12 @@ export interface LiveClient extends CibClient {
 }
 
 export type { HistoryRange, JournalEntry };
+
+/** The running cluster that a CIB belongs to, also if it is a preview. For reading only: act on `backend` instead. */
+export function liveSource(client: CibClient): LiveClient | undefined {
+  const source = client.original ?? client;
+  return source.backend === 'live' ? (source as LiveClient) : undefined;
+}
 
 /** The environment variables that select a CIB. */
 export interface ClientEnvironment extends LocationEnvironment {

@@ -1,5 +1,5 @@
 import type { Note } from '../../../cib/operations/request.js';
-import type { CibClient } from './client.js';
+import { type CibClient, liveSource } from './client.js';
 
 /** Wraps a client, replacing its `call` method. */
 export const withCall = <Client extends CibClient>(client: Client, call: CibClient['call']): Client =>
@@ -23,7 +23,7 @@ export function noting<Client extends CibClient>(client: Client, note: () => Not
 
 /** Wraps a client so that its changes are also accepted in a partition without quorum. */
 export function forced<Client extends CibClient>(client: Client): Client {
-  if (client.backend !== 'live') return client;
+  if (!liveSource(client)) return client;
   return withCall(client, (request) =>
     client.call({ ...request, options: { ...request.options, withoutQuorum: true } }),
   );

@@ -6,10 +6,11 @@ import { isPrivileged, type Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError, fromFileError } from '../../../cib/result/error.js';
-import { backupsNewestFirst, CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
+import { backupsNewestFirst, CIB_DIRECTORY, CIB_FILE, readSeries, SERIES_FILE } from '../../../cib/store/disk.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { readIfReadable } from '../../os/fs/read.js';
 import type { HistoryRange, JournalEntry } from '../cib/client.js';
 
 interface Revision {
@@ -39,22 +40,29 @@ function readRevision(file: string): Revision[] {
   return tag ? [{ version: readVersion(parseXml(`${tag}</cib>`)), load: () => parseXml(text) }] : [];
 }
 
-function readArchive(): Revision[] {
+/** Newest first, in the order in which they were written. */
+function readArchive(directory: string): Revision[] {
   try {
-    const names = [CIB_FILE, ...backupsNewestFirst(readdirSync(CIB_DIRECTORY), 0)];
-    return names.flatMap((name) => readRevision(join(CIB_DIRECTORY, name)));
+    const next = readSeries(readIfReadable(join(directory, SERIES_FILE)) ?? '');
+    const names = [CIB_FILE, ...backupsNewestFirst(readdirSync(directory), next)];
+    return names.flatMap((name) => readRevision(join(directory, name)));
   } catch (error) {
     throw fromFileError(error);
   }
 }
 
 /** @throws CibError `EACCES` for a user whom ACLs may restrict */
-export function archivedChanges(current: Element, range: HistoryRange, user: string | undefined): JournalEntry[] {
+export function archivedChanges(
+  current: Element,
+  range: HistoryRange,
+  user: string | undefined,
+  directory = CIB_DIRECTORY,
+): JournalEntry[] {
   if (!isPrivileged(user)) throw new CibError('EACCES');
-  const newest = { version: readVersion(current), load: () => current };
-  const older = readArchive().filter(({ version }) => compare(version, newest.version) < 0);
-  const byVersion = new Map(older.map((each) => [`${each.version.adminEpoch}.${each.version.epoch}`, each]));
-  const revisions = [...byVersion.values(), newest].sort((a, b) => compare(a.version, b.version));
+  const revisions: Revision[] = [{ version: readVersion(current), load: () => current }];
+  // After an earlier cib.xml was put back, the archive also has abandoned revisions, whose epochs repeat.
+  for (const each of readArchive(directory))
+    if (compare(each.version, (revisions[0] as Revision).version) < 0) revisions.unshift(each);
   const [adminEpoch = 0, epoch = 0] = range.since?.split('.').map(Number) ?? [];
   const next = revisions.findIndex(({ version }) => compare(version, { adminEpoch, epoch, numUpdates: 0 }) > 0);
   if (next < 0) return [];

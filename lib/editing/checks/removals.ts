@@ -1,7 +1,7 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { CheckFinding } from './finding.js';
@@ -16,7 +16,7 @@ export async function removalFindings(
   now: Date,
   refusesRunning = false,
 ): Promise<CheckFinding[]> {
-  if (client.backend !== 'live') return [];
+  if (!liveSource(client)) return [];
   const removed = removedIds(workspace);
   if (removed.length === 0) return [];
   const { activeResources, currentState } = await import('../live/state.js');

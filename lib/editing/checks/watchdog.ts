@@ -6,7 +6,7 @@ import { fencingWatchdogSeconds, judgeWatchdogTimeout, selfFencingTime } from '.
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import type { Edits } from '../workspace/merge.js';
 import type { CheckFinding } from './finding.js';
@@ -46,7 +46,7 @@ export async function watchdogFindings(
   now: number,
 ): Promise<CheckFinding[]> {
   if (selfFencingNodes(cib, now).length === 0) return [];
-  const sbd = client.backend === 'live' ? { missingOn: dcWithoutSbd(base, now), seconds: await localTimeout(env) } : {};
+  const sbd = liveSource(client) ? { missingOn: dcWithoutSbd(base, now), seconds: await localTimeout(env) } : {};
   const known = watchdogProblems(base, now, sbd);
   return watchdogProblems(cib, now, sbd)
     .filter((text) => !known.includes(text))

@@ -21,6 +21,10 @@ export interface Reviewer {
   findExposures?: ExposureFinder | undefined;
   /** Called if the change has an impact. Without it, the impact is not calculated. */
   planned?: ((impact: Impact) => Promise<void> | void) | undefined;
+  /** Call `planned` even if the change has no impact. */
+  readonly alwaysPlans?: boolean | undefined;
+  /** The impact, where it is not that on the CIB being written, as for a shadow copy. Undefined if it is. */
+  impactOf?: ((edits: Edits) => Promise<Impact | undefined>) | undefined;
 }
 
 /** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
@@ -49,10 +53,12 @@ export class Review {
     if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
     await reviewer.test?.(edits.cib, client);
     if (!reviewer.planned) return;
-    const impact = await impactOfEdits(edits, client, now.getTime(), this.status, reviewer.findExposures);
+    const impact =
+      (await reviewer.impactOf?.(edits)) ??
+      (await impactOfEdits(edits, client, now.getTime(), this.status, reviewer.findExposures));
     const hasImpact =
       impact.effects.length > 0 || (impact.stalled ?? impact.deferred ?? impact.exposures) !== undefined;
-    if (hasImpact && this.isNew([impactText(impact)])) await reviewer.planned(impact);
+    if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned(impact);
   }
 
   private isNew(texts: readonly string[]): boolean {

@@ -46,18 +46,29 @@ export async function impactOfEdits(
   readStatus: StatusReader = () => queryStatus(client),
   findExposures?: ExposureFinder,
 ): Promise<Impact> {
-  const { predict } = await import('./predict.js');
   const { output: status, version } = await readStatus();
   const cached = cache.get(revision);
   if (cached && at - cached.at < CACHE_TTL_MS && isSameVersion(cached.version, version)) return cached.impact;
-  const installed = await client.installedScheduler?.();
-  const [before, after] = [withStatus(base, status), withStatus(cib, status)];
-  let impact = await predict(before, after, at, installed, findExposures);
-  const ids = removedIds({ base, cib, renames });
-  if (ids.length > 0)
-    impact = await (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
+  const whole = { base: withStatus(base, status), cib: withStatus(cib, status), renames };
+  const impact = await predictEdits(whole, client, at, findExposures);
   cache.set(revision, { impact, version, at });
   return impact;
+}
+
+/** As `impactOfEdits`, for CIBs that have their status. */
+export async function predictEdits(
+  edits: Edits,
+  client: CibClient,
+  at: number,
+  findExposures?: ExposureFinder,
+): Promise<Impact> {
+  const { predict } = await import('./predict.js');
+  const { base: before, cib: after } = edits;
+  const installed = await client.installedScheduler?.();
+  const impact = await predict(before, after, at, installed, findExposures);
+  const ids = removedIds(edits);
+  if (ids.length === 0) return impact;
+  return (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
 }
 
 const isSameVersion = (a: Version, b: Version): boolean =>

@@ -1,10 +1,11 @@
 import { configurationOf } from '../../../cib/merge/configuration.js';
+import { invertRenames, type Renames, renamesIn } from '../../../cib/merge/recorded.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { type CibClient, type HistoryRange, type JournalEntry, liveSource } from '../../clients/cib/client.js';
 import { queryCib } from '../../clients/cib/find.js';
 import { configuredSecrets } from '../../command/crm-conf.js';
 import { maskedEntry } from '../secrets/objects.js';
@@ -15,9 +16,8 @@ export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name
 
 /** Configuration changes after a revision. Empty for a CIB file, after an I/O error, or if ACLs deny access. */
 export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
-  if (client.backend !== 'live') return [];
   try {
-    const entries = await (client as LiveClient).history({ since, configuration: true });
+    const entries = (await liveSource(client)?.history({ since, configuration: true })) ?? [];
     const secret = configuredSecrets();
     return entries.map((entry) => maskedEntry(entry, secret));
   } catch (error) {
@@ -30,8 +30,8 @@ export async function changesSince(client: CibClient, since: string): Promise<re
  * The configuration at a revision, without status. It is rebuilt by reverting the later changes.
  * @throws CibError `ENXIO` if the journal does not reach back to it
  */
-export async function configurationAt(client: LiveClient, revision: string): Promise<Element> {
-  const { cib, entries } = await readJournal(client);
+export function configurationAt({ cib: current, entries }: Journal, revision: string): Element {
+  const cib = current.clone();
   const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
   const first = entries[0];
   const before = first !== undefined && revisionOf(first.from) === revision;
@@ -39,6 +39,11 @@ export async function configurationAt(client: LiveClient, revision: string): Pro
   if (at < 0 && !before && now !== revision) throw notInHistory(revision);
   rewind(cib, now === revision ? [] : entries.slice(at + 1));
   return atRevision(cib, revision);
+}
+
+/** The renames that lead back from the current configuration to a revision. */
+export function renamesSince({ entries }: Journal, revision: string): Renames {
+  return invertRenames(renamesIn(entries.slice(entries.findIndex(({ to }) => revisionOf(to) === revision) + 1)));
 }
 
 export const notInHistory = (revision: string): CibError =>
@@ -53,12 +58,14 @@ export interface Journal {
 
 /** @param secret the names whose values are masked in the recorded commands */
 export async function readJournal(
-  client: LiveClient,
+  client: CibClient,
   range: HistoryRange = {},
   secret = configuredSecrets(),
 ): Promise<Journal> {
-  const current = await queryCib(client);
-  const entries = (await client.history(range)).map((entry) => maskedEntry(entry, secret));
+  const cluster = liveSource(client);
+  if (!cluster) throw new CibError('ENOTSUP', 'the change history requires a running cluster');
+  const current = await queryCib(cluster);
+  const entries = (await cluster.history(range)).map((entry) => maskedEntry(entry, secret));
   // Changes may have been made between the two requests.
   const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
   const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));

@@ -5,7 +5,7 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import { type CibClient, type JournalEntry, liveSource } from '../../clients/cib/client.js';
 import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
@@ -17,7 +17,7 @@ import { isStatusChange } from './undo.js';
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
  * @throws CibError `ENXIO` if this node does not have it
  */
-export async function redoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
+export async function redoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
   const journal = await readJournal(client);
   const notices = (await droppedChanges(client)).filter((change) => change.revision === revision);
   if (notices.length === 0) {
@@ -27,7 +27,7 @@ export async function redoChange(client: LiveClient, revision: string, request: 
     else await commitReviewed(client, redoEdits(journal, entry), request);
     return;
   }
-  for (const entry of await client.history({ dropped: true })) {
+  for (const entry of (await liveSource(client)?.history({ dropped: true })) ?? []) {
     const id = droppedChangeId(revisionOf(entry.to), entry.time);
     if (!notices.some((notice) => notice.id === id)) continue;
     await commitReviewed(client, droppedEdits(journal, entry), request);

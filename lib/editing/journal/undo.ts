@@ -3,7 +3,7 @@ import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { JournalEntry, LiveClient } from '../../clients/cib/client.js';
+import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { Conflicting } from '../workspace/merge-conflict.js';
@@ -40,7 +40,7 @@ export const isStatusChange = ({ from, to }: JournalEntry): boolean =>
  * Revert the change that led to a revision; later ones stay.
  * @throws CibError `old_data` if a later change conflicts with that, `ENXIO` if there is no such revision
  */
-export async function undoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
+export async function undoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
   const journal = await readJournal(client);
   const entry = undoable(journal, revision);
   if (isStatusChange(entry)) {

@@ -3,7 +3,7 @@ import { chainRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { type ConflictPolicy, Reconciler } from '../commit/conflicts.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { changedObjects } from '../objects/changes.js';
@@ -48,7 +48,7 @@ export class Branch {
       throw new CibError('cib_corrupt', message, {}, [damage.located]);
     }
     // Committing a copy of a file to a cluster is an import: the user wants all of it, not only the edits.
-    if (!base || (base.source === 'file' && client.backend === 'live')) return undefined;
+    if (!base || (base.source === 'file' && liveSource(client))) return undefined;
     const { trial } = base;
     if (!trial || !(await wasRolledBack(client, base.cib, trial))) return new Branch(shadow, base, client);
     const renames = chainRenames([trial.renames ?? [], base.renames ?? []]);
@@ -89,7 +89,7 @@ export class Branch {
    * @returns a warning if that cannot be recorded; the commit itself stands
    */
   async markCommitted(trialRevision?: string): Promise<string[]> {
-    if (!this.hasEdits) return [];
+    if (!this.hasEdits || this.client.backend === 'preview') return [];
     const { shadow, base, mine } = this;
     const trial =
       trialRevision === undefined ? undefined : { revision: trialRevision, previous: base.cib, renames: base.renames };

@@ -34,9 +34,10 @@ export async function commitByMerge(branch: Branch, request: CommitRequest): Pro
   };
   const policy = branch.naming({ ...request, note, keep });
   const version = await commitReviewed(branch.client, branch.edits, policy).catch(async (error: unknown) => {
-    if (resolved) await keepResolution(branch, resolved);
+    if (resolved && branch.client.backend !== 'preview') await keepResolution(branch, resolved);
     throw error;
   });
+  if (request.call?.dryRun) return { revision: undefined, warnings: [] };
   const revision = version && revisionOf(version);
   return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
 }
@@ -47,7 +48,7 @@ async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
   await writeRebased(branch, resolved, branch.shadow.cib.elements('status')).catch(ignoreCibError);
 }
 
-export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {
+export interface ReplaceRequest extends WriteOptions {
   /** Replace the status too. */
   readonly whole?: boolean;
   readonly removal: RemovalPolicy;
@@ -67,6 +68,15 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
     confirmWithin,
     note: { ...request.note, shadow: shadow.store.name },
   };
+  const overwritten = overwrittenBy(cib, branch?.base.cib, current).join(', ');
+  const lost = overwritten && `${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten}`;
+  if (request.call?.dryRun || client.backend === 'preview') {
+    await client.call({ ...replacement, options: request.call });
+    return {
+      revision: undefined,
+      warnings: lost ? [`the commit replaces the configuration, and overwrites ${lost}`] : [],
+    };
+  }
   const edits = replacing(current, cib);
   // A whole CIB brings its own status, and its version would be outdated after a stop.
   const version =
@@ -75,9 +85,8 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
       : (await client.call(replacement)).version;
   const revision = !version || String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
   const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
-  const overwritten = overwrittenBy(cib, branch?.base.cib, current);
-  if (overwritten.length > 0) {
-    warnings.push(`overwrote ${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten.join(', ')}`);
+  if (lost) {
+    warnings.push(`overwrote ${lost}`);
     if (client.backend === 'live') warnings.push(`to revert this commit: crm cib undo ${revision}`);
   }
   return { revision, warnings };

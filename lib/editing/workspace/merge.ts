@@ -4,7 +4,7 @@ import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { changesSince, revisionIn } from '../journal/past.js';
 import { MergeConflict } from './merge-conflict.js';
 
@@ -34,7 +34,7 @@ export interface Theirs {
 /** The current configuration of a CIB, with what its journal has recorded since the base of some edits. */
 export async function theirsFor(client: CibClient, { base, shadow }: Edits, cib: Element): Promise<Theirs> {
   const epochOf = (root: Element): number => Number(root.get('epoch'));
-  if (client.backend !== 'live' || epochOf(cib) === epochOf(base)) return { cib };
+  if (!liveSource(client) || epochOf(cib) === epochOf(base)) return { cib };
   const entries = (await changesSince(client, revisionIn(base))).filter(({ to }) => to.epoch <= epochOf(cib));
   // Ignore an incomplete journal: a rename could be attributed to an earlier object with the same id.
   if (entries[0]?.from.epoch !== epochOf(base)) return { cib };

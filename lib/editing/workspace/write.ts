@@ -53,7 +53,7 @@ export async function writeOver(
   const renames = formatRenames(wanted.renames);
   const requestFields = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
   const written = await patchAt(client, version, appendingLast(changes, wanted.cib), requestFields);
-  if (renames !== undefined && client.backend !== 'live' && !call?.dryRun) {
+  if (renames !== undefined && (client.backend === 'shadow' || client.backend === 'file') && !call?.dryRun) {
     await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
   }
   return written;

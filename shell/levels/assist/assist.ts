@@ -95,6 +95,7 @@ const WEAK_BOND = command({
 export const ASSIST = level({
   name: 'assist',
   actsLive: false,
+  previews: true,
   summary: 'Assistants for multi-step configuration changes',
   help: 'Each command stages changes to several configuration objects at once.',
   entries: [TEMPLATE, WEAK_BOND],

@@ -3,7 +3,9 @@ import { level } from '../define.js';
 import { CIBSTATUS_LEVEL } from '../sublevels.js';
 import { COMMIT, REBASE } from './commit.js';
 import { LOG } from './log.js';
+import { PLAN } from './plan.js';
 import { DISMISS, REDO } from './redo.js';
+import { RESTORE } from './restore.js';
 import { DELETE, IMPORT, NEW, RESET, USE } from './shadows.js';
 import { DIFF, SHOW } from './show.js';
 import { LIST, STATUS } from './status.js';
@@ -13,13 +15,14 @@ export const CIB = level({
   name: 'cib',
   actsLive: false,
   summary: 'Shadow copies and the history of the configuration',
-  help: 'A shadow copy is a working copy of the CIB: edit it, compare it, then commit or discard it. While one is in use, the prompt names it and every command works on it. The history shows each change of the live CIB with its time and user, and can revert single changes.',
+  help: 'A shadow copy is a working copy of the CIB: edit it, review it with `plan`, then commit or discard it. While one is in use, the prompt names it and every command works on it. The history shows each change of the live CIB with its time and user, and can revert a single change or go back to any revision.',
   entries: [
     NEW,
     USE,
     RESET,
     STATUS,
     REBASE,
+    PLAN,
     COMMIT,
     CONFIRM,
     DIFF,
@@ -31,6 +34,7 @@ export const CIB = level({
     REDO,
     DISMISS,
     UNDO,
+    RESTORE,
     CIBSTATUS_LEVEL,
   ],
 });

@@ -2,7 +2,7 @@ import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
-import { Review, replacing } from '../../../lib/editing/commit.js';
+import { type CommitRequest, Review, replacing } from '../../../lib/editing/commit.js';
 import {
   Branch,
   type Committed,
@@ -19,11 +19,11 @@ import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } from '../review.js';
+import { cancelled, commitRequest, conflictPolicy, isInteractive } from '../review.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */
-function nameAndOptions(
+export function nameAndOptions(
   usage: string,
   options: readonly string[],
 ): Grammar<CommitWords & { name: string | undefined }> {
@@ -55,12 +55,14 @@ export const COMMIT = command({
     ['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test'],
   ),
   waits: true,
+  previews: true,
   async run(words, session) {
     if (!words.name && !session.env['CIB_shadow']) throw new CibError('EINVAL', 'There is nothing to commit');
     const shadow = await readShadow(session, words.name);
     const { name } = shadow.store;
+    const request = await commitRequest(session, `cib commit ${name}`, words);
     const committed = await withCluster(session, (client) =>
-      commitShadow(session, shadow, words.force ? forced(client) : client, words),
+      commitShadow(session, shadow, words.force ? forced(client) : client, words, request),
     );
     if (!committed) {
       const hint = `\`cib commit ${name} replace\` restores the copy as it is`;
@@ -68,6 +70,7 @@ export const COMMIT = command({
       return undefined;
     }
     for (const warning of committed.warnings) session.say('warning', warning);
+    if (session.previews) return undefined;
     // Keep the copy if a rollback may follow. Otherwise scripts expect to continue on the live CIB.
     if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin)
       await switchCib(session, undefined);
@@ -84,11 +87,12 @@ const hasStagedEdits = (session: Session, shadow: Shadow): boolean =>
   isInUse(session, shadow) && session.openWorkspace?.isChanged === true;
 
 /** @returns undefined if the copy has nothing to merge */
-async function commitShadow(
+export async function commitShadow(
   session: Session,
   shadow: Shadow,
   client: CibClient,
   words: CommitWords,
+  request: CommitRequest,
 ): Promise<Committed | undefined> {
   await checkCommitWords(session, client, words);
   const isStaged = hasStagedEdits(session, shadow);
@@ -96,27 +100,34 @@ async function commitShadow(
   if (words.mode === 'replace' && words.prefer === 'theirs') {
     throw new CibError('EINVAL', "'theirs' cannot be combined with 'replace', which discards the cluster's changes");
   }
-  if (words.mode === 'replace') return replace(session, shadow, client, words);
+  if (words.mode === 'replace') return replace(session, shadow, client, words, request);
   const mustMerge = words.mode === 'merge' || words.prefer !== undefined;
   const branch = await (mustMerge ? Branch.require(shadow, client) : Branch.open(shadow, client));
   // With staged edits, the user means to commit those, not to restore a snapshot.
-  if (!branch || (branch.isSnapshot && !mustMerge && !isStaged)) return replace(session, shadow, client, words);
+  if (!branch || (branch.isSnapshot && !mustMerge && !isStaged))
+    return replace(session, shadow, client, words, request);
   if (!branch.hasEdits) return undefined;
-  return commitByMerge(branch, await commitRequest(session, `cib commit ${shadow.store.name}`, words));
+  return commitByMerge(branch, request);
 }
 
-async function replace(session: Session, shadow: Shadow, client: CibClient, words: CommitWords): Promise<Committed> {
+async function replace(
+  session: Session,
+  shadow: Shadow,
+  client: CibClient,
+  words: CommitWords,
+  { reviewer, call = {} }: CommitRequest,
+): Promise<Committed> {
   const { base: current } = await Workspace.open(client);
   const cib = withoutStaleHolds(shadow.cib, current);
-  const overwritten = isInteractive(session, words) ? overwrittenBy(cib, shadow.base?.cib, current) : [];
+  const overwritten =
+    isInteractive(session, words) && !call.dryRun ? overwrittenBy(cib, shadow.base?.cib, current) : [];
   if (overwritten.length > 0) {
     session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
     const isRequested = words.mode === 'replace' || !shadow.base;
     if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
   }
-  const reviewer = await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true });
   if (cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, cib));
-  return commitByReplace(shadow, client, { ...words, removal: reviewer.removal });
+  return commitByReplace(shadow, client, { ...words, call, removal: reviewer.removal });
 }
 
 export const REBASE = command({

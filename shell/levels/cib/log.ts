@@ -1,7 +1,7 @@
 import { noticeTime } from '../../../cib/document/notices.js';
 import { type FailedRollback, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import {
   failedRollbacks,
@@ -52,11 +52,11 @@ export interface LoggedChange {
   readonly rollbackFailure?: string;
 }
 
-/** The live CIB's client, since only the daemon keeps a journal. @throws CibError if another CIB is in use */
-export async function journalOf(session: Session): Promise<LiveClient> {
+/** The live CIB or its preview, since only the daemon keeps a journal. @throws CibError if another CIB is in use */
+export async function journalOf(session: Session): Promise<CibClient> {
   const client = await session.cib();
-  if (client.backend !== 'live') throw new CibError('ENOTSUP', 'the change history requires a running cluster');
-  return client as LiveClient;
+  if (!liveSource(client)) throw new CibError('ENOTSUP', 'the change history requires a running cluster');
+  return client;
 }
 
 function rollbackOf(
@@ -125,7 +125,7 @@ const SELECTION: Grammar<Selection> = {
 };
 
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
-async function selectChanges(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
+async function selectChanges(session: Session, client: CibClient, { id, count }: Selection): Promise<LoggedChange[]> {
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);

@@ -34,7 +34,9 @@ export async function readShadow(session: Session, name = session.env['CIB_shado
   if (!name) throw new CibError('EINVAL', 'no shadow copy is in use: name one (`cib list` shows them)');
   requireShadow(checkName(name), session);
   const { ShadowStore } = await import('../../../lib/editing/shadow.js');
-  return new ShadowStore(name, session.env).read();
+  const shadow = await new ShadowStore(name, session.env).read();
+  // An earlier line of a dry run may have changed the copy.
+  return { ...shadow, cib: session.previews?.copies.get(name)?.cib.clone() ?? shadow.cib };
 }
 
 /** Switch to another CIB, and delete the current shadow copy if it is temporary. */

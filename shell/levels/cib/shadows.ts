@@ -52,6 +52,7 @@ export const USE = command({
   summary: 'Switch to a shadow copy or to the live CIB',
   help: 'Without a name, or with `live`, switches to the live CIB.',
   examples: ['use test', 'use live'],
+  previews: true,
   grammar: sequence({ name: optional(word(SHADOW_OR_LIVE)), withstatus: optional(choice('withstatus')) }),
   async run({ name }, session) {
     const shadow = name === 'live' ? undefined : name;

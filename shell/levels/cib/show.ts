@@ -1,14 +1,16 @@
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { configurationAt } from '../../../lib/editing/journal.js';
+import { queryCib } from '../../../lib/clients/cib/find.js';
+import { configurationAt, readJournal } from '../../../lib/editing/journal.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import { list, text } from '../../answer/shape.js';
 import { type Grammar, optional, sequence, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
+import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
 import { ConfigurationPrinter, showAll } from '../../syntax/printer.js';
 import {
@@ -21,18 +23,18 @@ import {
 import { wholeCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
-import { crmShadow } from './shadow.js';
+import { REVISION_OR_TIME, revisionFor, TIME_HELP } from './revision.js';
+import { crmShadow, withCluster } from './shadow.js';
 import { commitPreview } from './status.js';
 
-const REVISION = free('<revision>');
 const XML: Grammar<string | undefined> = { usage: '[xml]', read: (reader) => reader.keyword('xml') };
 
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration as it was at a revision',
-  help: 'In crm syntax, or in XML after `xml`. `log` lists the revisions. Defaults to the current configuration.',
+  help: `In crm syntax, or in XML after \`xml\`. \`log\` lists the revisions. Defaults to the current configuration. ${TIME_HELP}`,
   examples: ['show 0.12.0', 'show xml 0.12.0'],
-  grammar: sequence({ xml: XML, revision: optional(word(REVISION)) }),
+  grammar: sequence({ xml: XML, revision: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
     const cib = revision === undefined ? await wholeCib(session) : await cibAtRevision(session, revision);
     const secret = await secretNames(session);
@@ -47,36 +49,44 @@ export const SHOW = command({
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
 });
 
-const cibAtRevision = async (session: Session, revision: string): Promise<Element> =>
-  configurationAt(await journalOf(session), revision);
+async function cibAtRevision(session: Session, text: string): Promise<Element> {
+  const journal = await readJournal(await journalOf(session));
+  return configurationAt(journal, await revisionFor(session, journal, text));
+}
 
 export const DIFF = command({
   name: 'diff',
   summary: 'Compare two revisions, or the current shadow copy with the cluster',
   help:
-    'With one revision, shows the changes since then. With none, a terminal shows what committing the shadow copy ' +
-    'in use would change, in crm syntax; a pipe gets the XML differences between the cluster and the copy.',
-  examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0'],
-  grammar: sequence({ from: optional(word(REVISION)), to: optional(word(REVISION)) }),
-  async run({ from, to }, session) {
-    if (from === undefined) {
-      const text = await (session.isOnTerminal
-        ? commitPreview(session)
-        : crmShadow(session, ['--diff'], 'there is no shadow copy to compare'));
-      return { value: text.split('\n').slice(0, -1) };
-    }
-    const client = await journalOf(session);
-    const before = await configurationAt(client, from);
-    const after = to === undefined ? withoutStatus(await wholeCib(session)) : await configurationAt(client, to);
-    if (session.isOnTerminal) {
-      const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
-      return { value: text.split('\n').slice(0, -1) };
-    }
-    const patch = diff(before, after, { ignoreVersion: true });
-    return { value: describePatchset(maskedPatch(patch, await secretNames(session))) };
+    `With one revision, shows the changes since then: in crm syntax, or as a patchset after \`xml\`. ${TIME_HELP}\n\n` +
+    'With none, a terminal shows what committing the shadow copy in use would change, in crm syntax. A pipe gets ' +
+    'the differences between the two configurations as a patchset, and `xml` adds those of the status. `plan` also ' +
+    'shows the actions.',
+  examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0', 'diff "1 hour ago"'],
+  grammar: sequence({ xml: XML, from: optional(word(REVISION_OR_TIME)), to: optional(word(REVISION_OR_TIME)) }),
+  async run({ xml, from, to }, session) {
+    if (from === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
+    const before = await cibAtRevision(session, from);
+    const after = to === undefined ? withoutStatus(await wholeCib(session)) : await cibAtRevision(session, to);
+    const secret = await secretNames(session);
+    if (xml || session.answer)
+      return { value: describePatchset(maskedPatch(diff(before, after, { ignoreVersion: true }), secret)) };
+    return { value: linesIn(planText(await planOf(before, after, secret), session.console.paint)) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
 });
+
+const linesIn = (text: string): string[] => text.split('\n').slice(0, -1);
+
+async function copyDiff(session: Session, hasStatus: boolean): Promise<string> {
+  if (hasStatus || session.answer || session.options.regression || !session.env['CIB_shadow'])
+    return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
+  if (session.isOnTerminal) return commitPreview(session);
+  const [cluster, copy] = [await withCluster(session, queryCib), await wholeCib(session)];
+  if (isSameConfiguration(cluster, copy)) return '';
+  const patch = diff(withoutStatus(cluster), withoutStatus(copy));
+  return linesText(describePatchset(maskedPatch(patch, await secretNames(session))));
+}
 
 function withoutStatus(cib: Element): Element {
   for (const element of cib.elements('status')) element.children.length = 0;

@@ -14,6 +14,7 @@ import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan
 import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
+import { editsOfCommit } from './present.js';
 import { readShadow, SHADOW, withCluster } from './shadow.js';
 
 interface Status {
@@ -83,16 +84,10 @@ export const STATUS = command({
 /** What committing the copy in use would change in the cluster, in crm syntax. In conflicts the copy wins. */
 export async function commitPreview(session: Session): Promise<string> {
   const shadow = await readShadow(session, undefined);
-  const secret = await secretNames(session);
-  return withCluster(session, async (client) => {
-    const branch = await Branch.open(shadow, client);
-    const { base: current } = await Workspace.open(client);
-    const merges = branch && !branch.isSnapshot;
-    for (const line of merges ? await branch.reconciler({ secret }).conflicts(current) : [])
-      session.say('warning', `conflict in ${line}`);
-    const result = merges ? (await branch.reconciler({ prefer: 'mine' }).merge(current)).cib : shadow.cib;
-    return planText(await planOf(current, result, secret), session.console.paint);
-  });
+  const { base, cib } = await withCluster(session, async (client) =>
+    editsOfCommit(session, client, shadow, await Branch.open(shadow, client)),
+  );
+  return planText(await planOf(base, cib, await secretNames(session)), session.console.paint);
 }
 
 export const LIST = command({

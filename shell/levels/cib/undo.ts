@@ -1,30 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
-import { printable } from '../../../lib/os/logging/printable.js';
 import type { Grammar } from '../../grammar/argument.js';
-import type { Candidate, Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkCommitWords, commitWords } from '../commit-words.js';
 import { commitRequest } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
-
-const MAX_REVISION_COMPLETIONS = 20;
-
-/** The latest changes, oldest first, each with its time and author. */
-async function latestChanges(session: Session): Promise<Candidate[]> {
-  const { readJournal, revisionOf } = await import('../../../lib/editing/journal.js');
-  const { entries } = await readJournal(await journalOf(session), {
-    configuration: true,
-    last: MAX_REVISION_COMPLETIONS,
-  });
-  return entries.map(({ to, time, user, client }) => ({
-    text: revisionOf(to),
-    about: printable(`by ${user} (${client}) on ${new Date(time).toISOString().slice(0, 19).replace('T', ' ')}`),
-  }));
-}
-
-const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
+import { latestChanges, REVISION } from './revision.js';
 
 /**
  * Preview an undo.
@@ -51,6 +33,7 @@ async function lastRevision(session: Session): Promise<string> {
   const last = (await latestChanges(session)).at(-1);
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
   const change = `${last.text}, ${last.about}`;
+  if (session.previews) return last.text;
   // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
   if (session.isOnTerminal && !session.options.force) {
     const count = await preview(session, last.text, true);
@@ -77,8 +60,9 @@ export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> =
 
 export const UNDO = command({
   name: 'undo',
+  previews: true,
   summary: 'Revert one configuration change',
-  help: 'Later changes stay: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
+  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   grammar: {
     usage: `[${REVISION_AND_OPTIONS.usage}]`,
@@ -89,10 +73,11 @@ export const UNDO = command({
   } as Grammar<CommitWords & { revision: string | undefined }>,
   waits: true,
   async run({ revision: given, ...words }, session) {
-    const revision = given ?? (await lastRevision(session));
-    if (given !== undefined) await confirmCombined(session, given, words.force);
-    const { undoChange } = await import('../../../lib/editing/journal.js');
+    const { knownRevision, readJournal, undoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
+    const revision =
+      given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
+    if (given !== undefined) await confirmCombined(session, revision, words.force);
     await checkCommitWords(session, client, words);
     await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };

@@ -8,8 +8,9 @@ import type { Grammar } from '../../grammar/argument.js';
 import { FILE, literal } from '../../grammar/expectation.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
+import { EXIT_CHANGES } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
-import { impactNow } from '../edits.js';
+import { impactNow, isAtPrompt } from '../edits.js';
 import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { IMPACT_OUTPUT } from './impact.js';
@@ -33,9 +34,6 @@ interface Applied {
 }
 
 type Result = CommandResult<Applied>;
-
-/** Exit status of a plan that would change something. */
-const EXIT_CHANGES = 2;
 
 const GRAMMAR: Grammar<Apply> = {
   usage: '<file> [--plan] [--test <file>] [<selector> ...]',
@@ -146,12 +144,14 @@ async function commitChanges(
 ): Promise<Result> {
   const { commitReviewed } = await import('../../../lib/editing/commit.js');
   const isShadow = session.env['CIB_shadow'] !== undefined;
-  const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow })), test };
+  const question = isAtPrompt(session) ? '`apply` is not staged. Do you want to commit the file now?' : undefined;
+  const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow, question })), test };
   try {
     await commitReviewed(await session.cib(), workspace, { secret: await secretNames(session), reviewer });
   } catch (error) {
     if (error instanceof Declined) return { failed: true };
     throw error;
   }
-  return { value: { changes, applied: true } };
+  // A dry run shows the changes itself.
+  return session.previews ? {} : { value: { changes, applied: true } };
 }

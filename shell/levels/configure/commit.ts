@@ -43,7 +43,8 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   for (const callback of session.onCommit.values()) callback();
   session.dropWorkspace();
-  if (workspace.isResumed) await (await import('../../drafts/offer.js')).discardSavedEdits(session);
+  if (workspace.isResumed && !session.previews)
+    await (await import('../../drafts/offer.js')).discardSavedEdits(session);
   if (version) reportDeadline(session, request);
   else if (request.confirmWithin || isInteractive(session, request))
     session.say('info', 'no change is left to commit; the configuration is unchanged');

@@ -7,6 +7,7 @@ import { withCluster } from '../cib/shadow.js';
 
 export const CONFIRM = command({
   name: 'confirm',
+  previews: false,
   edits: () => false,
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   grammar: nothing,

@@ -11,6 +11,7 @@ const FORMATS = ['png', 'svg', 'pdf', 'ps', 'gif', 'jpg', 'dot'];
 
 export const GRAPH = command({
   name: 'graph',
+  previews: false,
   summary: 'Draw the configuration',
   help:
     'Writes the graph to a file in dot(1) format, or as an image (using graphviz) if a format is given; - is ' +

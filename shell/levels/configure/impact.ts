@@ -1,3 +1,4 @@
+import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
 import { impactText } from '../../../lib/editing/impact.js';
 import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
@@ -43,12 +44,13 @@ export const IMPACT = command({
   help:
     'Lists the starts, stops, moves, restarts and fencing that the edits would cause, omitting actions that would ' +
     'happen anyway. It also lists what maintenance mode defers, and warns if the loss of a node would newly cause ' +
-    'a lasting outage. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.',
+    'a lasting outage. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.\n\n' +
+    "In a shadow copy, it covers all of the copy's edits too, and uses the cluster's present status.",
   grammar: nothing,
   async run(_, session) {
     const value = await impactNow(session);
     const hasStatus = async () => (await findElements(await session.cib(), '/cib/status/node_state', true)).length > 0;
-    const isFile = (await session.cib()).backend !== 'live';
+    const isFile = !liveSource(await session.cib());
     if (isFile && session.openWorkspace?.isChanged && value.effects.length === 0 && !(await hasStatus()))
       session.say('info', 'the CIB has no status, so no node is online; `audit` and `test` assume that all start');
     return { value };

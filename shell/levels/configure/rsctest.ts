@@ -15,6 +15,7 @@ import type { Session } from '../../session.js';
 
 export const RSCTEST = command({
   name: 'rsctest',
+  previews: false,
   actsLive: true,
   edits: () => false,
   summary: 'Test resources before the cluster manages them',

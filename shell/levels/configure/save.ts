@@ -13,6 +13,7 @@ import { shownText } from './show.js';
 
 export const SAVE = command({
   name: 'save',
+  previews: false,
   summary: 'Write the configuration, or a part of it, to a file',
   help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`. At the prompt, asks before it overwrites a file. `load` merges your edits of the file with later changes in the cluster.',
   examples: ['save cluster.crm', 'save xml type:primitive primitives.xml'],

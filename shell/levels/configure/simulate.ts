@@ -15,6 +15,7 @@ const FROM_STDIN = ['-x', '-'];
 
 export const SIMULATE = command({
   name: 'ptest',
+  readsStatus: true,
   aliases: ['simulate'],
   summary: 'Simulate the transition that the staged edits would cause',
   help: 'Runs the scheduler on the edited configuration, with the current status or the one set in `cibstatus`. `actions` shows only the actions, `scores` and `utilization` add allocation scores and utilization, and each v increases the verbosity. `impact` gives a summary.',

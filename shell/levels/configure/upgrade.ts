@@ -1,6 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { isAtPrompt } from '../edits.js';
+import { cancelled } from '../review.js';
 
 /** Schemas whose configurations have to be upgraded before anything else can be done. */
 const OBSOLETE_SCHEMAS = /^(pacemaker-)?0\.6/;
@@ -18,6 +20,9 @@ export const UPGRADE = command({
       throw new CibError('EINVAL', `${current} is still supported: use force to upgrade anyway`);
     }
     if (workspace.isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
+    const isLive = (await session.cib()).backend === 'live';
+    const question = '`upgrade` is not staged. Do you want to upgrade the CIB now?';
+    if (isLive && isAtPrompt(session) && !(await session.ask(question))) throw cancelled();
     await (await session.cib()).call({ operation: 'upgrade' });
     session.dropWorkspace();
     const { cib } = await session.workspace();

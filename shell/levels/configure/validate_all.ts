@@ -14,6 +14,7 @@ import { nodeName } from '../node/names.js';
 
 export const VALIDATE_ALL = command({
   name: 'validate-all',
+  previews: false,
   edits: () => false,
   aliases: ['validate_all'],
   summary: 'Validate the parameters of a resource with its agent',

@@ -119,6 +119,7 @@ async function confirmStart(session: Session, id: string): Promise<boolean> {
 
 const ACTION = command({
   name: 'action',
+  previews: false,
   actsLive: true,
   summary: 'Run a resource agent action manually',
   help:
@@ -155,6 +156,7 @@ const ACTION = command({
 export const MAINTENANCE = level({
   name: 'maintenance',
   actsLive: false,
+  previews: true,
   summary: 'Maintenance mode and manual agent actions',
   help: 'Puts the cluster or a resource in maintenance mode, and runs agent actions manually.',
   entries: [switchCommand('on', 'Enable maintenance mode'), switchCommand('off', 'Disable maintenance mode'), ACTION],

@@ -51,6 +51,7 @@ export const DELETE = command({
 
 export const CLEARSTATE = command({
   name: 'clearstate',
+  previews: false,
   summary: 'Confirm that a node is down, and clear its state',
   help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost.',
   grammar: optional(node),
@@ -100,6 +101,7 @@ const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.g
 
 export const FENCE = command({
   name: 'fence',
+  previews: false,
   summary: 'Fence a node',
   help: 'Its resources are then recovered on other nodes. Requires a running fence device. Asks for confirmation on a terminal; otherwise --force is required.',
   grammar: node,

@@ -23,6 +23,7 @@ async function locate(ids: readonly string[], session: Session) {
 
 export const STATUS = command({
   name: 'status',
+  readsStatus: true,
   aliases: ['show', 'list'],
   summary: 'Show the status of resources',
   help: 'Defaults to all resources. For specified resources, shows the nodes on which they run.',

@@ -72,6 +72,7 @@ const EXPLANATION = object({
 
 export const WHY = command({
   name: 'why',
+  readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
   help: 'Shows the current and planned location of the resource, anything that blocks it, a breakdown of the score on each node, and, if it does not run, the smallest change that would start it, found by simulation. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
   examples: ['why web', 'why web beta'],

@@ -106,6 +106,7 @@ const trialElement = ({ revision, user, deadline }: Trial, now: number): Element
 
 export const STATUS = command({
   name: 'status',
+  readsStatus: true,
   summary: 'Show the cluster status',
   help:
     'Prints crm_mon output once, by default including inactive resources. ' +

@@ -70,6 +70,7 @@ const TICKET = command({
 export const SITE = level({
   name: 'site',
   actsLive: false,
+  previews: true,
   summary: 'Geo cluster tickets',
   help: 'A ticket authorizes one site of a geo cluster to run certain resources. The ticket manager (booth) normally grants and revokes it; do so manually only if the manager is unavailable.',
   entries: [TICKET],

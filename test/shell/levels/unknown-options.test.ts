@@ -2,18 +2,18 @@ import t from 'tap';
 import { bench, SMALL } from '../harness.js';
 
 for (const line of [
-  'configure delete web --dry-run',
+  'configure delete web --dryrun',
   'configure delete --force web -n',
   'configure default-timeouts web --plan',
-  'configure primitive p Dummy meta priority=1 --dry-run',
-  'configure primitive p Dummy op monitor interval=10s --dry-run',
-  'configure node gamma --dry-run',
+  'configure primitive p Dummy meta priority=1 --dryrun',
+  'configure primitive p Dummy op monitor interval=10s --plan',
+  'configure node gamma --dry',
   'cib new --empty',
   'cluster rename --dry-run',
   'cluster run true alpha --dry-run',
   'corosync push beta --dryrun',
   'node attribute alpha set --force rack=1',
-  'resource failcount vip delete alpha --dry-run',
+  'resource failcount vip delete alpha --dryrun',
   'site ticket standby --all',
 ]) {
   t.test(`${line} is refused`, async (t) => {

@@ -14,7 +14,7 @@ export async function cleanup(job: ClusterJob): Promise<undefined> {
 /** @param failures undefined for a refresh, which clears the whole history */
 export async function clean(job: ClusterJob, failures: FailureFilter | undefined): Promise<void> {
   const { resource, node, request, report, daemons, cluster } = job;
-  if (job.client.backend === 'shadow') return cleanCopy(job, failures);
+  if (['shadow', 'preview'].includes(job.client.backend)) return cleanCopy(job, failures);
   if (await delegateCleanup(job, failures)) return;
   const cleaner = daemons && new Cleaner(daemons, cluster, report);
   const nodes = node ? [node] : cluster.nodes;

@@ -31,6 +31,7 @@ export async function cleanCopy(job: ClusterJob, failures: FailureFilter | undef
     }
   }
   if (status) await client.call({ operation: 'replace', section: 'status', input: status });
+  if (client.backend === 'preview') return;
   const subject = `${request.resource ?? 'all resources'} on ${node?.name ?? 'all nodes'}`;
   report.error(`Cleaned up ${subject} in shadow copy ${context.env['CIB_shadow']} only; the cluster is unchanged`);
 }

@@ -99,9 +99,9 @@ t.test('a cluster has a history', async (t) => {
     t.match(output(), 'primitive a Dummy\n');
     t.ok(await run('cib show 0.1.0'));
     t.notMatch(output(), 'primitive');
-    t.ok(await run('cib diff 0.1.0 0.2.0'));
+    t.ok(await run('cib diff xml 0.1.0 0.2.0'));
     t.match(output(), /\+\+ .*primitive id="a"/);
-    t.ok(await run('cib diff 0.2.0', 'cib show xml'));
+    t.ok(await run('cib diff xml 0.2.0', 'cib show xml'));
     t.match(output(), /\+\+ .*primitive id="b"/);
     t.match(await step('cib show 7.7.7'), [false, /revision 7\.7\.7 not found/]);
   });

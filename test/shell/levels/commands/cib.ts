@@ -28,6 +28,16 @@ export const CIB_ROWS: LevelRows = {
       },
       { run: 'cib commit nope', fails: true, prints: 'ERROR: cib.commit: nope: no such shadow CIB\n' },
     ],
+    plan: [
+      { run: ['cib new test', 'cib plan'], prints: 'Nothing to change.\n' },
+      {
+        run: ['cib new test', 'configure location l vip -inf: alpha', 'cib use live', 'cib plan test'],
+        prints: /^\+ location l vip -inf: alpha$/m,
+        bench: { options: { force: true } },
+      },
+      { run: 'cib plan nope', fails: true, prints: 'ERROR: cib.plan: nope: no such shadow CIB\n' },
+    ],
+    restore: [{ run: 'cib restore 0.1.0', fails: true, prints: /the change history requires a running cluster/ }],
     status: [
       { run: ['cib new test', 'cib status'], prints: /Changes in the copy: none\n.*none\nThe copy is a snapshot/ },
       { run: 'cib status', fails: true, prints: /no shadow copy is in use/ },

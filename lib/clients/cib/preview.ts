@@ -1,0 +1,68 @@
+import { Cib } from '../../../cib/document/cib.js';
+import { perform } from '../../../cib/operations/perform.js';
+import type { Request } from '../../../cib/operations/request.js';
+import type { UpgradeStep } from '../../../cib/upgrade/step.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { InstalledScheduler } from './capabilities.js';
+import type { CibClient, Reply } from './client.js';
+import { fileEnvironment } from './file-environment.js';
+import { queryCib } from './find.js';
+
+/** A copy of a CIB in memory, for a dry run. It sends no request to the original once it is made. */
+export class PreviewClient implements CibClient {
+  readonly backend = 'preview';
+  /** A change was requested with the option to do without quorum. */
+  wasForced = false;
+  private readonly copy: Cib;
+
+  /** @param base the whole CIB as it was read */
+  private constructor(
+    readonly original: CibClient,
+    readonly base: Element,
+    private readonly now: () => Date,
+  ) {
+    this.copy = new Cib(base.clone());
+  }
+
+  static async of(original: CibClient, now: () => Date): Promise<PreviewClient> {
+    return new PreviewClient(original, await queryCib(original), now);
+  }
+
+  /** The whole CIB with the changes. */
+  get cib(): Element {
+    return this.copy.root;
+  }
+
+  get location(): string {
+    return this.original.location;
+  }
+
+  installedScheduler = async (): Promise<InstalledScheduler | undefined> => this.original.installedScheduler?.();
+
+  async call(request: Request): Promise<Reply> {
+    const upgrade: UpgradeStep[] = [];
+    const environment = fileEnvironment(this.now().getTime(), upgrade, undefined);
+    const validate: typeof environment.validate = async (...args) => {
+      // The part of a CIB that an ACL user may read need not be valid.
+      if (await this.isBaseValid()) await environment.validate?.(...args);
+    };
+    const options = { ...request.options, noModificationTime: true };
+    const { output, version } = await perform(this.copy, { ...request, options }, { ...environment, validate });
+    if (request.operation !== 'query' && request.options?.withoutQuorum) this.wasForced = true;
+    return { output: output?.clone(), version, upgrade };
+  }
+
+  async queryText(request: Request): Promise<string> {
+    const { output } = await this.call(request);
+    return output ? serializePretty(output) : '';
+  }
+
+  /** The copy outlives its users; its owner closes the original. */
+  async close(): Promise<void> {}
+
+  private async isBaseValid(): Promise<boolean> {
+    const { validateConfigured } = await import('../../../cib/schema/validate.js');
+    return this.original.backend !== 'live' || (await validateConfigured(this.base)).length === 0;
+  }
+}

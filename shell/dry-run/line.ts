@@ -1,0 +1,33 @@
+/** A single command as a dry run, because its line ends with `--dry-run`. */
+import { goUp } from '../navigate.js';
+import type { LineResult } from '../run.js';
+import type { Session } from '../session.js';
+import { targetOf } from '../target.js';
+import { canPreview } from './admit.js';
+import { reportDryRun } from './report.js';
+
+/** Other commands either have an option of that name, or refuse it. */
+export async function isPreviewable({ level }: Session, line: string): Promise<boolean> {
+  const { command, levels } = await targetOf(level, line);
+  return command !== undefined && canPreview(command, levels.at(-1) ?? level);
+}
+
+/** Run a command in a session of its own, with a copy of the staged edits. */
+export async function dryRunOf(session: Session, run: (other: Session) => Promise<LineResult>): Promise<LineResult> {
+  const other = session.fork({ dryRun: true });
+  const { stack, answer, line, openWorkspace: staged } = session;
+  Object.assign(other, { answer, line });
+  other.stack.push(...stack.slice(1));
+  try {
+    if (staged?.isChanged) {
+      const { base, cib, changed, renames } = staged;
+      await other.resume({ base, cib: cib.clone(), changed: [...changed], renames });
+    }
+    let { ok } = await run(other);
+    // Leaving `configure` commits the edits to the copy.
+    while (ok && other.stack.length > 1) ok = await goUp(other, true);
+    return await reportDryRun(other, { ok, status: ok ? 0 : 1 });
+  } finally {
+    await other.close();
+  }
+}

@@ -1,0 +1,64 @@
+/** A shadow copy keeps the status from when it was made. These relate it to the cluster as it is now. */
+import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { chainRenames } from '../../../cib/merge/recorded.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { replacing } from '../../../lib/editing/commit.js';
+import { type Impact, impactOfEdits } from '../../../lib/editing/impact.js';
+import { revisionIn } from '../../../lib/editing/journal.js';
+import { Branch, type Shadow } from '../../../lib/editing/shadow.js';
+import { type Edits, readCurrent } from '../../../lib/editing/workspace.js';
+import type { Session } from '../../session.js';
+import { exposureFinder } from '../schedule.js';
+import { secretNames } from '../secrets.js';
+import { readShadow, withCluster } from './shadow.js';
+
+/**
+ * What committing a copy would change in the cluster. Warns of conflicts, in which the copy wins.
+ * @param branch undefined for a copy without a base
+ */
+export async function editsOfCommit(
+  session: Session,
+  client: CibClient,
+  shadow: Shadow,
+  branch: Branch | undefined,
+): Promise<Edits> {
+  const { cib: current } = await readCurrent(client);
+  if (!branch || branch.isSnapshot) return replacing(current, withoutStaleHolds(shadow.cib, current));
+  const merged = await branch.reconciler({ prefer: 'mine' }).merge(current);
+  if (merged.conflicts.length > 0) {
+    for (const line of await branch.reconciler({ secret: await secretNames(session) }).conflicts(current))
+      session.say('warning', `conflict in ${line}`);
+  }
+  return { base: current, cib: merged.cib, renames: merged.renames };
+}
+
+/**
+ * The actions that `cib commit` would cause now, if the copy had this configuration.
+ * @returns undefined if the copy was not made from a CIB that is within reach
+ */
+export async function impactOfCopy(
+  session: Session,
+  { cib, renames = [] }: Pick<Edits, 'cib' | 'renames'>,
+  name?: string,
+): Promise<Impact | undefined> {
+  const stored = await readShadow(session, name);
+  const base = stored.base && { ...stored.base, renames: chainRenames([stored.base.renames ?? [], renames]) };
+  const shadow = { ...stored, cib, base };
+  return withCluster(session, async (client) => {
+    const branch = await Branch.open(shadow, client);
+    if (!branch) return undefined;
+    const edits = await editsOfCommit(session, client, shadow, branch);
+    return impactOfEdits(edits, client, session.now().getTime(), undefined, exposureFinder(session));
+  }).catch(ignoreCibError);
+}
+
+/** Warn that the copy in use has a status of its own, unless the cluster is unchanged since the copy was made. */
+export async function warnOfOwnStatus(session: Session): Promise<void> {
+  const shadow = await readShadow(session).catch(ignoreCibError);
+  const query = (client: CibClient) => client.call({ operation: 'query', options: { noChildren: true } });
+  const present = shadow && (await withCluster(session, query).catch(ignoreCibError))?.output;
+  if (!shadow || !present || (shadow.base && revisionIn(shadow.base.cib) === revisionIn(present))) return;
+  const advice = shadow.base ? '; `cib rebase` updates it, and `cib plan` shows what a commit would do now' : '';
+  session.say('warning', `this uses the status in shadow copy '${shadow.store.name}', not the cluster's${advice}`);
+}

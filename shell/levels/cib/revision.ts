@@ -1,0 +1,58 @@
+/** A revision as an argument: its number, or a time. */
+import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
+import {
+  changeAsOf,
+  isRevision,
+  type Journal,
+  knownRevision,
+  readJournal,
+  revisionOf,
+} from '../../../lib/editing/journal.js';
+import { printable } from '../../../lib/os/logging/printable.js';
+import type { Candidate, Expectation } from '../../grammar/expectation.js';
+import type { Session } from '../../session.js';
+import { journalOf } from './log.js';
+
+const MAX_COMPLETIONS = 20;
+
+export const utcText = (time: number): string => new Date(time).toISOString().slice(0, 19).replace('T', ' ');
+
+/** The latest changes, oldest first, each with its time and author. */
+export async function latestChanges(session: Session): Promise<Candidate[]> {
+  const { entries } = await readJournal(await journalOf(session), { configuration: true, last: MAX_COMPLETIONS });
+  return entries.map(({ to, time, user, client }) => ({
+    text: revisionOf(to),
+    about: printable(`by ${user} (${client}) on ${utcText(time)}`),
+  }));
+}
+
+export const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
+export const REVISION_OR_TIME: Expectation = { ...REVISION, title: '<revision>|<time>' };
+
+export const TIME_HELP =
+  'A time, such as "1 hour ago", 14:30 or "2026-08-23 14:30 UTC", stands for the revision that was current then.';
+
+/** `cib log` prints whole seconds. */
+const REST_OF_SECOND_MS = 999;
+
+/** The revision with this number, or the one that was current at this time. @throws CibError if there is none */
+export async function revisionFor(session: Session, journal: Journal, text: string): Promise<string> {
+  if (isRevision(text)) return knownRevision(journal, text);
+  const { parseMoment } = await import('../../../lib/history/moment.js');
+  const timeOf = (moment: string) => tryOrUndefined(() => parseMoment(moment, session.now()) + REST_OF_SECOND_MS);
+  // Here `10m` is an age in minutes, as everywhere in the configuration, and `2h` is no time of day.
+  const byAge = timeOf(`${text} ago`);
+  const time = byAge ?? timeOf(text);
+  if (time === undefined)
+    throw new CibError('EINVAL', `'${text}' is neither a revision from \`cib log\` nor a time such as "1 hour ago"`);
+  if (time > session.now().getTime() + REST_OF_SECOND_MS) throw new CibError('EINVAL', `${text} is in the future`);
+  const [change, inUtc] = [changeAsOf(journal, time), byAge ?? timeOf(`${text} UTC`)];
+  if (inUtc !== undefined && inUtc <= session.now().getTime() && changeAsOf(journal, inUtc) !== change) {
+    const example = `"${utcText(time)} UTC" for local time, or "${text} UTC" as in \`cib log\``;
+    throw new CibError('EINVAL', `the revision at ${text} depends on the time zone: write ${example}`);
+  }
+  if (change) return revisionOf(change.to);
+  const [first] = journal.entries;
+  const start = first ? `; it begins at ${utcText(first.time)} UTC, with revision ${revisionOf(first.to)}` : '';
+  throw new CibError('ENXIO', `the history does not reach back to ${utcText(time)} UTC${start}`);
+}

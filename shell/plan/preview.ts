@@ -1,0 +1,42 @@
+/** The output of a preview: the changes, then the actions. */
+import { type Impact, impactText } from '../../lib/editing/impact.js';
+import { list, maybe, object, text } from '../answer/shape.js';
+import type { Command } from '../level.js';
+import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
+import type { Session } from '../session.js';
+import { PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
+
+/** The exit status of a plan that would change something. */
+export const EXIT_CHANGES = 2;
+
+export interface Preview {
+  readonly changes: readonly PlannedChange[];
+  /** Removed and added lines of the status. */
+  readonly status?: readonly string[];
+  /** The new schema. */
+  readonly schema?: string;
+  /** The shadow copy that is changed instead of the cluster. */
+  readonly shadow?: string;
+  readonly impact?: Impact | undefined;
+}
+
+function previewText({ changes, status = [], schema, shadow, impact }: Preview, { console }: Session): string {
+  const { ok, error } = console.paint.state;
+  const lines = [...(schema === undefined ? [] : [`+ schema ${schema}`]), ...status];
+  const diff =
+    planText(changes, console.paint) +
+    lines.map((line) => `${line.startsWith('+') ? ok(line) : error(line)}\n`).join('');
+  if (diff === '' && !impact?.effects.length) return 'Nothing to change.\n';
+  return diff + (impact ? impactText(impact, shadow !== undefined) : '');
+}
+
+export const PREVIEW = {
+  output: object({
+    changes: list('change', PLANNED_CHANGE),
+    status: maybe(list('line', text(), 'Removed (-) and added (+) lines of the status')),
+    schema: maybe(text('The new schema')),
+    shadow: maybe(text('The shadow copy that is changed instead of the cluster')),
+    impact: maybe(IMPACT_OUTPUT),
+  }),
+  render: { text: previewText },
+} satisfies Pick<Command<unknown, Preview>, 'output' | 'render'>;

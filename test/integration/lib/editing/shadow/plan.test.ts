@@ -1,0 +1,107 @@
+/** Previews of a shadow copy and of single commands on a live CIB. The oracle is the commit that follows. */
+import assert from 'node:assert';
+import t from 'tap';
+import { cibadmin } from '../../../../../tools/cibadmin/main.js';
+import { crmShadow } from '../../../../../tools/crm_shadow.js';
+import { invoke } from '../../../../harness/invoke.js';
+import { bench } from '../../../../shell/harness.js';
+import { startSite } from './site.js';
+
+const { home, env, crm, copy, refused } = await startSite(t);
+const whole = async () => (await invoke(cibadmin, ['--query'], { env })).stdout;
+
+const DONE = 'call-id="2" rc-code="0" op-status="0" interval="0" crm_feature_set="3.19.0"';
+const KEY = '2:1:0:00000000-0000-0000-0000-000000000000';
+const WEB = `<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0" operation="start" operation_key="web_start_0" transition-key="${KEY}" transition-magic="0:0;${KEY}" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" ${DONE}/></lrm_resource>`;
+
+async function runWebOn(active: string): Promise<void> {
+  const states = ['n1', 'n2'].map(
+    (name, at) =>
+      `<node_state id="${at + 1}" uname="${name}" in_ccm="1" crmd="1" join="member" expected="member"><lrm id="${at + 1}"><lrm_resources>${name === active ? WEB : ''}</lrm_resources></lrm></node_state>`,
+  );
+  const args = ['--replace', '--scope', 'status', '--xml-text', `<status>${states.join('')}</status>`];
+  assert.equal((await invoke(cibadmin, args, { env })).code, 0);
+}
+
+async function shell(line: string, more: Parameters<typeof bench>[1] = {}) {
+  const { run, output, session, result } = bench(home, { ...more, env: { ...env, ...more.env } });
+  await run(line);
+  await session.close();
+  return { status: result().status, output: output() };
+}
+
+await crm('configure property stonith-enabled=false no-quorum-policy=ignore');
+for (const line of [
+  'node 1: n1',
+  'node 2: n2',
+  'rsc_defaults resource-stickiness=100',
+  'primitive web ocf:heartbeat:Dummy',
+])
+  await crm(`configure ${line}`);
+await runWebOn('n1');
+await crm('cib new s');
+await copy('configure location away web -inf: n2');
+
+t.test('the plan of a copy is for the present status, and changes nothing', async (t) => {
+  const diff = '+ location away web -inf: n2\n';
+  t.same(await shell('cib plan s'), { status: 2, output: `${diff}Nothing will be started, stopped or moved.\n` });
+  t.notMatch(await copy('status'), /WARNING/);
+  await runWebOn('n2');
+  const before = await whole();
+  const move = /\* Move +web from n2 to n1/;
+  t.match(await shell('cib plan s'), { status: 2, output: move });
+  t.match(await shell('cib commit s --dry-run'), { status: 0, output: move });
+  t.match(await copy('configure impact'), move);
+  const tool = await invoke(crmShadow, ['--commit', 's', '--merge', '--dry-run'], { env });
+  t.match(tool, { code: 2, stdout: /rsc_location id="away"[\s\S]*Move +web from n2 to n1/ });
+  for (const line of ['status', 'resource why web', 'configure ptest'])
+    t.match(await copy(line), /WARNING: this uses the status in shadow copy 's', not the cluster's/, line);
+  t.notMatch(await copy('cib diff'), /lrm/);
+  t.equal(await whole(), before);
+  t.match(await crm('cib commit s'), move);
+  t.same(await shell('cib plan s'), { status: 0, output: 'Nothing to change.\n' });
+});
+
+t.test('a plan fails if the commit would', async (t) => {
+  await copy('configure property batch-limit=3');
+  await crm('configure property batch-limit=4');
+  t.match(await shell('cib plan s'), { status: 1, output: /conflicts with the cluster/ });
+  t.equal((await invoke(crmShadow, ['--commit', 's', '--merge', '--dry-run'], { env })).code, 1);
+  t.match(await shell('cib plan s mine'), { status: 2, output: /\+ batch-limit=3/ });
+  await crm('cib reset s');
+  await shell('configure property stonith-enabled=true', { env: { CIB_shadow: 's' }, options: { force: true } });
+  t.match(await shell('cib plan s'), { status: 1, output: /verification failed[\s\S]*\+ stonith-enabled=true/ });
+  t.equal((await shell('cib plan s force')).status, 2);
+  await refused('cib commit s');
+});
+
+t.test('a dry run of a command reaches no daemon', async (t) => {
+  const before = await whole();
+  for (const [line, printed] of [
+    ['resource stop web', /\+ meta target-role=Stopped[\s\S]*Stop +web on n2/],
+    ['configure delete web', /web is running on n2[\s\S]*- primitive web/],
+    ['node standby n1 reboot', /\+ transient attribute of n1: standby=on/],
+    ['resource refresh web', /- operation history of web on n2/],
+    ['cib undo', /- batch-limit=4/],
+    ['resource restart web', /cannot be previewed/],
+    ['cluster stop', /`crm cluster stop --dry-run` shows its steps; nothing was run/],
+  ] as const)
+    t.match((await shell(line, { options: { dryRun: true } })).output, printed, line);
+  const { output } = await shell('resource stop web', { options: { dryRun: true, format: 'json' } });
+  t.match(JSON.parse(output).result, { changes: [{ id: 'web' }], impact: { interrupts: true } });
+  t.equal(await whole(), before);
+});
+
+t.test('--no cancels if only the input is a terminal', async (t) => {
+  await crm('cib reset s');
+  await copy('resource stop web');
+  const { run, session } = bench(home, { env, options: { no: true } });
+  Object.assign(session.console, { isTyped: true });
+  t.notOk(await run('cib commit s'));
+  await session.close();
+  t.notMatch(await whole(), /Stopped/);
+});
+
+t.test('crm_shadow advises a merge', async (t) => {
+  t.match(await invoke(crmShadow, ['--commit', 's'], { env }), { code: 64, stderr: /use --merge/ });
+});
