@@ -90,6 +90,7 @@ interface Verdict {
 
 export const EXPECT = command<Input, Verdict>({
   name: 'expect',
+  readsStatus: true,
   later: true,
   summary: 'Wait until a resource is started, promoted or stopped',
   help: HELP,

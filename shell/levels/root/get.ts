@@ -92,6 +92,7 @@ async function clusterFor(session: Session): Promise<Cluster> {
 
 export const GET = command<Query, Rows | string>({
   name: 'get',
+  readsStatus: true,
   later: true,
   summary: 'List resources, nodes, failures and more as rows, for scripts',
   help: HELP,
