@@ -17,14 +17,14 @@ const WEB = `<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy
 async function runWebOn(active: string): Promise<void> {
   const states = ['n1', 'n2'].map(
     (name, at) =>
-      `<node_state id="${at + 1}" uname="${name}" in_ccm="1" crmd="1" join="member" expected="member"><lrm id="${at + 1}"><lrm_resources>${name === active ? WEB : ''}</lrm_resources></lrm></node_state>`,
+      `<node_state id="${at + 1}" uname="${name}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="${at + 1}"><lrm_resources>${name === active ? WEB : ''}</lrm_resources></lrm></node_state>`,
   );
   const args = ['--replace', '--scope', 'status', '--xml-text', `<status>${states.join('')}</status>`];
   assert.equal((await invoke(cibadmin, args, { env })).code, 0);
 }
 
 async function shell(line: string, more: Parameters<typeof bench>[1] = {}) {
-  const { run, output, session, result } = bench(home, { ...more, env: { ...env, ...more.env } });
+  const { run, output, session, result } = bench(home, { now: 1_000_000, ...more, env: { ...env, ...more.env } });
   await run(line);
   await session.close();
   return { status: result().status, output: output() };
@@ -88,14 +88,17 @@ t.test('a dry run of a command reaches no daemon', async (t) => {
   ] as const)
     t.match((await shell(line, { options: { dryRun: true } })).output, printed, line);
   const { output } = await shell('resource stop web', { options: { dryRun: true, format: 'json' } });
-  t.match(JSON.parse(output).result, { changes: [{ id: 'web' }], impact: { interrupts: true } });
+  t.match(JSON.parse(output.slice(output.indexOf('{'))).result, {
+    changes: [{ id: 'web' }],
+    impact: { interrupts: true },
+  });
   t.equal(await whole(), before);
 });
 
 t.test('--no cancels if only the input is a terminal', async (t) => {
   await crm('cib reset s');
   await copy('resource stop web');
-  const { run, session } = bench(home, { env, options: { no: true } });
+  const { run, session } = bench(home, { env, now: 1_000_000, options: { no: true } });
   Object.assign(session.console, { isTyped: true });
   t.notOk(await run('cib commit s'));
   await session.close();

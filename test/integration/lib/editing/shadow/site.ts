@@ -16,7 +16,7 @@ export async function startSite(t: Test) {
     rmSync(home, { recursive: true, force: true });
   });
   const run = async (line: string, more: Record<string, string>, succeeds: boolean): Promise<string> => {
-    const { run, output, session } = bench(home, { env: { ...env, ...more } });
+    const { run, output, session } = bench(home, { env: { ...env, ...more }, now: 1_000_000 });
     const ok = await run(line);
     await session.disconnect();
     if (ok !== succeeds) throw new Error(`'${line}' ${ok ? 'succeeded' : 'failed'}: ${output()}`);
