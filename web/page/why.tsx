@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Explanation, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
+import type { Explanation, Link, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { get } from './request.js';
@@ -25,42 +25,59 @@ export function Why({ resource, view }: Props) {
   }, [resource, view.resources, view.summary]);
   if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
-  const { runs, obstacles, chain, nodes } = found;
+  const { runs, causes, obstacles, chain, nodes } = found;
   return (
     <section>
       <h3>{runs ? 'Placement' : 'Why it is not running'}</h3>
       <ul class="plain">
-        {obstacles.map(({ text }) => (
-          <li key={text} class={runs ? '' : 'problem'}>
+        {(runs ? obstacles.map(({ text }) => text) : causes).map((text, at) => (
+          <li key={text} class={!runs && at === 0 ? 'problem' : ''}>
             {text}
           </li>
         ))}
-        {chain.map(({ text, reasons }) => (
-          <li key={text}>
-            {text}. <span class="soft">{reasons.join('. ')}</span>
-          </li>
-        ))}
       </ul>
+      <Remedy explanation={found} />
+      {chain.map((link) => (
+        <Dependency key={link.text} link={link} />
+      ))}
       {nodes.map((account) => (
         <NodeScores key={account.node} account={account} />
       ))}
-      <Remedy explanation={found} />
     </section>
   );
 }
 
+const Dependency = ({ link: { text, reasons } }: { readonly link: Link }) => (
+  <details class="account">
+    <summary>{text}</summary>
+    <ul class="plain">
+      {reasons.map((reason) => (
+        <li key={reason}>{reason}</li>
+      ))}
+    </ul>
+  </details>
+);
+
 const INFINITY = 1_000_000;
 const scoreText = (score: number): string =>
-  Math.abs(score) >= INFINITY ? (score > 0 ? 'must' : 'never') : score > 0 ? `+${score}` : String(score);
+  `${score > 0 ? '+' : score < 0 ? '-' : ''}${Math.abs(score) >= INFINITY ? 'INF' : Math.abs(score)}`;
+
+/** A node that only a colocation excludes is still a failover target. */
+function stateOf({ score, contributions, unavailable }: NodeAccount): string {
+  if (unavailable.length > 0) return unavailable.join(', ');
+  if (score === undefined) return 'not allowed';
+  const bans = contributions.filter((part) => part.score <= -INFINITY && part.source !== 'role');
+  if (bans.length === 0) return score > -INFINITY ? scoreText(score) : 'not used';
+  if (bans.some(({ source }) => source !== 'colocation')) return 'excluded';
+  return `depends on ${[...new Set(bans.map(({ other }) => other))].join(', ')}`;
+}
 
 function NodeScores({ account }: { readonly account: NodeAccount }) {
-  const { node, score, chosen, contributions, unavailable } = account;
-  const state =
-    unavailable.length > 0 ? unavailable.join(', ') : score === undefined ? 'not allowed' : scoreText(score);
+  const { node, chosen, contributions } = account;
   return (
     <details class="account" open={chosen}>
       <summary>
-        <b>{node}</b> <span class={chosen ? 'chosen' : 'soft'}>{chosen ? 'chosen' : state}</span>
+        <b>{node}</b> <span class={chosen ? 'chosen' : 'soft'}>{chosen ? 'chosen' : stateOf(account)}</span>
       </summary>
       <ul class="plain">
         {contributions.map(({ text, score: part }) => (

@@ -11,6 +11,8 @@ import { tieOf } from './tie.js';
 /** A resource that affects another's placement, with a description. */
 interface Dependency {
   readonly on: Resource;
+  /** A mandatory colocation, a mandatory ordering, or any other colocation. */
+  readonly kind: 'with' | 'after' | 'other';
   readonly promoted: boolean;
   readonly constraint?: string;
   readonly text: string;
@@ -40,13 +42,13 @@ export function chainOf(subject: Subject): Link[] {
   return links;
 }
 
-function dependenciesOf(subject: Subject): Dependency[] {
+export function dependenciesOf(subject: Subject): Dependency[] {
   const own = new Set<Resource>(subject.primitives);
   const colocations = new Set(subject.primitives.flatMap(colocationsOf));
   const found = [...colocations].filter(({ primary }) => !own.has(primary)).map((each) => colocated(subject.id, each));
   for (const on of new Set(isUp(subject) ? [] : subject.primitives.flatMap(inactivePrerequisites))) {
     if (own.has(on) || found.some((other) => other.on === on)) continue;
-    found.push({ on, promoted: false, text: `${subject.id} is ordered after ${on.id}` });
+    found.push({ on, kind: 'after', promoted: false, text: `${subject.id} is ordered after ${on.id}` });
   }
   return found;
 }
@@ -75,7 +77,8 @@ function colocated(
   const action = dependentRole === Role.promoted ? 'be promoted' : 'run';
   const unpromoted = primaryRole === Role.unpromoted ? 'an unpromoted instance of ' : '';
   const text = `${name} ${verb} ${action} with ${promoted ? 'the promoted instance of ' : unpromoted}${primary.id} (${origin}${scope})`;
-  return { on: primary, promoted, ...(!isImplicit && { constraint: id }), text };
+  const kind = score >= INFINITY_SCORE && dependentRole !== Role.promoted ? 'with' : 'other';
+  return { on: primary, kind, promoted, ...(!isImplicit && { constraint: id }), text };
 }
 
 /** Describes a resource's next placement and its direct causes, omitting causes inherited through colocation. */

@@ -4,7 +4,7 @@ import { shellLine } from '../../os/processes/shell-line.js';
 export type Correction =
   | { readonly kind: 'delete-constraint'; readonly id: string }
   | { readonly kind: 'option'; readonly name: string; readonly value: string }
-  | { readonly kind: 'start' | 'manage' | 'end-maintenance'; readonly resource: string }
+  | { readonly kind: 'start' | 'manage' | 'clear' | 'end-maintenance'; readonly resource: string }
   | { readonly kind: 'meta'; readonly resource: string; readonly name: string; readonly value: string }
   | { readonly kind: 'cleanup'; readonly resource: string; readonly node: string | undefined }
   | { readonly kind: 'move' | 'move-promoted'; readonly resource: string; readonly node: string }
@@ -22,6 +22,7 @@ export function crmCommand(correction: Correction): string {
       return `crm configure property ${correction.name}=${correction.value}`;
     case 'start':
     case 'manage':
+    case 'clear':
       return `crm resource ${correction.kind} ${correction.resource}`;
     case 'end-maintenance':
       return `crm resource maintenance ${correction.resource} off`;

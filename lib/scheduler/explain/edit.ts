@@ -3,7 +3,7 @@ import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { moveIds } from '../../../cib/references/relocation.js';
+import { isRelocation, moveIds } from '../../../cib/references/relocation.js';
 import { assign, sectionEntries, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
@@ -64,6 +64,14 @@ export const removeConstraint = ({ id = '', name }: Element): Edit => ({
     constraint?.remove();
     return constraint !== undefined;
   },
+});
+
+/** Removes the constraints of `move` and `ban`. */
+export const clearRelocations = (resource: string): Edit => ({
+  text: `clear the moves and bans of ${resource}`,
+  corrections: [{ kind: 'clear', resource }],
+  apply: (cib) =>
+    removeAll(sectionEntries(cib, 'constraints').filter((each) => isRelocation(each) && each.get('rsc') === resource)),
 });
 
 const isInstanceOf = (name: string, resource: string): boolean => withoutInstance(name) === resource;
@@ -190,12 +198,13 @@ export const moveTo = (resource: string, node: string, isPromoted = false): Edit
   },
 });
 
-/** The nodes join without resources, and the cluster has quorum again. */
-export const startNodes = (nodes: readonly Node[]): Edit => ({
-  text: `start or reconnect ${nodes.map(({ name }) => name).join(', ')} to regain quorum`,
+/** The nodes join without resources. */
+export const startNodes = (nodes: readonly Node[], regainsQuorum: boolean): Edit => ({
+  text: `start or reconnect ${nodes.map(({ name }) => name).join(', ')}${regainsQuorum ? ' to regain quorum' : ''}`,
   corrections: [{ kind: 'start-nodes', nodes: nodes.map(({ name }) => name) }],
   apply(cib) {
-    const status = cib.set('have-quorum', '1').child('status');
+    if (regainsQuorum) cib.set('have-quorum', '1');
+    const status = cib.child('status');
     for (const { id, name } of nodes) {
       status?.child('node_state', id)?.remove();
       const online = { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' };
@@ -205,9 +214,9 @@ export const startNodes = (nodes: readonly Node[]): Edit => ({
   },
 });
 
-/** Combines two edits in sequence. */
-export const both = (first: Edit, second: Edit): Edit => ({
-  text: `${first.text} and ${second.text}`,
-  corrections: [...first.corrections, ...second.corrections],
-  apply: (cib) => first.apply(cib) && second.apply(cib),
+/** Combines edits in sequence. */
+export const together = (edits: readonly Edit[]): Edit => ({
+  text: edits.map(({ text }) => text).join(' and '),
+  corrections: edits.flatMap(({ corrections }) => corrections),
+  apply: (cib) => edits.filter((edit) => edit.apply(cib)).length > 0,
 });

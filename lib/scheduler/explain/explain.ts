@@ -7,6 +7,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountsOf } from './account.js';
+import { causesOf } from './cause.js';
 import { chainOf } from './chain.js';
 import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
@@ -56,6 +57,7 @@ export function explain(
     kind: subject.resource.kind,
     ...(node !== undefined && { node }),
     runs,
+    causes: runs ? [] : causesOf(subject, node),
     standings: subject.primitives.map(standingOf),
     nodes: all,
     ...(tie !== undefined && { tie }),

@@ -8,6 +8,8 @@ export interface Explanation {
   readonly node?: string;
   /** Whether it will run after the transition: on the requested node, or else on any. */
   readonly runs: boolean;
+  /** Why it will not run, the root cause first. Empty if it will. */
+  readonly causes: readonly string[];
   /** One entry for each primitive. */
   readonly standings: readonly Standing[];
   readonly nodes: readonly NodeAccount[];
@@ -63,7 +65,7 @@ export interface Obstacle {
     | 'unmanaged'
     | 'maintenance'
     | 'blocked'
-    /** Its stop is blocked by an unmanaged resource. */
+    /** Its stop is blocked by an unmanaged resource, or its node cannot be fenced. */
     | 'held'
     | 'stop-all-resources'
     | 'quorum'

@@ -1,4 +1,5 @@
 import { blocksOf } from '../../../cib/cluster/blocks.js';
+import { canFence } from '../../../cib/cluster/fence.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
@@ -109,6 +110,10 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       const how = ticket.granted ? 'in standby' : 'not granted';
       yield { kind: 'ticket', resource: id, text: `ticket ${ticket.id} is ${how} (constraint ${constraint})` };
     }
+  }
+  for (const node of activeNodes.filter(({ unclean }) => unclean)) {
+    if (canFence(cluster, node) && latestAction(primitive, 'stop', node)?.runnable !== false) continue;
+    yield { kind: 'held', resource: id, text: `${id} cannot stop until ${node.name}, which is unclean, is fenced` };
   }
   const held = blockedStopOf(primitive);
   if (held) {

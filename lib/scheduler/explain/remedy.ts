@@ -1,77 +1,81 @@
-import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, outermost, topResource, within } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { isDisabled } from '../../../cib/cluster/target-role.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../schedule.js';
-import { chainOf } from './chain.js';
+import { configurationEdits, type Findings, undoingEdits } from './candidates.js';
 import type { Correction } from './correction.js';
 import { costOf } from './cost.js';
-import {
-  both,
-  clearFailures,
-  clearHealthAttribute,
-  clearNodeAttribute,
-  constraintOf,
-  type Edit,
-  enableTicket,
-  moveTo,
-  removeConstraint,
-  setMeta,
-  setOption,
-  startNodes,
-} from './edit.js';
-import type { NodeAccount, Obstacle, Remedy } from './explanation.js';
+import { type Edit, together } from './edit.js';
+import type { Remedy } from './explanation.js';
 import { stopBlockersOf } from './obstacles.js';
-import { attributeEdits } from './rule.js';
-import { destinationOf, isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
+import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 
-/** Each attempt costs a scheduler run. */
-const MAX_ATTEMPTS = 60;
-/** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
-const MAX_EDITED_NODES = 4;
+/** Limits the single edits of each kind. An attempt costs a scheduler run. */
+const MAX_ATTEMPTS = 30;
 
-/** The findings from which candidate remedies are derived. */
-export interface Findings {
-  readonly subject: Subject;
-  /** The node that was asked about. */
-  readonly node: string | undefined;
-  readonly runs: boolean;
-  readonly accounts: readonly NodeAccount[];
-  readonly obstacles: readonly Obstacle[];
+interface Success {
+  readonly edit: Edit;
+  readonly after: Subject;
 }
 
-/** Tries edits on copies of the CIB, smallest first, and returns the first that alters the result. */
+/** @returns undefined if the edit does not alter the result */
+type Attempt = (edit: Edit) => Success | undefined;
+
+/**
+ * Tries edits on copies of the CIB, and returns the first that alters the result. Undoing temporary states, even
+ * several, comes before any change of the configuration.
+ */
 export function findRemedy(
   cluster: Cluster,
   findings: Findings,
   commandOf: (correction: Correction) => string,
   argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
-  const { subject } = findings;
-  const tried = new Set<string>();
-  for (const edit of candidates(cluster, findings)) {
-    if (tried.size >= MAX_ATTEMPTS) return undefined;
-    if (tried.has(edit.text)) continue;
-    tried.add(edit.text);
+  const attempt: Attempt = (edit) => {
     const cib = cluster.cib.clone();
-    if (!edit.apply(cib)) continue;
-    const after = subjectNamed(schedule(cib, { now: cluster.run.now }), subject.id);
-    if (!after || !altersResult(findings, after)) continue;
-    const commands = edit.corrections.map(commandOf);
-    return {
-      change: edit.text,
-      command: commands.join('; '),
-      commands,
-      ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
-      result: resultOf(after),
-      cost: costOf(subject, cluster, after.resource.cluster),
-    };
+    if (!edit.apply(cib)) return undefined;
+    const after = subjectNamed(schedule(cib, { now: cluster.run.now }), findings.subject.id);
+    return after && altersResult(findings, after) ? { edit, after } : undefined;
+  };
+  const undoing = distinct(undoingEdits(cluster, findings));
+  const found =
+    firstOf(undoing, attempt) ??
+    fewestOf(undoing, attempt) ??
+    firstOf(distinct(configurationEdits(cluster, findings)), attempt);
+  if (!found) return undefined;
+  const { edit, after } = found;
+  const commands = edit.corrections.map(commandOf);
+  return {
+    change: edit.text,
+    command: commands.join('; '),
+    commands,
+    ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
+    result: resultOf(after),
+    cost: costOf(findings.subject, cluster, after.resource.cluster),
+  };
+}
+
+const distinct = (edits: Iterable<Edit>): Edit[] => [...new Map([...edits].map((edit) => [edit.text, edit])).values()];
+
+function firstOf(edits: readonly Edit[], attempt: Attempt): Success | undefined {
+  for (const edit of edits.slice(0, MAX_ATTEMPTS)) {
+    const success = attempt(edit);
+    if (success) return success;
   }
   return undefined;
+}
+
+/** If all edits together help, drop those that are not needed: in ever smaller batches, and the last ones first. */
+function fewestOf(edits: readonly Edit[], attempt: Attempt): Success | undefined {
+  let kept = edits;
+  let best = edits.length > 1 ? attempt(together(edits)) : undefined;
+  for (let size = edits.length; best && size > 1; ) {
+    size = Math.ceil(size / 2);
+    for (let end = kept.length; end > 0; end -= size) {
+      const fewer = [...kept.slice(0, Math.max(0, end - size)), ...kept.slice(end)];
+      const success = attempt(together(fewer));
+      if (success) [kept, best] = [fewer, success];
+    }
+  }
+  return best;
 }
 
 function altersResult({ runs, node, subject }: Findings, after: Subject): boolean {
@@ -82,214 +86,4 @@ function altersResult({ runs, node, subject }: Findings, after: Subject): boolea
 function resultOf(after: Subject): string {
   const places = new Set(after.primitives.flatMap((each) => destinationOf(each)?.node.name ?? []));
   return places.size === 0 ? `${after.id} would be stopped` : `${after.id} would run on ${[...places].join(', ')}`;
-}
-
-/** Changes that might help, the smallest and nearest first. */
-function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
-  const holders = stopBlockersOf(findings.subject);
-  if (holders.length > 0) {
-    yield* manageEdits(holders.flatMap((holder) => [...withAncestors(holder)]));
-    for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
-    return;
-  }
-  if (findings.runs) {
-    yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
-    yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
-    yield* stickinessEdits(findings);
-    return;
-  }
-  if (!cluster.quorate) yield startNodes(cluster.nodes.filter(({ kind, online }) => kind === 'cluster' && !online));
-  yield* ownStateEdits(findings);
-  // Prefer repairing a dependency to removing a constraint, which is intentional.
-  yield* dependencyEdits(cluster, findings.subject);
-  yield* ruleAttributeEdits(cluster, findings);
-  if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
-  yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
-  yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
-  yield* nodeStateEdits(cluster, findings);
-  yield* orderingRemovals(cluster.cib, findings.subject);
-  yield* ticketEdits(findings.subject);
-  yield* stickinessEdits(findings);
-  yield* optionEdits(cluster, findings);
-  yield* cloneMaxEdits(findings);
-  if (findings.node === undefined) return;
-  const move = moveTo(outermostId(findings.subject.resource), findings.node);
-  yield move;
-  // A move cannot override a ban, and removing the ban may not suffice, so try both.
-  const there = { ...findings, accounts: findings.accounts.filter(({ node }) => node === findings.node) };
-  for (const edit of constraintRemovals(cluster.cib, there, (score) => score < 0)) yield both(edit, move);
-}
-
-const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
-
-/** Edits that make the resources managed again. */
-function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
-  for (const each of resources) {
-    const id = each.xml.id ?? each.id;
-    if (each.maintenance) yield setMeta(id, 'maintenance', 'false', 'end-maintenance');
-    else if (!each.managed) yield setMeta(id, 'is-managed', 'true', 'manage');
-  }
-}
-
-function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator<Edit> {
-  const { resource, primitives } = subject;
-  const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
-  for (const each of involved) {
-    const id = each.xml.id ?? each.id;
-    const role = each.meta.get('target-role')?.toLowerCase();
-    if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');
-  }
-  yield* manageEdits(involved);
-  const failed = new Set(primitives.filter(({ blocked, failed }) => blocked || failed).map(({ xml }) => xml.id ?? ''));
-  const banned = accounts.filter(({ contributions }) => contributions.some(({ source }) => source === 'failure'));
-  // A resource that failed on several nodes gets one clean-up for all.
-  if (node === undefined && banned.length > 1) {
-    for (const { resource: id } of banned) yield clearFailures(withoutInstance(id), undefined);
-  }
-  for (const { contributions, resource: id, node: name } of accounts) {
-    const base = withoutInstance(id);
-    if (!contributions.some(({ source }) => source === 'failure' || source === 'dependent')) continue;
-    yield clearFailures(base, node ?? name);
-    for (const other of contributions) {
-      if (other.other !== undefined) yield clearFailures(withoutInstance(other.other), node ?? name);
-    }
-  }
-  for (const each of primitives) if (each.xml.id !== undefined) failed.add(each.xml.id);
-  for (const id of failed) yield clearFailures(id, undefined);
-}
-
-/** Removals of the constraints whose scores match the predicate. */
-function* constraintRemovals(
-  cib: Element,
-  { accounts }: Findings,
-  matches: (score: number) => boolean,
-): IterableIterator<Edit> {
-  for (const sources of [['location'], ['colocation', 'dependent', 'discovery']]) {
-    for (const { contributions } of accounts) {
-      for (const { source, id, score } of contributions) {
-        if (!sources.includes(source) || id === undefined || !matches(score)) continue;
-        const constraint = constraintOf(cib, id);
-        if (constraint) yield removeConstraint(constraint);
-      }
-    }
-  }
-}
-
-/**
- * Edits of node attributes that lift a rule's ban. The rule is a safety check, so satisfying it is better than removing
- * it.
- */
-function* ruleAttributeEdits(cluster: Cluster, { accounts, node: requested }: Findings): IterableIterator<Edit> {
-  const usable = accounts.filter(({ node, unavailable }) => unavailable.length === 0 && node === (requested ?? node));
-  for (const { node, contributions } of usable.slice(0, MAX_EDITED_NODES)) {
-    for (const { source, id, score } of contributions)
-      if (source === 'location' && id && score < 0) yield* attributeEdits(cluster, id, node);
-  }
-}
-
-/** Moves of the resources, or promoted roles, that the subject must run with. */
-function* movePrimaries({ primitives }: Subject, node: string): IterableIterator<Edit> {
-  const reached = new Set(primitives.flatMap((each) => [...withAncestors(each)]));
-  for (const { thisWithColocations } of reached) {
-    for (const { id, primary, primaryRole, score } of thisWithColocations) {
-      if (score < INFINITY_SCORE) continue;
-      if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
-      for (const each of withAncestors(primary)) reached.add(each);
-    }
-  }
-}
-
-function* nodeStateEdits(cluster: Cluster, { node: requested }: Findings): IterableIterator<Edit> {
-  for (const { name, standby, maintenance, attributes } of cluster.nodes) {
-    if (requested !== undefined && name !== requested) continue;
-    if (standby)
-      yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, { kind: 'end-standby', node: name });
-    if (maintenance) {
-      yield clearNodeAttribute(name, 'maintenance', `take ${name} out of maintenance`, {
-        kind: 'end-node-maintenance',
-        node: name,
-      });
-    }
-    for (const attribute of attributes.keys()) {
-      if (attribute.startsWith('#health')) yield clearHealthAttribute(cluster.cib, name, attribute);
-    }
-  }
-}
-
-function* orderingRemovals(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {
-  const ids = new Set([resource, ...primitives].flatMap((each) => [...withAncestors(each)].map(({ xml }) => xml.id)));
-  for (const constraint of cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? []) {
-    const names = [constraint.get('then'), ...[...constraint.walk()].slice(1).map(({ id }) => id)];
-    if (names.some((name) => name !== undefined && ids.has(name))) yield removeConstraint(constraint);
-  }
-}
-
-function* ticketEdits({ primitives }: Subject): IterableIterator<Edit> {
-  for (const primitive of primitives) {
-    for (const each of withAncestors(primitive)) {
-      for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield enableTicket(ticket);
-    }
-  }
-}
-
-function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edit> {
-  const sticks = accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'stickiness'));
-  const id = subject.resource.xml.id ?? subject.id;
-  if (sticks || subject.primitives.some(({ stickiness }) => stickiness > 0)) {
-    yield setMeta(id, 'resource-stickiness', '0');
-  }
-}
-
-/** The resources that it is colocated with or ordered after, the direct dependencies first. */
-function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
-  const related = new Set<Resource>();
-  for (const primitive of subject.primitives) {
-    for (const each of withAncestors(primitive)) {
-      for (const { primary } of each.thisWithColocations) related.add(primary);
-      for (const { firstResource, thenResource } of cluster.orderings) {
-        if (thenResource === each && firstResource) related.add(firstResource);
-      }
-    }
-  }
-  for (const { other } of chainOf(subject)) {
-    const dependency = subjectNamed(cluster, other);
-    if (dependency) related.add(dependency.resource);
-  }
-  return related;
-}
-
-/** Edits that enable or clean up dependencies. */
-function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
-  const dependencies = dependenciesOf(cluster, subject);
-  const disabled = [...dependencies].flatMap((each) => [...within(each)]).filter(isDisabled);
-  // The target-role may be inherited, or set on a single member.
-  for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
-    const id = each.xml.id ?? each.id;
-    yield setMeta(id, 'target-role', 'Started', 'start');
-  }
-  const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
-  for (const each of dependencies) {
-    for (const part of within(each)) {
-      const id = withoutInstance(part.id);
-      if (isPrimitive(part) && failed.has(id)) yield clearFailures(id, undefined);
-    }
-  }
-}
-
-function* optionEdits(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
-  const { options: set } = cluster;
-  if (set.stopAll) yield setOption('stop-all-resources', 'false');
-  if (set.maintenanceMode) yield setOption('maintenance-mode', 'false');
-  if (!set.symmetric) yield setOption('symmetric-cluster', 'true');
-  if (accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'utilization'))) {
-    yield setOption('placement-strategy', 'default');
-  }
-}
-
-function* cloneMaxEdits({ subject }: Findings): IterableIterator<Edit> {
-  const clone = cloneOf(subject.resource);
-  if (!clone) return;
-  const id = clone.xml.id ?? clone.id;
-  const more = String(clone.cloneMax + 1);
-  yield setMeta(id, 'clone-max', more);
 }

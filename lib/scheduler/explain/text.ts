@@ -2,35 +2,63 @@ import { scoreText } from '../../../cib/number/score.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
 
-/** An explanation as sentences, a paragraph for each part. */
-export function explanationText(explanation: Explanation, options: Pick<ExplainOptions, 'remedy'> = {}): string {
-  const { standings, nodes, tie, obstacles, node, runs, remedy } = explanation;
-  const states = standings.map((each) => `  ${standingText(each)}`);
-  const noted = obstacles.map(({ text }) => `  ${text}`);
-  const paragraphs = [[verdict(explanation), ...states]];
-  if (noted.length > 0 && runs) paragraphs.push(['Notes:', ...noted]);
-  // For a stopped resource, the obstacles come before the possibly long list of states.
-  if (noted.length > 0 && !runs)
-    paragraphs.splice(0, 1, [verdict(explanation)], ['Blocked by:', ...noted], ['State:', ...states]);
-  if (explanation.tolerance)
-    paragraphs.push(['Ignored failures:', ...explanation.tolerance.map((line) => `  ${line}`)]);
-  const links = explanation.chain.flatMap(({ text, reasons }) => [
-    `  ${text}`,
-    ...reasons.map((reason) => `    ${reason}`),
-  ]);
-  if (links.length > 0) paragraphs.push(['Dependencies:', ...links]);
-  const chosen = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
-  if (chosen.length > 0) paragraphs.push(['Node scores:', ...chosen.flatMap(accountLines)]);
-  if (tie !== undefined) paragraphs.push([`${tie}.`]);
-  if (remedy)
-    paragraphs.push([
-      `Suggested change: ${remedy.change}. Then ${remedy.result}.`,
-      ...(remedy.command ? [`  ${remedy.command}`] : []),
-      ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
-    ]);
-  else if (options.remedy !== false && !runs && !areTransient(obstacles))
-    paragraphs.push(['No single change was found that would resolve this.']);
-  return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+/** More would push the suggested change off the first screen. */
+const MAX_CAUSES = 6;
+
+const section = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : [];
+
+const textOf = (paragraphs: readonly (readonly string[])[]): string =>
+  paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => `${lines.join('\n')}\n`)
+    .join('\n');
+
+type TextOptions = Pick<ExplainOptions, 'remedy'>;
+
+/** An explanation as sentences: the verdict, its causes and the fix, then a paragraph for each kind of detail. */
+export function explanationText(explanation: Explanation, options: TextOptions = {}): string {
+  const { summary, details } = explanationParts(explanation, options);
+  return details === '' ? summary : `${summary}\n${details}`;
+}
+
+export function explanationParts(explanation: Explanation, options: TextOptions = {}) {
+  const { standings, nodes, tie, obstacles, node, runs, remedy, chain, tolerance = [] } = explanation;
+  const states = standings.map(standingText);
+  const noted = obstacles.filter(({ kind }) => kind !== 'no-node').map(({ text }) => text);
+  const causes = runs ? noted : explanation.causes;
+  const further = causes.slice(MAX_CAUSES);
+  const isSettled = runs && !remedy;
+  const summary = [
+    [verdict(explanation), ...(isSettled ? states.map((line) => `  ${line}`) : [])],
+    section(runs ? 'Notes:' : 'Cause:', causes.slice(0, MAX_CAUSES)),
+    remedyLines(explanation, options),
+  ];
+  const accounts = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
+  const details = [
+    section(runs ? 'Further notes:' : 'Further causes:', further),
+    isSettled ? [] : section('State:', states),
+    section('Ignored failures:', tolerance),
+    section(
+      'Dependencies:',
+      chain.flatMap(({ text, reasons }) => [text, ...reasons.map((reason) => `  ${reason}`)]),
+    ),
+    accounts.length > 0 ? ['Node scores:', ...accounts.flatMap(accountLines)] : [],
+    tie === undefined ? [] : [`${tie}.`],
+  ];
+  return { summary: textOf(summary), details: textOf(details) };
+}
+
+function remedyLines({ remedy, runs, obstacles }: Explanation, options: TextOptions): string[] {
+  if (!remedy) {
+    const wasSought = options.remedy !== false && !runs && !areTransient(obstacles);
+    return wasSought ? ['No single change was found that would resolve this.'] : [];
+  }
+  return [
+    `Suggested change: ${remedy.change}. Then ${remedy.result}.`,
+    ...(remedy.command ? [`  ${remedy.command}`] : []),
+    ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
+  ];
 }
 
 function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanation): string {
@@ -68,7 +96,7 @@ const restarts = ({ activeOn, next, actions }: Standing): boolean =>
 function standingText({ resource, activeOn, role, next, managed, actions, failures }: Standing): string {
   const now = activeOn.length > 0 ? `${role} on ${activeOn.join(', ')}` : 'stopped';
   const then = next ? `${next.role} on ${next.node}` : 'stopped';
-  const change = now === then ? now : `${now}, then ${then}`;
+  const change = now === then || (!managed && next) ? now : `${now}, then ${then}`;
   const how = actions.map(({ task, node = '', reason }) => {
     const where = node === '' ? '' : ` on ${node}`;
     return `${task}${where}${reason === undefined ? '' : ` because of ${reason}`}`;

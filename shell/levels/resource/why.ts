@@ -1,8 +1,10 @@
 import type { Explanation } from '../../../lib/scheduler/explain/explanation.js';
-import { explanationText } from '../../../lib/scheduler/explain/text.js';
+import { explanationParts, explanationText } from '../../../lib/scheduler/explain/text.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { optional, sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import type { Session } from '../../session.js';
+import { placeAfter } from '../../terminal/editor/width.js';
 import { node, resource } from '../arguments.js';
 import { currentCib } from '../schedule.js';
 
@@ -43,6 +45,7 @@ const EXPLANATION = object({
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
   node: maybe(text('The requested node')),
   runs: flag('Whether it will run on the requested node, or on any node if none was given'),
+  causes: list('cause', text(), 'Why it will not run, the root cause first'),
   standings: list('standing', PRIMITIVE_STATE, 'State of each primitive'),
   nodes: list('node', NODE_SCORE, 'Allocation score of each node'),
   tie: maybe(text('How a tie between equal scores was broken')),
@@ -70,11 +73,29 @@ const EXPLANATION = object({
   ),
 });
 
+/** The next prompt, and the note on the omitted lines. */
+const RESERVED_ROWS = 3;
+const COLUMNS = 80;
+
+/** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
+function whyText(explanation: Explanation, { isOnTerminal, prompter, line, console }: Session): string {
+  const isProblem = !explanation.runs || explanation.remedy !== undefined;
+  if (!isProblem || !isOnTerminal || prompter || line > 0 || !console.rows) return explanationText(explanation);
+  const { summary, details } = explanationParts(explanation);
+  const paragraphs = [summary, ...details.split(/(?<=\n)\n/)];
+  const room = console.rows - RESERVED_ROWS;
+  const cut = paragraphs.findIndex(
+    (_, at) => at > 0 && placeAfter(paragraphs.slice(0, at + 1).join('\n'), COLUMNS).row > room,
+  );
+  if (cut < 0) return explanationText(explanation);
+  return [...paragraphs.slice(0, cut), 'Add `| less` for the details that do not fit the screen.\n'].join('\n');
+}
+
 export const WHY = command({
   name: 'why',
   readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'Shows the current and planned location of the resource, anything that blocks it, a breakdown of the score on each node, and, if it does not run, the smallest change that would start it, found by simulation. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
+  help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {
@@ -88,5 +109,5 @@ export const WHY = command({
     return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name)) };
   },
   output: EXPLANATION,
-  render: { text: (explanation: Explanation) => explanationText(explanation) },
+  render: { text: whyText },
 });

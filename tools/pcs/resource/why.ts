@@ -16,6 +16,8 @@ export function pcsArguments(correction: Correction): string {
       return `resource enable ${correction.resource}`;
     case 'manage':
       return `resource manage ${correction.resource}`;
+    case 'clear':
+      return `resource clear ${correction.resource}`;
     case 'end-maintenance':
       return `resource meta ${correction.resource} maintenance=false`;
     case 'meta':

@@ -161,7 +161,7 @@ t.test('obstacles', (t) => {
       'joining',
       /n2 is joining: x starts after it is probed there/,
     ],
-    ['no node', { resources: x, nodes: ['!n1'] }, 'no-node', /no node can run x/],
+    ['no node', { resources: x, nodes: ['!n1'] }, 'no-node', /no node can run x|x cannot run on n1: offline/],
     [
       'an ordering',
       { resources: x + off('y'), constraints: order('o', 'y', 'x') },
@@ -188,7 +188,7 @@ t.test('obstacles', (t) => {
       verdict,
       kind === 'joining' ? /x is not running yet: its start is waiting/ : /x is not running, and no start is scheduled/,
     );
-    t.match(first.slice(0, 3).join('\n'), text, `${what}, in the first lines`);
+    t.match(first.slice(0, 4).join('\n'), text, `${what}, in the first lines`);
   }
   t.same(why({ resources: x }, 'x').obstacles, [], 'nothing');
   t.end();
@@ -271,7 +271,8 @@ t.test('the smallest change', (t) => {
       'n3',
       'crm configure delete b; crm resource move x n3',
     ],
-    ['nothing helps', { resources: x, nodes: ['!n1'] }, undefined, undefined],
+    ['start the node', { resources: x, nodes: ['!n1'] }, undefined, 'crm cluster start n1'],
+    ['nothing helps', { resources: x, nodes: [] }, undefined, undefined],
   ];
   for (const [what, situation, node, command] of cases) {
     const cib = parseXml(cibOf(situation));

@@ -232,7 +232,7 @@ export const RESOURCE_ROWS: LevelRows = {
       { run: 'resource locate vip', prints: 'resource vip is running on: alpha\n' },
       { run: 'resource locate a', prints: 'resource a is NOT running\n' },
     ],
-    why: [{ run: 'resource why b', prints: /Blocked by:[\s\S]*target-role of b is Stopped/ }],
+    why: [{ run: 'resource why b', prints: /Cause:[\s\S]*target-role of b is Stopped/ }],
     operations: [
       { run: 'resource operations', prints: /^vip.*vip_start_0 \(node=alpha, call=2, rc=0, .*\): Done\n$/ },
       { run: 'resource operations vip alpha', prints: /vip_start_0/ },

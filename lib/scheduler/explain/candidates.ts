@@ -1,0 +1,282 @@
+/** The changes that might alter a resource's placement. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { cloneOf, isPrimitive, outermost, topResource, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { isRelocation } from '../../../cib/references/relocation.js';
+import { sectionEntries } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { chainOf } from './chain.js';
+import {
+  clearFailures,
+  clearHealthAttribute,
+  clearNodeAttribute,
+  clearRelocations,
+  constraintOf,
+  type Edit,
+  enableTicket,
+  moveTo,
+  removeConstraint,
+  setMeta,
+  setOption,
+  startNodes,
+  together,
+} from './edit.js';
+import type { NodeAccount, Obstacle } from './explanation.js';
+import { stopBlockersOf } from './obstacles.js';
+import { attributeEdits } from './rule.js';
+import { type Subject, subjectNamed, withAncestors } from './subject.js';
+
+/** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
+const MAX_EDITED_NODES = 4;
+
+/** The findings from which candidate remedies are derived. */
+export interface Findings {
+  readonly subject: Subject;
+  /** The node that was asked about. */
+  readonly node: string | undefined;
+  readonly runs: boolean;
+  readonly accounts: readonly NodeAccount[];
+  readonly obstacles: readonly Obstacle[];
+}
+
+/** Changes that undo a temporary state: a stop, failures, a move, standby or maintenance. The nearest come first. */
+export function* undoingEdits(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
+  const holders = stopBlockersOf(findings.subject);
+  if (holders.length > 0) {
+    yield* manageEdits(holders.flatMap((holder) => [...withAncestors(holder)]));
+    for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
+    return;
+  }
+  if (findings.runs) {
+    yield* relocationEdits(cluster, findings);
+    return;
+  }
+  const offline = cluster.nodes.filter(({ kind, online }) => kind === 'cluster' && !online);
+  if (!cluster.quorate) yield startNodes(offline, true);
+  if (cluster.options.stopAll) yield setOption('stop-all-resources', 'false');
+  if (cluster.options.maintenanceMode) yield setOption('maintenance-mode', 'false');
+  yield* ownStateEdits(findings);
+  yield* dependencyEdits(cluster, findings.subject);
+  yield* relocationEdits(cluster, findings);
+  yield* nodeStateEdits(cluster, findings);
+  // An unclean node has to be fenced first, and a pending one is starting already.
+  for (const node of cluster.quorate ? offline : [])
+    if (!node.unclean && !node.pending && node.name === (findings.node ?? node.name)) yield startNodes([node], false);
+}
+
+/** Changes of a configuration that is probably intended, the smallest and nearest first. */
+export function* configurationEdits(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
+  if (stopBlockersOf(findings.subject).length > 0) return;
+  if (findings.runs) {
+    yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
+    yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
+    yield* stickinessEdits(findings);
+    return;
+  }
+  yield* ruleAttributeEdits(cluster, findings);
+  if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
+  yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
+  yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
+  yield* orderingRemovals(cluster.cib, findings.subject);
+  yield* ticketEdits(findings.subject);
+  yield* stickinessEdits(findings);
+  yield* optionEdits(cluster, findings);
+  yield* cloneMaxEdits(findings);
+  if (findings.node === undefined) return;
+  const move = moveTo(outermostId(findings.subject.resource), findings.node);
+  yield move;
+  // A move cannot override a ban, and removing the ban may not suffice, so try both.
+  const there = { ...findings, accounts: findings.accounts.filter(({ node }) => node === findings.node) };
+  for (const edit of constraintRemovals(cluster.cib, there, (score) => score < 0)) yield together([edit, move]);
+}
+
+const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
+
+/** Edits that make the resources managed again. */
+function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
+  for (const each of resources) {
+    const id = each.xml.id ?? each.id;
+    if (each.maintenance) yield setMeta(id, 'maintenance', 'false', 'end-maintenance');
+    else if (!each.managed) yield setMeta(id, 'is-managed', 'true', 'manage');
+  }
+}
+
+function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator<Edit> {
+  const { resource, primitives } = subject;
+  const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
+  for (const each of involved) {
+    const id = each.xml.id ?? each.id;
+    const role = each.meta.get('target-role')?.toLowerCase();
+    if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');
+  }
+  yield* manageEdits(involved);
+  const failed = new Set(primitives.filter(({ blocked, failed }) => blocked || failed).map(({ xml }) => xml.id ?? ''));
+  const banned = accounts.filter(({ contributions }) => contributions.some(({ source }) => source === 'failure'));
+  // A resource that failed on several nodes gets one clean-up for all.
+  if (node === undefined && banned.length > 1) {
+    for (const { resource: id } of banned) yield clearFailures(withoutInstance(id), undefined);
+  }
+  for (const { contributions, resource: id, node: name } of accounts) {
+    const base = withoutInstance(id);
+    if (!contributions.some(({ source }) => source === 'failure' || source === 'dependent')) continue;
+    yield clearFailures(base, node ?? name);
+    for (const other of contributions) {
+      if (other.other !== undefined) yield clearFailures(withoutInstance(other.other), node ?? name);
+    }
+  }
+  for (const each of primitives) if (each.xml.id !== undefined) failed.add(each.xml.id);
+  for (const id of failed) yield clearFailures(id, undefined);
+}
+
+/** Clears the moves and bans of the subject, and of the resources that its placement depends on. */
+function* relocationEdits(cluster: Cluster, { subject, accounts }: Findings): IterableIterator<Edit> {
+  const moved = new Set(
+    sectionEntries(cluster.cib, 'constraints').flatMap((each) => (isRelocation(each) && each.get('rsc')) || []),
+  );
+  if (moved.size === 0) return;
+  const others = accounts.flatMap(({ contributions }) => contributions.flatMap(({ other }) => other ?? []));
+  const related = [
+    subject.resource,
+    ...dependenciesOf(cluster, subject),
+    ...[...new Set(others)].flatMap((id) => subjectNamed(cluster, id)?.resource ?? []),
+  ];
+  for (const { xml } of related.flatMap((each) => [...withAncestors(each), ...within(topResource(each))]))
+    if (xml.id !== undefined && moved.delete(xml.id)) yield clearRelocations(xml.id);
+}
+
+/** Removals of the constraints whose scores match the predicate. */
+function* constraintRemovals(
+  cib: Element,
+  { accounts }: Findings,
+  matches: (score: number) => boolean,
+): IterableIterator<Edit> {
+  for (const sources of [['location'], ['colocation', 'dependent', 'discovery']]) {
+    for (const { contributions } of accounts) {
+      for (const { source, id, score } of contributions) {
+        if (!sources.includes(source) || id === undefined || !matches(score)) continue;
+        const constraint = constraintOf(cib, id);
+        if (constraint) yield removeConstraint(constraint);
+      }
+    }
+  }
+}
+
+/**
+ * Edits of node attributes that lift a rule's ban. The rule is a safety check, so satisfying it is better than removing
+ * it.
+ */
+function* ruleAttributeEdits(cluster: Cluster, { accounts, node: requested }: Findings): IterableIterator<Edit> {
+  const usable = accounts.filter(({ node, unavailable }) => unavailable.length === 0 && node === (requested ?? node));
+  for (const { node, contributions } of usable.slice(0, MAX_EDITED_NODES)) {
+    for (const { source, id, score } of contributions)
+      if (source === 'location' && id && score < 0) yield* attributeEdits(cluster, id, node);
+  }
+}
+
+/** Moves of the resources, or promoted roles, that the subject must run with. */
+function* movePrimaries({ primitives }: Subject, node: string): IterableIterator<Edit> {
+  const reached = new Set(primitives.flatMap((each) => [...withAncestors(each)]));
+  for (const { thisWithColocations } of reached) {
+    for (const { id, primary, primaryRole, score } of thisWithColocations) {
+      if (score < INFINITY_SCORE) continue;
+      if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
+      for (const each of withAncestors(primary)) reached.add(each);
+    }
+  }
+}
+
+function* nodeStateEdits(cluster: Cluster, { node: requested }: Findings): IterableIterator<Edit> {
+  for (const { name, standby, maintenance, attributes } of cluster.nodes) {
+    if (requested !== undefined && name !== requested) continue;
+    if (standby)
+      yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, { kind: 'end-standby', node: name });
+    if (maintenance) {
+      yield clearNodeAttribute(name, 'maintenance', `take ${name} out of maintenance`, {
+        kind: 'end-node-maintenance',
+        node: name,
+      });
+    }
+    for (const attribute of attributes.keys()) {
+      if (attribute.startsWith('#health')) yield clearHealthAttribute(cluster.cib, name, attribute);
+    }
+  }
+}
+
+function* orderingRemovals(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {
+  const ids = new Set([resource, ...primitives].flatMap((each) => [...withAncestors(each)].map(({ xml }) => xml.id)));
+  for (const constraint of cib.child('configuration')?.child('constraints')?.elements('rsc_order') ?? []) {
+    const names = [constraint.get('then'), ...[...constraint.walk()].slice(1).map(({ id }) => id)];
+    if (names.some((name) => name !== undefined && ids.has(name))) yield removeConstraint(constraint);
+  }
+}
+
+function* ticketEdits({ primitives }: Subject): IterableIterator<Edit> {
+  for (const primitive of primitives) {
+    for (const each of withAncestors(primitive)) {
+      for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield enableTicket(ticket);
+    }
+  }
+}
+
+function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edit> {
+  const sticks = accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'stickiness'));
+  const id = subject.resource.xml.id ?? subject.id;
+  if (sticks || subject.primitives.some(({ stickiness }) => stickiness > 0)) {
+    yield setMeta(id, 'resource-stickiness', '0');
+  }
+}
+
+/** The resources that it is colocated with or ordered after, the direct dependencies first. */
+function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
+  const related = new Set<Resource>();
+  for (const primitive of subject.primitives) {
+    for (const each of withAncestors(primitive)) {
+      for (const { primary } of each.thisWithColocations) related.add(primary);
+      for (const { firstResource, thenResource } of cluster.orderings) {
+        if (thenResource === each && firstResource) related.add(firstResource);
+      }
+    }
+  }
+  for (const { other } of chainOf(subject)) {
+    const dependency = subjectNamed(cluster, other);
+    if (dependency) related.add(dependency.resource);
+  }
+  return related;
+}
+
+/** Edits that enable or clean up dependencies. */
+function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
+  const dependencies = dependenciesOf(cluster, subject);
+  const disabled = [...dependencies].flatMap((each) => [...within(each)]).filter(isDisabled);
+  // The target-role may be inherited, or set on a single member.
+  for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
+    const id = each.xml.id ?? each.id;
+    yield setMeta(id, 'target-role', 'Started', 'start');
+  }
+  const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
+  for (const each of dependencies) {
+    for (const part of within(each)) {
+      const id = withoutInstance(part.id);
+      if (isPrimitive(part) && failed.has(id)) yield clearFailures(id, undefined);
+    }
+  }
+}
+
+function* optionEdits(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
+  if (!cluster.options.symmetric) yield setOption('symmetric-cluster', 'true');
+  if (accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'utilization'))) {
+    yield setOption('placement-strategy', 'default');
+  }
+}
+
+function* cloneMaxEdits({ subject }: Findings): IterableIterator<Edit> {
+  const clone = cloneOf(subject.resource);
+  if (!clone) return;
+  const id = clone.xml.id ?? clone.id;
+  const more = String(clone.cloneMax + 1);
+  yield setMeta(id, 'clone-max', more);
+}

@@ -1,0 +1,105 @@
+import t from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { explain } from '../../../../lib/scheduler/explain/explain.js';
+import { explanationText } from '../../../../lib/scheduler/explain/text.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { meta, primitive } from '../../../harness/cib.js';
+import { bench } from '../../../shell/harness.js';
+import { cibOf, type Situation } from '../placed.js';
+
+const now = Date.UTC(2026, 0, 1);
+const whyIn = (xml: string, node?: string) => explain(schedule(parseXml(xml), { now, explain: true }), 'x', node);
+const ban = (id: string, rsc: string, node: string): string =>
+  `<rsc_location id="${id}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
+const userBan = (rsc: string, node: string): string => ban(`cli-ban-${rsc}-on-${node}`, rsc, node);
+const stopped = (id: string): string => primitive(id, meta(id, { 'target-role': 'Stopped' }));
+const [x, y] = [primitive('x'), primitive('y')];
+const STANDBY = { standby: 'on' };
+/** The arbiter sorts first, and must never get the resources. */
+const NODES = ['arbiter', 'n1', 'n2'];
+const NO_DATA = ban('no-data', 'x', 'arbiter');
+const X_WITH_Y = '<rsc_colocation id="c" rsc="x" with-rsc="y" score="INFINITY"/>';
+
+const CASES: Readonly<Record<string, readonly [Situation, cause: string, command: string]>> = {
+  bans: [
+    { resources: x, constraints: NO_DATA + userBan('x', 'n1') + userBan('x', 'n2') },
+    'x cannot run on n1: location constraint cli-ban-x-on-n1',
+    'crm resource clear x',
+  ],
+  standby: [
+    { resources: x, constraints: NO_DATA, attributes: { n1: STANDBY, n2: STANDBY } },
+    'x cannot run on n1, n2: in standby',
+    'crm node online n1',
+  ],
+  'stopped nodes': [
+    { resources: x, constraints: NO_DATA, nodes: ['arbiter', '!n1', '!n2'] },
+    'x cannot run on n1, n2: offline',
+    'crm cluster start n1',
+  ],
+  'bans on the group': [
+    { resources: `<group id="g">${y}${x}</group>`, constraints: NO_DATA + userBan('g', 'n1') + userBan('g', 'n2') },
+    'y cannot run on n1: location constraint cli-ban-g-on-n1',
+    'crm resource clear g',
+  ],
+  'bans on a dependency': [
+    { resources: x + y, constraints: X_WITH_Y + ban('no', 'y', 'arbiter') + userBan('y', 'n1') + userBan('y', 'n2') },
+    'x must run with y (colocation c)',
+    'crm resource clear y',
+  ],
+  'two states at once': [
+    {
+      resources: x,
+      constraints: NO_DATA + userBan('x', 'n1') + userBan('x', 'n2'),
+      attributes: { n1: STANDBY, n2: STANDBY },
+    },
+    'x cannot run on n1, n2: in standby',
+    'crm resource clear x; crm node online n1',
+  ],
+  'two stops': [
+    { resources: stopped('x') + stopped('y'), constraints: `${NO_DATA}<rsc_order id="o" first="y" then="x"/>` },
+    'target-role of y is Stopped',
+    'crm resource start x; crm resource start y',
+  ],
+};
+
+for (const [name, [situation, cause, command]] of Object.entries(CASES)) {
+  t.test(`${name}: a temporary state is undone, and no constraint deleted`, async (t) => {
+    const explanation = whyIn(cibOf({ nodes: NODES, ...situation }));
+    t.ok(explanation.causes.includes(cause), explanation.causes.join('; '));
+    t.equal(explanation.remedy?.command, command);
+    t.match(explanation.remedy?.result, /would run on n[12]$/);
+  });
+}
+
+const MEMBERS = Array.from({ length: 12 }, (_, at) => primitive(`m${at}`)).join('');
+const LONG = cibOf({
+  nodes: Array.from({ length: 16 }, (_, at) => `n${at}`),
+  resources: `<group id="g">${stopped('vip')}${MEMBERS}${x}</group>`,
+});
+
+t.test('the root cause and the fix come first, however long the details are', async (t) => {
+  const lines = explanationText(whyIn(LONG)).split('\n');
+  t.same(lines.slice(2, 4), ['Cause:', '  target-role of vip is Stopped']);
+  t.ok(lines.slice(0, 12).includes('  crm resource start vip'));
+});
+
+t.test('on a terminal, the details do not scroll them away', async (t) => {
+  const { run, output } = bench(t.testdir(), { cib: LONG, rows: 24, now });
+  await run('resource why x');
+  const text = output();
+  t.match(text, /target-role of vip is Stopped.*crm resource start vip.*\| less/s);
+  t.ok(text.split('\n').length <= 24, text);
+});
+
+t.test('no stop is announced that cannot happen', async (t) => {
+  const lost = cibOf({ resources: x, active: { x: 'n1' }, options: { 'fencing-enabled': 'true' } });
+  const unclean = lost.replace(/in_ccm="\w+" crmd="\w+"/, 'in_ccm="false" crmd="offline"');
+  t.match(explanationText(whyIn(unclean)), /^x is running; it has to stop, but cannot.*n1, which is unclean/s);
+  const unmanaged = primitive('x', meta('x', { 'is-managed': 'false' }));
+  const twice = cibOf({ resources: unmanaged, active: { x: 'n1', COPY: 'n2' } }).replaceAll('COPY', 'x');
+  for (const node of ['n1', 'n2']) {
+    const text = explanationText(whyIn(twice, node));
+    t.match(text, new RegExp(`^x is running on ${node}\\.`));
+    t.notMatch(text, ', then ');
+  }
+});
