@@ -26,10 +26,10 @@ function acceptedValues({ kind, values }: Preference): string {
   return kind === 'choices' ? `comma-separated: ${listed(values)}` : kind;
 }
 
-function defaultValue({ kind, value, values = [], variable }: Preference): string {
+function defaultValue({ kind, value, values = [], variables = [] }: Preference): string {
   if (kind !== 'program') return value && inlineCode(value);
   const programs = `${values.length > 1 ? 'the first installed of ' : ''}${listed(values)}`;
-  return variable ? `${inlineCode(`$${variable}`)}, or ${programs}` : programs;
+  return variables.length > 0 ? `${listed(variables.map((name) => `$${name}`))}, or ${programs}` : programs;
 }
 
 function sectionBlocks(section: string): string[] {

@@ -3,6 +3,7 @@ import { processContext, processStreams } from '../lib/command/process.js';
 import { runCommand } from '../lib/command/run.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
+import { scanWords } from './grammar/words.js';
 
 const OPTIONS = {
   from: value('TIME', 'Start time: "YYYY-M-D H:M:S", or H:M:S today', { short: 'f' }),
@@ -54,7 +55,7 @@ export function reportWords(args: Given, isVerbose: boolean): string[] {
 }
 
 function sshOptions(command: string | undefined): string[] {
-  const [program = 'ssh', ...options] = command?.split(/\s+/).filter(Boolean) ?? [];
+  const [program = 'ssh', ...options] = scanWords(command ?? '').map(({ text }) => text);
   if (!/(?:^|\/)ssh$/.test(program)) throw new UsageError(`unsupported remote shell ${program}: use ssh`);
   return options;
 }

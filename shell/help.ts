@@ -1,10 +1,12 @@
-import type { OptionList } from '../cib/options/option.js';
+import type { Environment } from '../lib/os/environment.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
-import { allEntries, type EntryWithPath, entryOf, isNamed, visibleIn } from './lookup.js';
+import { allEntries, entryOf, isNamed, visibleIn } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
 import { TOPICS, type Topic } from './topics.js';
 
 const WIDTH = 78;
+/** In search results, a longer name gets a line of its own. */
+const MAX_NAME_COLUMN = 42;
 
 export type Help = CommandHelp | LevelHelp | (Topic & { readonly kind: 'topic' }) | TopicList | Matches;
 
@@ -44,7 +46,11 @@ interface Matches {
  * Help on a command, level or topic; by default on the current level. Any other subject is searched for in all levels.
  * @returns undefined if nothing matches
  */
-export async function helpAbout(stack: readonly Level[], subject: readonly string[]): Promise<Help | undefined> {
+export async function helpAbout(
+  stack: readonly Level[],
+  subject: readonly string[],
+  env: Environment,
+): Promise<Help | undefined> {
   if (subject.length === 0) return levelHelp(stack.at(-1) as Level);
   if (subject.length === 1 && /^topics$/i.test(subject[0] as string)) {
     return { kind: 'topics', topics: TOPICS.map(({ name, summary }) => ({ name, summary })) };
@@ -54,7 +60,9 @@ export async function helpAbout(stack: readonly Level[], subject: readonly strin
   const found = await resolve(stack, subject);
   if (found) return 'level' in found ? levelHelp(found.level) : commandHelp(found.command);
   const isProperty = /^(configure )?property \S+$/.test(subject.join(' '));
-  return (isProperty ? await propertyHelp(subject.at(-1) as string) : undefined) ?? search(stack[0] as Level, subject);
+  return (
+    (isProperty ? await propertyHelp(subject.at(-1) as string) : undefined) ?? search(stack[0] as Level, subject, env)
+  );
 }
 
 /** Undefined if no cluster property has that name. */
@@ -72,29 +80,14 @@ export async function propertyHelp(name: string): Promise<Help | undefined> {
   return { kind: 'topic', name, summary, text: lines.filter(Boolean).join('\n') };
 }
 
-/** Find commands by exact name, or else commands and options whose name or summary contains all the words. */
-async function search(root: Level, words: readonly string[]): Promise<Help | undefined> {
-  const all = await allEntries(root);
-  const named = all.filter(({ entry }) => isNamed(entry, words.join(' ')));
-  const [only] = named;
-  if (only && named.length === 1 && !isLevel(only.entry)) {
-    const help = commandHelp(only.entry);
-    return { ...help, usage: [...only.path.slice(0, -1), help.usage].join(' ') };
-  }
-  const row = ({ path, entry }: EntryWithPath): Named => ({ name: path.join(' '), summary: entry.summary });
-  if (named.length > 0) return { kind: 'matches', matches: named.map(row) };
-  const [{ CLUSTER_OPTIONS }, { PRIMITIVE_META }] = await Promise.all([
-    import('../cib/options/cluster.js'),
-    import('../cib/options/primitive.js'),
-  ]);
-  const rowsOf = (keyword: string, { options }: OptionList): Named[] =>
-    options.flatMap(({ name, alias = [], short }) =>
-      [name, alias].flat().map((each) => ({ name: `${keyword} ${each}`, summary: short })),
-    );
-  const matches = [...all.map(row), ...rowsOf('property', CLUSTER_OPTIONS), ...rowsOf('meta', PRIMITIVE_META)].filter(
-    ({ name, summary }) => words.every((word) => `${name} ${summary}`.toLowerCase().includes(word.toLowerCase())),
-  );
-  return matches.length > 0 ? { kind: 'matches', matches } : undefined;
+/** The help of the only command of that name, or else a list of matches. */
+async function search(root: Level, words: readonly string[], env: Environment): Promise<Help | undefined> {
+  const [all, { findMatches }] = await Promise.all([allEntries(root), import('./help-search.js')]);
+  const matches = findMatches(all, words, env);
+  const only = all.find(({ entry }) => matches.length === 1 && isNamed(entry, words.join(' ')));
+  if (!only || isLevel(only.entry)) return matches.length > 0 ? { kind: 'matches', matches } : undefined;
+  const help = commandHelp(only.entry);
+  return { ...help, usage: [...only.path.slice(0, -1), help.usage].join(' ') };
 }
 
 /** A level or command, with its path from the level where the lookup began. */
@@ -183,10 +176,11 @@ function levelText({ summary, help, levels, commands }: LevelHelp, paint: Paint)
 }
 
 function matchesText({ matches }: Matches, paint: Paint): string {
-  const column = Math.max(...matches.map(({ name }) => name.length)) + 2;
+  const column = Math.min(MAX_NAME_COLUMN, Math.max(...matches.map(({ name }) => name.length)) + 2);
   const lines = matches.map(({ name, summary }) => {
     const folded = fold(summary, WIDTH - column - 2).replaceAll('\n', `\n  ${' '.repeat(column)}`);
-    return `  ${paint.help.keyword(name)}${' '.repeat(column - name.length)}${folded}\n`;
+    const gap = name.length < column ? ' '.repeat(column - name.length) : `\n  ${' '.repeat(column)}`;
+    return `  ${paint.help.keyword(name)}${gap}${folded}\n`;
   });
   return lines.join('');
 }

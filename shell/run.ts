@@ -204,6 +204,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   }
   if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
   await noteEditAttempt(session, command, words);
+  if (session.options.force)
+    await (await import('./preferences/saved-force.js')).warnOfSavedForce(session, command, words);
   if (command.needsLive && (await session.cib()).backend !== 'live') {
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }

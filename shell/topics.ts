@@ -14,7 +14,7 @@ export const TOPICS: readonly Topic[] = [
     summary: 'Using the shell',
     text: `Commands are grouped in levels. Typing the name of a level enters it; \`up\` leaves it, \`cd\` changes to any level, and \`ls\` and \`help\` list its commands. A full path such as \`configure show\` runs the command without changing the level. The same words work as arguments of \`crm\` in a script.
 
-Names can be shortened to a unique prefix or abbreviation: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values, or opens a menu of them; ? explains what may follow.
+Names can be shortened to a unique prefix or abbreviation: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values, or opens a menu of them; ? explains what may follow. An unknown command or id is underlined, and the Right key accepts the grey suggestion from the history.
 
 At the prompt, a command of another level runs if its name is unambiguous, \`crm COMMAND\` runs one from the top level, and \`COMMAND | PROGRAM\` pipes output to a program.
 
@@ -71,6 +71,38 @@ A plain set is sequential. Parentheses mean sequential=false, and square bracket
     text:
       '`verify` and `commit` validate the configuration against its schema and check its references. Errors block ' +
       'a commit; warnings do not.',
+  },
+  {
+    name: 'TimeoutFormulas',
+    summary: 'How the timeouts of Corosync, SBD and fencing depend on each other',
+    text: `Set-up and \`sbd configure\` derive these values, and \`cluster health\` reports a cluster whose timeouts are too short. All are in seconds; watchdog stands for SBD_WATCHDOG_TIMEOUT, or for the timeout in the header of an SBD disk.
+
+Corosync's defaults, and the time until it reports a lost node:
+
+  token in effect = token + (nodes - 2) * token_coefficient
+  consensus = 1.2 * token in effect
+  detection = token in effect + consensus
+
+Disk-based SBD:
+
+  msgwait >= 2 * watchdog
+  fencing-timeout >= 1.2 * (msgwait + the agent's delay); set-up assumes 30
+
+Diskless SBD:
+
+  fencing-watchdog-timeout >= watchdog + max(watchdog, 10)
+  fencing-timeout >= 1.2 * fencing-watchdog-timeout
+  watchdog > sync_timeout of a quorum device; set-up adds 5
+
+Set-up never chooses a fencing-timeout below 60. A virtual machine boots so fast that it must wait before it rejoins:
+
+  SBD_DELAY_START = detection + msgwait + 30, with disks
+  SBD_DELAY_START = detection + watchdog + max(watchdog, 10), without
+  start timeout of sbd.service >= 1.2 * SBD_DELAY_START
+
+To let the node with the resources win a fencing race:
+
+  priority-fencing-delay >= 2 * the longest delay of the devices`,
   },
   {
     name: 'CommandLine',

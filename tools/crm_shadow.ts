@@ -32,6 +32,7 @@ import { readCurrent } from '../lib/editing/workspace.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
+import { editorOf, userCommand } from '../lib/os/processes/user-command.js';
 import { element } from '../lib/status/xml/make.js';
 
 /** The result of a query or command. */
@@ -364,11 +365,10 @@ async function remove(run: Run): Promise<CommandResult<Value>> {
 
 function edit(run: Run): CommandResult<Value> {
   run.mustExist();
-  const editor = run.context.env['EDITOR'];
+  const editor = editorOf(run.context.env);
   if (!editor) return { exit: 'NOT_CONFIGURED', errors: [`${run.context.program}: No value for EDITOR defined`] };
   markEdited(run.file);
-  // Use a shell, because EDITOR may include options.
-  const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', run.file], { stdio: 'inherit' });
+  const { error, status } = spawnSync(...userCommand(editor, run.file), { stdio: 'inherit' });
   if (error || status === 127 || status === 126) {
     const why = error ? fromSystemError(error).rc.description : 'No such file or directory';
     return {

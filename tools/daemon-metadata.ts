@@ -1,6 +1,5 @@
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../cib/document/product.js';
-import { CLUSTER_OPTIONS } from '../cib/options/cluster.js';
-import { FENCING_PARAMETERS } from '../cib/options/fencing.js';
+import { DAEMON_OPTIONS } from '../cib/options/daemons.js';
 import type { Option, OptionList } from '../cib/options/option.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { serialize } from '../cib/xml/serialize.js';
@@ -11,50 +10,6 @@ import { writeAll } from '../lib/os/stdio.js';
  * `pacemaker-controld metadata` and similar commands print a daemon's cluster options as OCF metadata. pcs and crmsh
  * use them; `crm_attribute --list-options` is the newer interface.
  */
-
-const BASED_OPTIONS: readonly string[] = ['enable-acl', 'cluster-ipc-limit'];
-const CONTROLD_OPTIONS: readonly string[] = [
-  'dc-version',
-  'cluster-infrastructure',
-  'cluster-name',
-  'dc-deadtime',
-  'cluster-recheck-interval',
-  'election-timeout',
-  'shutdown-escalation',
-  'join-integration-timeout',
-  'join-finalization-timeout',
-  'transition-delay',
-  'fencing-reaction',
-  'fencing-watchdog-timeout',
-  'fencing-max-attempts',
-  'load-threshold',
-  'node-action-limit',
-];
-
-const clusterOptions = (keep: (name: string) => boolean): readonly Option[] =>
-  CLUSTER_OPTIONS.options.filter(({ name }) => keep(name));
-
-const LISTS: Readonly<Record<string, () => OptionList>> = {
-  'pacemaker-based': () => ({
-    agent: 'pacemaker-based',
-    short: 'Options of the CIB manager',
-    long: 'Cluster options that apply to the Cluster Information Base (CIB) manager',
-    options: clusterOptions((name) => BASED_OPTIONS.includes(name)),
-  }),
-  'pacemaker-controld': () => ({
-    agent: 'pacemaker-controld',
-    short: 'Options of the controller',
-    long: 'Cluster options that apply to the controller',
-    options: clusterOptions((name) => CONTROLD_OPTIONS.includes(name)),
-  }),
-  'pacemaker-fenced': () => ({ ...FENCING_PARAMETERS, agent: 'pacemaker-fenced' }),
-  'pacemaker-schedulerd': () => ({
-    agent: 'pacemaker-schedulerd',
-    short: 'Options of the scheduler',
-    long: 'Cluster options that apply to the scheduler',
-    options: clusterOptions((name) => !BASED_OPTIONS.includes(name) && !CONTROLD_OPTIONS.includes(name)),
-  }),
-};
 
 const UNAVAILABLE = 69;
 const ANSWERS: Readonly<Record<string, string>> = {
@@ -76,7 +31,7 @@ export function printDaemonInfo(name: string, args: readonly string[]): number {
 
 /** @returns undefined for an unknown daemon */
 export function daemonMetadata(name: string): string | undefined {
-  const list = LISTS[name]?.();
+  const list = DAEMON_OPTIONS[name]?.();
   return list && serialize(agentXml(list), { pretty: true, text: true });
 }
 

@@ -22,6 +22,8 @@ export interface Expectation {
    * dash.
    */
   readonly options?: readonly string[] | 'any';
+  /** The argument is an id, or a path that begins with an id and a dot. */
+  readonly isPath?: true;
   /** Valid words that are not among the completions. The prompt marks any other name that the CIB lacks. */
   readonly unlisted?: RegExp;
   /** `partial` is the part of the word before the cursor. */

@@ -15,14 +15,14 @@ const HELP = command({
   summary: 'Show help for a command, level or topic',
   help:
     'Without an argument, lists the commands of the current level. The argument can be a command, a level, a level ' +
-    'and its command, or a topic. `help topics` lists the topics. Any other word is searched for in all levels.',
+    'and its command, or a topic. `help topics` lists the topics. Any other word, such as rollback or postgres, is searched for in all levels and among the installed agents.',
   examples: ['help', 'help primitive', 'help configure show', 'help why', 'help topics'],
   grammar: many(word(verbatim('<subject>'))),
   argumentCompletion: 'topics',
   output: HELP_OUTPUT,
   async run(subject, session) {
     const { helpAbout, helpText } = await import('../help.js');
-    const found = await helpAbout(session.stack, subject);
+    const found = await helpAbout(session.stack, subject, session.env);
     if (found === undefined) throw new CibError('EINVAL', `no help for '${subject.join(' ')}'`);
     return { value: session.options.format === 'text' ? helpText(found, session.console.paint) : found };
   },

@@ -3,6 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
 import { findProgram } from '../find-program.js';
+import { scanWords } from '../grammar/words.js';
 
 /** The name, type and default of a user option. */
 export interface Preference {
@@ -13,8 +14,8 @@ export interface Preference {
   readonly value: string;
   /** The allowed choices or colours, or the candidate programs. */
   readonly values?: readonly string[];
-  /** Environment variable that gives the default. */
-  readonly variable?: string;
+  /** Environment variables. The first that is set gives the default. */
+  readonly variables?: readonly string[];
   /** The default is this daemon directory, which the environment can relocate. */
   readonly part?: keyof NodeDirectories;
   /** A few words. */
@@ -30,8 +31,8 @@ export const isBoolean = (value: string): boolean => BOOLEANS.includes(value.toL
 export const valuesOf = ({ kind, values = [] }: Preference): readonly string[] =>
   kind === 'boolean' ? BOOLEANS : values;
 
-export function defaultOf({ kind, value, values = [], variable, part }: Preference, env: Environment): string {
-  const given = variable === undefined ? undefined : env[variable];
+export function defaultOf({ kind, value, values = [], variables = [], part }: Preference, env: Environment): string {
+  const given = variables.map((name) => env[name]).find(Boolean);
   if (given) return given;
   if (part !== undefined) return nodeDirectories(env)[part];
   if (kind !== 'program') return value;
@@ -40,6 +41,12 @@ export function defaultOf({ kind, value, values = [], variable, part }: Preferen
     if (path !== undefined) return path;
   }
   return '';
+}
+
+/** Whether a shell command can run, as far as its first word shows without an expansion or assignment. */
+function isCommand(command: string, env: Environment): boolean {
+  const program = scanWords(command)[0]?.text ?? '';
+  return /[$~=`]/.test(program) || findProgram(program, env, SYSTEM_DIRECTORIES) !== undefined;
 }
 
 /** @throws CibError `EINVAL` if the option cannot have this value */
@@ -59,8 +66,7 @@ export function checkValue({ kind, values = [] }: Preference, value: string, env
         reject(`${value} not in ${values.join(', ')}`);
       break;
     case 'program':
-      if (!findProgram(value.split(' ')[0] ?? '', env, SYSTEM_DIRECTORIES))
-        reject(`${value} does not exist or is not a program`);
+      if (!isCommand(value, env)) reject(`${value} does not exist or is not a program`);
       break;
     case 'directory':
       if (!statSync(value, { throwIfNoEntry: false })?.isDirectory()) reject(`Directory not found: ${value}`);

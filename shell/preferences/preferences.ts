@@ -59,6 +59,11 @@ export class Preferences {
     this.overrides.set(name, value);
   }
 
+  /** Whether the value comes from a file, rather than from the defaults or this run. */
+  isSaved(name: string): boolean {
+    return this.configured.includes(name) && !this.unsaved.has(name) && !this.overrides.has(name);
+  }
+
   /** Names of options that a file or the user has set, sorted. */
   get configured(): string[] {
     const names = new Set([...this.system.keys(), ...this.user.keys()]);

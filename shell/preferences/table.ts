@@ -1,4 +1,5 @@
 import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directories.js';
+import { EDITOR_VARIABLES } from '../../lib/os/processes/user-command.js';
 import type { Preference } from './preference.js';
 
 /** Every option a user can set, with crmsh's names and defaults. */
@@ -17,13 +18,18 @@ const choice = (name: string, value: string, values: readonly string[], summary:
   values,
   summary,
 });
-const program = (name: string, programs: readonly string[], summary: string, variable?: string): Preference => ({
+const program = (
+  name: string,
+  programs: readonly string[],
+  summary: string,
+  variables: readonly string[] = [],
+): Preference => ({
   name,
   kind: 'program',
   value: '',
   values: programs,
   summary,
-  ...(variable === undefined ? {} : { variable }),
+  variables,
 });
 const directory = (name: string, value: string, summary: string): Preference => ({
   name,
@@ -61,8 +67,8 @@ const COLORS = [
 ];
 
 const CORE: readonly Preference[] = [
-  program('core.editor', ['vim', 'vi', 'emacs', 'nano'], 'editor command', 'EDITOR'),
-  program('core.pager', ['less', 'more', 'pg'], 'pager command', 'PAGER'),
+  program('core.editor', ['vim', 'vi', 'emacs', 'nano'], 'editor, as a shell command', EDITOR_VARIABLES),
+  program('core.pager', ['less', 'more', 'pg'], 'pager of the interactive shell, as a shell command', ['PAGER']),
   string('core.user', '', 'user that runs local host commands, through sudo'),
   string('core.hosts', '', 'user@host entries for SSH to other nodes'),
   flag('core.no_generating_ssh_key', 'no', 'do not generate SSH keys'),
@@ -80,7 +86,7 @@ const CORE: readonly Preference[] = [
   choice('core.delete_running', 'stop', ['stop', 'refuse'], 'how a commit deletes or renames a running resource'),
   flag('core.add_quotes', 'yes', 'quote command-line arguments that contain spaces'),
   choice('core.manage_children', 'ask', ['ask', 'never', 'always'], 'clear an attribute in the members of a group'),
-  flag('core.force', 'no', 'always behave as with --force'),
+  flag('core.force', 'no', 'always behave as with --force; a saved value causes a warning'),
   flag('core.debug', 'no', 'print debug messages'),
   program('core.ptest', ['crm_simulate'], 'external simulator; the built-in one runs unless this is set'),
   program('core.dotty', ['dotty'], 'program that shows graphs'),

@@ -1,5 +1,6 @@
 import type { Environment } from '../../lib/os/environment.js';
 import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
+import { userCommand } from '../../lib/os/processes/user-command.js';
 import { progressLine } from '../../lib/os/progress.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
 import type { Console } from '../session.js';
@@ -56,8 +57,7 @@ async function prompt(question: string, isAnswer: (line: string) => boolean): Pr
 }
 
 async function page(pager: string, text: string): Promise<boolean> {
-  const [program, ...args] = pager.split(/\s+/).filter(Boolean);
-  return program !== undefined && (await run(program, args, text)) === 0;
+  return pager.trim() !== '' && (await run(...userCommand(pager), text)) === 0;
 }
 
 /** Run a program on the terminal. @param text its standard input @returns its exit status */
@@ -91,5 +91,5 @@ async function ignoringSigint(runChild: () => number): Promise<number> {
   }
 }
 
-/** By default, less shows colours and exits if the text fits the screen. */
-const pagerEnvironment = (): NodeJS.ProcessEnv => ({ LESS: 'FRX', ...process.env });
+/** less shows colours whatever its other options are. By default, it also exits if the text fits the screen. */
+const pagerEnvironment = (): NodeJS.ProcessEnv => ({ ...process.env, LESS: `-R ${process.env['LESS'] ?? '-FX'}` });

@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
+import { userCommand } from '../../lib/os/processes/user-command.js';
+import { scanWords } from '../grammar/words.js';
 import type { Session } from '../session.js';
 
 /**
@@ -40,11 +42,11 @@ const SUPPORTS_LINE_ARGUMENT = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|j
 
 export async function openEditor(session: Session, file: string, line?: number): Promise<boolean> {
   const editor = (await session.preferences()).get('core.editor') || 'vi';
-  const [program = 'vi', ...args] = editor.split(/\s+/);
+  const program = scanWords(editor)[0]?.text ?? '';
   const at = line !== undefined && SUPPORTS_LINE_ARGUMENT.test(program) ? [`+${line}`] : [];
-  const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;
+  const status = (await session.console.runInTerminal?.(...userCommand(editor, ...at, file))) ?? 127;
   if (status === 0) return true;
-  const failure = status === 127 ? 'cannot be run' : `exited with status ${status}`;
+  const failure = status === 126 || status === 127 ? 'cannot be run' : `exited with status ${status}`;
   session.say('error', `the editor '${editor}' ${failure}: nothing was changed`);
   return false;
 }

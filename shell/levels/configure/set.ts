@@ -19,6 +19,7 @@ const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
       const expectation: Expectation = {
         title: isValue ? '<value>' : '<path>',
         ...(isValue && { options: 'any' }),
+        ...(before.length === 0 && { isPath: true, unlisted: /^(property|rsc_defaults|op_defaults)\.|^changed$/ }),
         find: async (sources, partial) =>
           (await import('./paths/complete.js')).completeArguments(sources, { before, partial, isSet }),
       };

@@ -1,3 +1,6 @@
+import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
+import { DAEMON_OPTIONS } from '../../../cib/options/daemons.js';
+import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import { agentName, agentText } from '../../../cib/view/agent.js';
 import { providers, providersOf, standards, types } from '../../../lib/agents/list.js';
@@ -87,13 +90,24 @@ const LIST = command({
   },
 });
 
+/** Lists of options that `info` describes like agents. */
+const BUILT_IN = ['cluster', ...Object.keys(DAEMON_OPTIONS)];
+
+const DESCRIBED: Expectation = {
+  ...AGENT,
+  complete: (sources, partial) => [
+    ...(AGENT.complete?.(sources, partial) ?? []),
+    ...BUILT_IN.map((text) => ({ text })),
+  ],
+};
+
 const INFO = command({
   name: 'info',
   aliases: ['meta'],
   summary: 'Describe an agent: its parameters and operations',
-  help: 'Shows the metadata of the agent. `cluster` describes the cluster properties.',
+  help: 'Shows the metadata of the agent. `cluster` describes the cluster properties, and `pacemaker-fenced` the parameters of every fence device. `pacemaker-based`, `pacemaker-controld` and `pacemaker-schedulerd` describe the properties that each daemon reads.',
   examples: ['info IPaddr2', 'info ocf:pacemaker:Dummy', 'info systemd:nginx', 'info stonith:fence_ipmilan'],
-  grammar: { ...many(word(AGENT), 1), usage: '[<class>:[<provider>:]]<type>' },
+  grammar: { ...many(word(DESCRIBED), 1), usage: '[<class>:[<provider>:]]<type>' },
   skill: 'administrator',
   output: AGENT_OUTPUT,
   render: { text: agentDescription },
@@ -104,30 +118,21 @@ async function describe(
   [first = '', standard, provider]: readonly string[],
   session: Session,
 ): Promise<AgentDescription> {
-  if (first === 'cluster') {
-    const { CLUSTER_OPTIONS } = await import('../../../cib/options/cluster.js');
-    return describeAgent(
-      'cluster',
-      { name: '', version: '', short: '', long: '', parameters: [], actions: [] },
-      CLUSTER_OPTIONS.options,
-    );
+  if (BUILT_IN.includes(first)) {
+    const { short = '', long = '', options } = DAEMON_OPTIONS[first]?.() ?? { options: CLUSTER_OPTIONS.options };
+    return describeAgent(first, { name: '', version: '', short, long, parameters: [], actions: [] }, options);
   }
   // The legacy argument order: type, class, provider.
   const agent = standard === undefined ? resolveAgent(first, session.env) : agentName(standard, provider, first);
   if (!agent) throw new CibError('EINVAL', 'Expected [<class>:[<provider>:]]<type>');
   const { readAgent } = await import('../../../lib/agents/read.js');
   try {
-    return describeAgent(agentText(agent), await readAgent(agent, session.env), await commonParameters(agent.standard));
+    const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
+    return describeAgent(agentText(agent), await readAgent(agent, session.env), common);
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'ENOENT') throw error;
     throw new CibError('ENOENT', `${agentText(agent)}: got no meta-data, does this RA exist?`);
   }
-}
-
-async function commonParameters(standard: string) {
-  if (standard !== 'stonith') return [];
-  const { FENCING_PARAMETERS } = await import('../../../cib/options/fencing.js');
-  return FENCING_PARAMETERS.options;
 }
 
 const VALIDATE_TIMEOUT_MS = 60_000;

@@ -19,6 +19,7 @@ export type Meaning = 'keyword' | 'reference' | 'unknown';
 export class Slot {
   private readonly expectations: readonly Expectation[];
   private readonly candidates: readonly Candidate[];
+  private readonly isPath: boolean;
 
   /** @param words the command's name and the arguments before this position */
   constructor(session: Session, command: Command, words: readonly Word[]) {
@@ -29,6 +30,7 @@ export class Slot {
       ...{ agents: none, shadows: none, files: none },
     };
     this.expectations = expectationsAfter(session, command, words);
+    this.isPath = this.expectations.some(({ isPath }) => isPath);
     this.candidates = this.expectations.flatMap(({ complete }) => complete?.(sources, '') ?? []);
   }
 
@@ -43,26 +45,28 @@ export class Slot {
     const readings = this.namesIn(word);
     if (!names || readings.length === 0) return undefined;
     if (readings.some((name) => names.has(name))) return 'reference';
-    const isPrefix = names.hasPrefix(word) || literals.some((text) => text.startsWith(lower));
+    // Up to its dot, a path may yet become a selector or the name of a section.
+    const isPrefix =
+      names.hasPrefix(word) || (this.isPath && !word.includes('.')) || literals.some((text) => text.startsWith(lower));
     return (isUnfinished && isPrefix) || this.acceptsUnlisted(word) ? undefined : 'unknown';
   }
 
   /** The parts of a word that can be a name here: all of it, or the start of `vip.ip` or `db:Promoted`. */
   private namesIn(word: string): string[] {
-    const offers = (suffix: string): boolean => this.candidates.some(({ text }) => text === ANY_NAME + suffix);
+    const isName = this.candidates.some(({ text }) => text === ANY_NAME);
     const isQualified = this.expectations.some(({ title }) => title.includes('>[:'));
     return [
-      ...(offers('') ? [isQualified ? word.replace(/:\w*$/, '') : word] : []),
+      ...(isName ? [isQualified ? word.replace(/:\w*$/, '') : word] : []),
       // An id can contain dots.
-      ...(offers('.') ? [...word.matchAll(/\.|$/g)].map(({ index }) => word.slice(0, index)) : []),
+      ...(this.isPath ? [...word.matchAll(/\.|$/g)].map(({ index }) => word.slice(0, index)) : []),
     ].filter((name) => PLAIN_NAME.test(name));
   }
 
   private acceptsUnlisted(word: string): boolean {
     return (
       this.candidates.some(({ text, open }) => open && word.startsWith(text)) ||
-      this.expectations.some(({ title, complete, find, unlisted }) =>
-        complete ? unlisted?.test(word) : find || PLACEHOLDER.test(title),
+      this.expectations.some(({ title, complete, find, isPath, unlisted }) =>
+        complete || isPath ? unlisted?.test(word) : find || PLACEHOLDER.test(title),
       )
     );
   }

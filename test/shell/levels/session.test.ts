@@ -166,7 +166,7 @@ t.test('the editor reopens at the faulty line', async (t) => {
     answers: [true],
     env: { EDITOR: 'vi' },
     edit(file, args) {
-      calls.push([...args]);
+      calls.push(args.slice(args.indexOf('sh') + 1));
       writeFileSync(file, (texts.shift() as (text: string) => string)(readFileSync(file, 'utf8')));
     },
   });

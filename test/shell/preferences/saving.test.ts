@@ -35,7 +35,19 @@ t.test('configure edit prefers core.editor to EDITOR', async (t) => {
   let given: readonly string[] = [];
   const { run } = open(t, '[core]\neditor = nano -w\n', { edit: (_, args) => (given = args) });
   t.ok(await run('configure edit'));
-  t.equal(given[0], '-w');
+  t.match(given.join(' '), 'nano -w ');
+});
+
+t.test('a saved force is named before the first change', async (t) => {
+  const { run, output, session } = open(t, '[core]\nforce = true\n');
+  await session.applyPreferences();
+  t.ok(await run('configure show web', 'help'));
+  t.notMatch(output(), 'core.force');
+  t.ok(await run('configure delete web', 'configure delete vip'));
+  t.equal(output().match(/WARNING: core.force is set in crm.conf/g)?.length, 1);
+  const explicit = open(t, '[core]\nforce = false\n', { options: { force: true } });
+  t.ok(await explicit.run('configure delete web'));
+  t.notMatch(explicit.output(), 'core.force');
 });
 
 const BOOLEANS = 'yes true on no false off';

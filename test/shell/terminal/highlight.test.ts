@@ -33,6 +33,8 @@ const CONFIGURE: Readonly<Record<string, string>> = {
   'location l vpi 10: beta': 'keyword:location unknown:vpi reference:beta',
   'set vip.ip 10.0.0.2': 'keyword:set reference:vip.ip',
   'set vpi.ip 10.0.0.2': 'keyword:set unknown:vpi.ip',
+  'set prop': 'keyword:set',
+  'unset property.no-quorum-policy ': 'keyword:unset',
   'resource stop web': 'keyword:resource keyword:stop reference:web',
   'delete vip \\': 'keyword:delete reference:vip',
 };

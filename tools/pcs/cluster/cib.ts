@@ -10,6 +10,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
+import { editorOf, userCommand } from '../../../lib/os/processes/user-command.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -96,7 +97,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
 export async function editCib(words: readonly string[], context: PcsContext): Promise<void> {
   const { file, scope } = parseTarget(words, context, ['scope']);
   if (file !== undefined || words.length > 1) throw new CommandLineError();
-  const editor = context.world.env['EDITOR'];
+  const editor = editorOf(context.world.env);
   if (!editor) throw new Refused('$EDITOR environment variable is not set');
   checkedWait(context, false);
   const directory = mkdtempSync(join(tmpdir(), 'pcs-'));
@@ -105,8 +106,7 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   try {
     const before = `${(await showCib(scopeWords, context))?.text().join('\n')}\n`;
     writeDurably(path, before);
-    // Run through a shell, because $EDITOR may include options.
-    const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
+    const { error, status } = spawnSync(...userCommand(editor, path), { stdio: 'inherit' });
     if (error || status === 126 || status === 127) throw new Refused(`unable to open file with $EDITOR: ${editor}`);
     if (readFileSync(path, 'utf8') === before) context.reports.info('CIB not updated, no changes detected');
     else await pushCib([path, ...scopeWords], context);

@@ -161,3 +161,14 @@ scene('an unconfirmed commit is rolled back, even after its shell exits', async 
   while (/^7$/m.test(shown)) shown = await value(second);
   t.match(shown, /^6$/m);
 });
+
+scene('the editor and the pager are shell commands', async (t, person) => {
+  const env = {
+    VISUAL: `sed -i 's/10.0.0.1/10.9.9.9/; s/a b/c/'`,
+    PAGER: 'cat >/dev/null; echo "less $LESS"',
+    LESS: '-i',
+  };
+  const terminal = await person.begin({ env, rows: 10 });
+  await terminal.dialogue([`configure edit vip${ENTER}`, PROMPT], [`help configure${ENTER}`, 'less -R -i']);
+  t.match(person.saved, 'value="10.9.9.9"');
+});
