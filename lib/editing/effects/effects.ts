@@ -1,6 +1,7 @@
 /** Computes the side effects of an edit: what it changes besides the objects that the command names. */
 import { permissionsOf } from '../../../cib/acl/acl.js';
 import { Marks } from '../../../cib/acl/marks.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { type ResourceView, resourceView } from '../../../cib/view/view.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
 import type { ObjectChange } from '../objects/changes.js';
@@ -141,9 +142,16 @@ function constraintDifferences(
 
 /** The changes of a role's access that it would also undergo without an edit of its own permissions. */
 function accessEffects([oldRole, role]: Versions, affected: readonly Versions[]): SideEffect[] {
-  const marksOf = ({ element }: ResourceView, scope: ResourceView): Marks =>
-    new Marks(rootOf(scope.element), { user: '', permissions: permissionsOf(element) });
+  const marksOf = ({ element }: ResourceView, scope: ResourceView): Marks | undefined => {
+    try {
+      return new Marks(rootOf(scope.element), { user: '', permissions: permissionsOf(element) });
+    } catch (error) {
+      // A permission that exceeds the limits of XPath must not block edits, least of all its own repair.
+      return ignoreCibError(error);
+    }
+  };
   const [old, unedited, now] = [marksOf(oldRole, oldRole), marksOf(oldRole, role), marksOf(role, role)];
+  if (!old || !unedited || !now) return [];
   return affected.flatMap(([{ element: earlier }, { element: subject }]) => {
     const twins = new Map([...subject.walk()].map((part) => [`${part.name} ${part.id}`, part]));
     return [...earlier.walk()].flatMap((part): SideEffect[] => {

@@ -13,3 +13,10 @@ t.test('verify reports a permission with an invalid XPath, which blocks no commi
     "WARNING: r: deny permission r-2 has an invalid XPath: unknown function 'frob' at column 6 of //op[frob()]",
   ]);
 });
+
+t.test('a permission beyond a limit is reported, and blocks neither other edits nor its removal', async (t) => {
+  const { run, output } = bench(t.testdir());
+  t.ok(await run('configure', `role r read xpath:"//op[${'-'.repeat(300)}1]"`, 'commit'));
+  t.match(output(), "locks the role's users out: XPath expression exceeds the limit of 200 levels of nesting");
+  t.ok(await run('set vip.ip 192.0.2.9', 'commit', 'delete r', 'commit'), output());
+});
