@@ -109,6 +109,7 @@ t.test('puppet-corosync', (t) =>
     ['constraint remove l', 1, "'l'"],
     ['constraint location add --force l a n1 2', 0, /<rsc_location id="l" .*score="2"/],
     ['constraint location a rule id=lr-rule constraint-id=lr score=2 defined x', 0, /id="lr".*<rule id="lr-rule"/s],
+    ['constraint colocation add b with a score=inif', 1, "invalid score 'inif'"],
     ['constraint colocation add b with a 2 id=co', 0, /<rsc_colocation (?=.*id="co")(?=.*score="2")/],
     ['constraint order start a then start b kind=Optional id=o symmetrical=true', 0, /<rsc_order .*id="o"/],
     ['cluster cib', 0, /^<cib .*<rsc_order /s],

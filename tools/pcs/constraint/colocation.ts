@@ -5,7 +5,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { capitalized, listed } from '../output/text.js';
-import { isScore } from '../validation/forms.js';
+import { invalidScore, isScore } from '../validation/forms.js';
 import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
 import { CLUSTER_UPGRADED, currentRole, roleIn, withSchema } from '../validation/schema.js';
 import { duplicatesOf, refuseDuplicates } from './duplicates.js';
@@ -73,6 +73,7 @@ export const addColocation: PcsCommand = {
       else if (name === 'score') score = value;
     }
     score ??= 'INFINITY';
+    if (!isScore(score)) throw new Refused(invalidScore(score));
     await context.commitEdit(workspace, (editor) => {
       const created = new Element('rsc_colocation', { rsc: first.resource, 'with-rsc': second.resource, score });
       for (const [at, name] of ['rsc-role', 'with-rsc-role'].entries()) {
