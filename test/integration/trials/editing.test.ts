@@ -30,6 +30,11 @@ const trialsIn = (directory: string): Trials => ({
     'crm configure xpath set //date_expression end=2001-01-01',
     ['crm_resource --clear --expired', 'crm configure show', butNot(/group g/, /cli-prefer/)],
   ],
+  'set, unset and show flat': [
+    'crm configure primitive a ocf:test:Disk device=1',
+    ['crm configure set a.debug 1', 'crm configure show flat a', /^a\.params\.debug 1$/m],
+    ['crm configure unset type:primitive debug', 'crm configure show flat', butNot(/a\.params\.device 1/, /debug/)],
+  ],
   crm_verify: [
     `crm_verify --live-check --quiet --save-xml ${directory}/saved.xml`,
     [`crm_verify --xml-file ${directory}/saved.xml`, /^$/],
