@@ -1,10 +1,11 @@
 /** Verifies a configuration or a change. */
-export { adviceOn } from './checks/advice.js';
+export { adviceOn, unmonitoredAdvice } from './checks/advice.js';
 export { otherNameOf } from './checks/aliases.js';
 export { check } from './checks/check.js';
 export { newCycles } from './checks/cycles.js';
 export { type CheckFinding, error, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
+export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
 export { validate } from './checks/schema.js';

@@ -1,4 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
+import { nearest } from '../../lib/command/suggest.js';
 import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
@@ -51,6 +52,9 @@ function readOperation(reader: Reader, context: ParseContext): Element {
       parameters ??= op.append(new Element('instance_attributes'));
       parameters.append(nvpair);
     } else if (parameters) {
+      const first = parameters.child('nvpair')?.get('name') ?? '';
+      const near = nearest(first, [...context.vocabulary.opAttributes]);
+      if (near) reader.fail(`Unknown option '${first}' of ${name} (did you mean ${near}?)`);
       reader.fail(`Attribute order error: ${attribute} must appear before any instance attribute`);
     } else {
       const value = nvpair.get('value');

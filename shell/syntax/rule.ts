@@ -104,7 +104,7 @@ function readRule(reader: Reader, context: ParseContext): Element {
   if (!OPERATORS.includes(reader.words[reader.at + 1]?.text ?? '')) refuseBareScore(reader);
   const score = reader.take(SCORE, { title: '<score>:', complete: () => [{ text: 'inf:' }, { text: '-inf:' }] });
   rule.set(...scoreAttribute(score?.[1] ?? 'inf'));
-  if (/^[+-]|^[\d.,]+$/.test(rule.get('score-attribute') ?? '')) {
+  if (/^[+\p{Dash}]|^[\d.,]+$/u.test(rule.get('score-attribute') ?? '')) {
     reader.fail(`Invalid score '${score?.[1]}': expected an integer, inf, -inf or a node attribute`, reader.at - 1);
   }
   let join: string | undefined;
@@ -166,7 +166,9 @@ function readExpression(reader: Reader, context: ParseContext): Element {
   }
   const attribute = readName(reader, ATTRIBUTE);
   const operator = operatorPattern(context.vocabulary.expressionTypes);
-  const match = reader.need(operator, `Expected ${operator.source}`, oneOf('<operator>', OPERATORS));
+  const types = context.vocabulary.expressionTypes.map((type) => `${type}:`).join(', ');
+  const problem = `Expected an operator after '${attribute}' (${OPERATORS.join(', ')}; optionally after ${types})`;
+  const match = reader.need(operator, problem, oneOf('<operator>', OPERATORS));
   const expression = new Element('expression', { operation: (match[3] as string).toLowerCase(), attribute });
   if (match[2]) expression.set('type', match[2].toLowerCase());
   const value = reader.any({
@@ -181,7 +183,7 @@ function readExpression(reader: Reader, context: ParseContext): Element {
 
 function readDate(reader: Reader): Element {
   const expression = new Element('date_expression');
-  const problem = `Expected (${DATE_OPERATIONS.join('|')})`;
+  const problem = 'Expected lt, gt, in or spec after date';
   const word = reader.need(
     new RegExp(`(${DATE_OPERATIONS.join('|')})`, 'i'),
     problem,

@@ -1,13 +1,10 @@
 /** Settings that our scheduler knows and a running Pacemaker would silently ignore. */
 
-import { dcVersionOf, isOlder } from '../../../cib/document/release.js';
+import { dcVersionOf, isOlder, RENAMING_RELEASE } from '../../../cib/document/release.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-
-/** The Pacemaker release that introduced the new cluster option names, such as `fencing-enabled`. */
-const RENAMING_RELEASE = '3.0.2';
 
 interface Setting {
   readonly set: 'cluster_property_set' | 'meta_attributes';

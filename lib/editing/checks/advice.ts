@@ -17,8 +17,10 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, isForPromoted, isRecurringMonitor } from '../../../cib/cluster/operations/config.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { ignoredAdvice } from '../../command/crm-conf.js';
 import type { Environment } from '../../os/environment.js';
@@ -51,6 +53,22 @@ export async function adviceOn(cib: Element, env: Environment, now: number): Pro
     .flatMap((rule) => [...rule(cluster)])
     .filter(({ code, resource }) => !ignored.includes(code) && !ignored.includes(`${code}:${resource}`));
   return [...new Map(found.map((each) => [each.text, each])).values()];
+}
+
+const UNMONITORED = 'resource-unmonitored';
+const MAX_LISTED = 10;
+
+/** One line on the primitives whose failure the cluster would not notice. That is often intended, so health omits it. */
+export function unmonitoredAdvice(cib: Element, env: Environment): string | undefined {
+  const ignored = ignoredAdvice(env);
+  const ids = configuredPrimitives(cib)
+    .filter(({ isFenceDevice, operations }) => !isFenceDevice && !operations.some(({ intervalMs }) => intervalMs > 0))
+    .flatMap(({ id }) => (ignored.includes(UNMONITORED) || ignored.includes(`${UNMONITORED}:${id}`) ? [] : id));
+  const [first] = ids;
+  if (first === undefined) return undefined;
+  const subject = `${firstOf(ids, MAX_LISTED)} ${ids.length > 1 ? 'have' : 'has'}`;
+  const fix = crm('configure', 'monitor', first, '30s');
+  return `${subject} no monitor, so the cluster would not notice a failure: add one as in \`${fix}\` [${UNMONITORED}]`;
 }
 
 const idOf = ({ xml, id }: Resource): string => xml.id ?? id;

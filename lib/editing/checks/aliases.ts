@@ -1,7 +1,9 @@
 /** Cluster options that have an old and a new name. The cluster reads the old one only if the new one is not set. */
+import { dcVersionOf, isOlder, RENAMING_RELEASE } from '../../../cib/document/release.js';
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { clusterOptions } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { type CheckFinding, warning } from './finding.js';
 
@@ -21,5 +23,18 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
     if (!winner || winner.rule || winner.name === name) return [];
     if (canonicalValue(winner.pair, 'value') === canonicalValue(given.pair, 'value')) return [];
     return warning(`${id}: ${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`);
+  });
+}
+
+/** Warn about the properties that a change sets under an old name, if the cluster's DC knows the new one. */
+export function deprecatedNames(base: Element, cib: Element): CheckFinding[] {
+  if (isOlder(dcVersionOf(base) ?? '0', RENAMING_RELEASE)) return [];
+  const [before, after] = [clusterOptions(base), clusterOptions(cib)];
+  return after.all.flatMap(({ name, value }) => {
+    const current = after.currentName(name);
+    const isUnchanged = before.definitions(name).some((each) => each.name === name && each.value === value);
+    // An edit keeps both names at the same value.
+    if (isUnchanged || after.definitions(name).some((each) => each.name === current)) return [];
+    return { ...warning(`property ${name} is deprecated: use ${current} instead`), isDeprecation: true };
   });
 }

@@ -8,7 +8,7 @@ import { checkDurations, checkNames } from './attributes.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { type CheckFinding, warning } from './finding.js';
 import { checkIgnored } from './ignored.js';
-import { checkReferences } from './references.js';
+import { checkGroupedRemotes, checkReferences } from './references.js';
 
 export interface CheckOptions {
   readonly env: Environment;
@@ -44,6 +44,7 @@ export async function check(
       ...checkIgnored(object),
       ...checkAliases(object),
       ...checkFailIgnore(object),
+      ...checkGroupedRemotes(object),
     );
     if (object.element.name === 'acl_role') findings.push(...(await checkPermissions(object)));
     if (!isLocal) findings.push(...checkReferences(workspace, object));

@@ -19,6 +19,16 @@ export function checkReferences(workspace: Workspace, { id, element }: Configure
   ];
 }
 
+/** crmsh refuses this. It works, but the remote node and its resources then stop with every earlier member. */
+export function checkGroupedRemotes({ id, element }: ConfiguredObject): CheckFinding[] {
+  const members = element.name === 'group' ? resourceView(element).members : [];
+  return members
+    .filter(({ isRemoteConnection }) => isRemoteConnection)
+    .map((member) =>
+      warning(`${id}: the remote connection ${member.id} should not be in a group; use constraints instead`),
+    );
+}
+
 const missing = (subject: string, name: string, known: readonly string[]): CheckFinding => ({
   ...warning(`${subject} does not exist`),
   hint: didYouMean(nearest(name, known)),

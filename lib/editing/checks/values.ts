@@ -10,6 +10,7 @@ import { enclosingObject } from '../objects/configured.js';
 export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
 
 const LATEST_VERSION = VERSIONS.at(-1) as Version;
+const A_SCORE = 'an integer, inf or -inf';
 const AN_ID = 'an id of letters, digits, _, . and - that starts with a letter';
 
 const DATATYPES: Readonly<Record<Datatype, string>> = {
@@ -50,6 +51,8 @@ function faultText(fault: Fault): string {
     case 'value':
       return `${subject}: invalid value '${element.get(name)}' for ${name}${of}: expected ${expected(fault)}`;
     case 'unknown': {
+      // crm syntax takes any word before the colon that is no number for the name of a node attribute.
+      if (name === 'score-attribute') return `${subject}: invalid score '${element.get(name)}': expected ${A_SCORE}`;
       const known = fault.known.filter((each) => each !== 'id');
       const near = nearest(name, known);
       const hint = near ? `did you mean ${near}?` : `expected ${known.join(', ') || 'none'}`;
@@ -64,7 +67,7 @@ function faultText(fault: Fault): string {
 
 function expected({ name, words, types }: Fault & { readonly problem: 'value' }): string {
   if (name === 'range') return 'a range such as 8000-8080';
-  if (name === 'score') return 'an integer, inf or -inf';
+  if (name === 'score') return A_SCORE;
   const texts = [...types.map((type) => DATATYPES[type]), ...(words.length > 0 ? [`one of ${words.join(', ')}`] : [])];
   return texts.join(' or ');
 }

@@ -8,10 +8,12 @@ import { type ConfiguredObject, objectKey } from '../objects/configured.js';
 import { TEMPLATE } from '../objects/kinds.js';
 import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
+import { deprecatedNames } from './aliases.js';
 import { type CheckFinding, warning, withHint } from './finding.js';
 import { heuristicsWarnings, newHeuristicsWarnings } from './heuristics.js';
 import { KnownProblems } from './known.js';
 import { removalFindings } from './removals.js';
+import { withoutRepeats } from './repeated.js';
 import { validate } from './schema.js';
 import { stallFindings } from './stall.js';
 import { watchdogFindings } from './watchdog.js';
@@ -84,6 +86,7 @@ export async function verify(
     ...(await heuristicsWarnings(workspace.cib, now.getTime())).map(warning),
     ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
     ...(await checkObjects(workspace, workspace.objects, settings, true)),
+    ...(await typoWarnings(workspace.objects, settings, cluster)),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
     ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
   ];
@@ -110,7 +113,8 @@ export async function verifyChange(
   const cluster = isChecked && invalid.length === 0 ? await schedulerFindings(cib, now.getTime()) : [];
   if (cluster.length > 0) known.add(await schedulerFindings(base, now.getTime()));
   const newInCluster = cluster.filter((finding) => !known.match(finding));
-  const checked = await checkObjects(workspace, affectedBy(changes, workspace), settings, false);
+  const affected = affectedBy(changes, workspace);
+  const checked = await checkObjects(workspace, affected, settings, false);
   if (checked.some((finding) => blocks(finding, settings))) {
     const before = new Workspace(base);
     const earlier = changes.flatMap((change) => change.earlier ?? []);
@@ -126,9 +130,15 @@ export async function verifyChange(
     ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
+    ...(await typoWarnings(affected, settings, cluster)),
+    ...deprecatedNames(base, cib),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
   ];
-  return verdictOn(wasInvalid.size > 0 ? [] : invalid, findings, settings);
+  return verdictOn(
+    wasInvalid.size > 0 ? [] : invalid,
+    settings.isRegression ? findings : withoutRepeats(findings),
+    settings,
+  );
 }
 
 /** The workspace's versions of the given objects, and the resources that use one of them as a template. */
@@ -148,6 +158,20 @@ async function checkObjects(
   if (frequency === 'never') return [];
   const { check } = await import('./check.js');
   return check(workspace, objects, { env, agents: frequency === 'always' || isFull, ignoreMissing });
+}
+
+/** Only the prompt refuses a typo. @param reported the scheduler's findings, which have some of them */
+async function typoWarnings(
+  objects: readonly ConfiguredObject[],
+  { frequency, isRegression }: CheckSettings,
+  reported: readonly CheckFinding[],
+): Promise<CheckFinding[]> {
+  if (frequency === 'never' || isRegression) return [];
+  const { checkTypos } = await import('./typos.js');
+  const quoted = new Set(reported.flatMap(({ text }) => text.match(/'[^']*'/g) ?? []));
+  return objects
+    .flatMap(checkTypos)
+    .flatMap(({ word, text, hint }) => (quoted.has(`'${word}'`) ? [] : { ...warning(text), hint }));
 }
 
 const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>

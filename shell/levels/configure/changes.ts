@@ -1,16 +1,27 @@
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
+import type { Session } from '../../session.js';
 import { secretNames } from '../secrets.js';
 
 interface Edits {
   readonly changes?: readonly PlannedChange[];
   /** Lines that describe the patchset. */
   readonly patch?: readonly string[];
+}
+
+/** The staged edits as `diff` prints them. */
+export async function stagedDiff(
+  session: Session,
+  { base, cib }: Workspace,
+  secret: RegExp | undefined,
+): Promise<string> {
+  return planText(await planOf(base, cib, secret), session.console.paint);
 }
 
 export const CHANGES = command({

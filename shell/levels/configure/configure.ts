@@ -3,10 +3,11 @@ import type { Session } from '../../session.js';
 import { level } from '../define.js';
 import { AUDIT } from '../root/audit.js';
 import { TEST } from '../root/test.js';
+import { secretNames } from '../secrets.js';
 import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { APPLY } from './apply.js';
 import { BLAME } from './blame.js';
-import { CHANGES } from './changes.js';
+import { CHANGES, stagedDiff } from './changes.js';
 import { COMMIT, commitEdits } from './commit.js';
 import { CONFIRM } from './confirm.js';
 import { DEFAULT_TIMEOUTS } from './default_timeouts.js';
@@ -114,6 +115,13 @@ export const CONFIGURE = level({
   leave,
 });
 
+async function askToCommit(session: Session): Promise<boolean> {
+  const { openWorkspace: workspace } = session;
+  if (workspace && session.isOnTerminal)
+    session.console.out(await stagedDiff(session, workspace, await secretNames(session)));
+  return session.ask('There are changes pending. Do you want to commit them?');
+}
+
 async function leave(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
   let ok = true;
   if (session.openWorkspace?.isChanged) {
@@ -121,7 +129,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
     if (session.commitFailed && (!shouldAsk || session.options.force)) {
       session.say('error', 'the staged edits were not committed, because `commit` failed');
       ok = false;
-    } else if (!shouldAsk || (await session.ask('There are changes pending. Do you want to commit them?'))) {
+    } else if (!shouldAsk || (await askToCommit(session))) {
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
       if (!isSingleCommand) session.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, acceptsInterruption });

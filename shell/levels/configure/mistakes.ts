@@ -7,6 +7,7 @@ import {
   retiredOptions,
   schemaFaults,
   withHint,
+  withoutRepeats,
 } from '../../../lib/editing/checks.js';
 import { type ConfiguredObject, NODE } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
@@ -35,7 +36,7 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
   const mistakes = found.filter(isMistake);
   const { strict } = await checkSettings(session);
   if (!isAtPrompt || !isStatement || mistakes.length === 0 || options.force || !strict) {
-    for (const finding of isAtPrompt ? found : mistakes) session.say('warning', withHint(finding));
+    for (const finding of withoutRepeats(isAtPrompt ? found : mistakes)) session.say('warning', withHint(finding));
     return true;
   }
   workspace.undo();

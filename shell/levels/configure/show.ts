@@ -15,6 +15,7 @@ import {
   describeObjects,
 } from '../description.js';
 import { secretNames } from '../secrets.js';
+import { stagedDiff } from './changes.js';
 import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
 import { SELECTOR, selectShown } from './selection.js';
 
@@ -61,7 +62,7 @@ export const SHOW = command({
   summary: 'Show the configuration, or a part of it',
   help:
     'Shows objects in crm syntax, or in XML after `xml`. Defaults to all objects. A selector is an ID, a glob ' +
-    "pattern, a type, a tag, the objects related to a resource or to a part of an agent's name, or those changed since the last commit. " +
+    "pattern, a type, a tag, the objects related to a resource or to a part of an agent's name, or those changed since the last commit; on a terminal, `show changed` shows a diff. " +
     '`and` intersects two selectors. obscure:<pattern> hides the values of matching attributes; the default is ' +
     'core.obscure_pattern, which matches passwords.\n\n' +
     'After `flat`, shows one path and value on each line, for grep; `set` accepts each line. A value from a template ' +
@@ -91,6 +92,8 @@ export const SHOW = command({
       const values = flatValues(workspace, inDisplayOrder(selectShown(workspace, selectors.slice(1))), secret);
       return { value: session.answer ? { values } : flatText(values, session.console.paint) };
     }
+    if (selectors.join() === 'changed' && session.isOnTerminal)
+      return { value: await stagedDiff(session, workspace, secret) };
     if (!session.answer) {
       return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
     }

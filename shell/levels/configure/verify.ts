@@ -12,16 +12,16 @@ export const VERIFY = command({
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
-    const { adviceOn, verify } = await import('../../../lib/editing/checks.js');
+    const { adviceOn, unmonitoredAdvice, verify } = await import('../../../lib/editing/checks.js');
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const { errors, findings, accepted } = await verify(workspace, client, await checkSettings(session), session.now());
     const messages: Message[] = [...errors.map((text) => ({ level: 'error' as const, text })), ...findings];
-    const advice =
-      session.options.regression || errors.length > 0
-        ? []
-        : await adviceOn(workspace.cib, session.env, session.now().getTime());
+    const givesAdvice = !session.options.regression && errors.length === 0;
+    const advice = givesAdvice ? await adviceOn(workspace.cib, session.env, session.now().getTime()) : [];
     for (const { text, code, fix } of advice)
       messages.push({ level: 'warning', text: `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]` });
+    const unmonitored = givesAdvice && unmonitoredAdvice(workspace.cib, session.env);
+    if (unmonitored) messages.push({ level: 'info', text: unmonitored });
     return { messages, failed: !accepted || session.conflict !== undefined };
   },
 });

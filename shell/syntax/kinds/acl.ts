@@ -84,7 +84,7 @@ function specsAllowedAfter(specs: readonly string[], previous: string): string[]
 }
 
 const readRight = (reader: Reader): string =>
-  reader.need(/read|write|deny/i, 'Expected (read|write|deny)', RIGHT)[0].toLowerCase();
+  reader.need(/read|write|deny/i, 'Expected read, write or deny', RIGHT)[0].toLowerCase();
 
 function readOldRule(reader: Reader): Element {
   const rule = new Element(readRight(reader));

@@ -62,6 +62,7 @@ t.test('verify checks agent metadata, names and references', async (t) => {
     'WARNING: a: specified timeout 5s for monitor is smaller than the advised 25s',
     'ERROR: b: parameter "extra" is not known',
     'WARNING: l1: referenced node gone does not exist',
+    'INFO: b has no monitor, so the cluster would not notice a failure: add one as in `crm configure monitor b 30s` [resource-unmonitored]',
   ]);
 });
 

@@ -108,3 +108,55 @@ t.test('a script is warned at the line, and its commit decides', async (t) => {
   t.same(await script('primitive x @t', 'tag all y', 'rsc_template t Thing ip=2', 'primitive y Thing ip=3'), [0, '']);
   t.match(await script('status'), [1, 'No such command at this level']);
 });
+
+t.test('a warning about many objects is printed once', async (t) => {
+  const monitors = ['a', 'b', 'd'].map((id) => `monitor ${id} 10s:20s`);
+  const { run, output } = await atPrompt();
+  await run(...monitors);
+  output();
+  await run('xpath set //op timeout=5s');
+  t.match(output(), /^4 matches\nWARNING: a, b, d, vip: specified timeout 5s for monitor [^\n]*\n$/);
+  await run('commit force');
+  t.equal(output().match(/specified timeout/g)?.length, 1, 'also by the commit');
+});
+
+t.test('a former property name gets a warning where the new one works', async (t) => {
+  const printed = async (version: string, ...lines: string[]): Promise<string> => {
+    const { run, output } = clusterBench(directory);
+    await run(`configure property dc-version=${version} stonith-enabled=false`);
+    output();
+    t.ok(await run(...lines));
+    return output();
+  };
+  t.equal(
+    await printed('3.0.2-x', 'configure property stonith-timeout=90s'),
+    'WARNING: property stonith-timeout is deprecated: use fencing-timeout instead\n',
+  );
+  t.equal(await printed('2.1.5-x', 'configure property stonith-timeout=90s'), '');
+  t.equal(await printed('3.0.2-x', 'configure property batch-limit=1', 'configure set fencing-timeout 9s'), '');
+});
+
+t.test('a remote connection in a group gets a warning', async (t) => {
+  const { run, output } = clusterBench(directory);
+  await run('configure', 'property stonith-enabled=false', 'primitive far ocf:pacemaker:remote');
+  t.ok(await run('group h vip far', 'commit'));
+  t.match(output(), 'WARNING: h: the remote connection far should not be in a group');
+});
+
+t.test('verify lists the primitives without a monitor', async (t) => {
+  const { run, output } = clusterBench(t.testdir());
+  t.ok(await run('configure', 'property stonith-enabled=false', 'monitor a 10s', 'verify'));
+  t.match(output(), /^INFO: b, d, e have no monitor, .*`crm configure monitor b 30s` \[resource-unmonitored\]$/m);
+});
+
+t.test('a terminal gets a diff from `show changed`, and before the question at exit', async (t) => {
+  const diff = '~ primitive vip\n    - params ip=10.0.0.1\n    + params ip=2\n';
+  const { run, output } = clusterBench(directory, { rows: 24, answers: [false] });
+  await run('configure', 'set vip.ip 2', 'show changed');
+  t.equal(output(), diff);
+  await run('up');
+  t.match(output(), `${diff}There are changes pending`);
+  const piped = clusterBench(directory);
+  await piped.run('configure', 'set vip.ip 2', 'show changed');
+  t.match(piped.output(), /^primitive vip Thing/);
+});
