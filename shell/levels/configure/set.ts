@@ -19,7 +19,8 @@ const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
       const expectation: Expectation = {
         title: isValue ? '<value>' : '<path>',
         ...(isValue && { options: 'any' }),
-        ...(before.length === 0 && { isPath: true, unlisted: /^(property|rsc_defaults|op_defaults)\.|^changed$/ }),
+        // A word without a dot may be a property or a selector.
+        ...(before.length === 0 && { isPath: true, unlisted: /^(property|rsc_defaults|op_defaults)\.|^[^.]*$/ }),
         find: async (sources, partial) =>
           (await import('./paths/complete.js')).completeArguments(sources, { before, partial, isSet }),
       };

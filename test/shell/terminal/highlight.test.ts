@@ -32,6 +32,7 @@ const CONFIGURE: Readonly<Record<string, string>> = {
   'order o Mandatory: vip:start wbe:start': 'keyword:order keyword:Mandatory: reference:vip:start unknown:wbe:start',
   'location l vpi 10: beta': 'keyword:location unknown:vpi reference:beta',
   'set vip.ip 10.0.0.2': 'keyword:set reference:vip.ip',
+  'set stonith-enabled false': 'keyword:set',
   'set vpi.ip 10.0.0.2': 'keyword:set unknown:vpi.ip',
   'set prop': 'keyword:set',
   'unset property.no-quorum-policy ': 'keyword:unset',
