@@ -3,17 +3,28 @@ import { type ConfiguredObject, idOf, NODE, type PlacedDraft, PRIMITIVE, PROPERT
 import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 import { revertCosmeticChanges } from './cosmetic.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
+import { reconcileOperations } from './operations.js';
 
 /**
  * Make the configuration match the drafts. Nodes are never deleted, because the cluster manages them.
  * @param part the objects that the drafts replace
+ * @returns the operators' stops, moves and the like that this ends, or with `keepsOperations` leaves in place
  */
-export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], part: readonly ConfiguredObject[]): void {
+export function declare(
+  workspace: Workspace,
+  drafts: readonly PlacedDraft[],
+  part: readonly ConfiguredObject[],
+  keepsOperations = false,
+): string[] {
+  let operations: string[] = [];
   updateKeepingState(workspace, drafts, part, possibleState(workspace));
   workspace.edit((editor) => {
+    operations = reconcileOperations(workspace.base, editor.cib, keepsOperations);
     revertCosmeticChanges(workspace.base, editor.cib);
+    editor.reindex();
     return [];
   });
+  return operations;
 }
 
 /**

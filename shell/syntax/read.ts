@@ -1,5 +1,5 @@
 import { pastedReportAdvice } from '../../cib/document/pasted.js';
-import { CibError, throwAll } from '../../cib/result/error.js';
+import { CibError, inFile, throwAll } from '../../cib/result/error.js';
 import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import {
@@ -68,27 +68,51 @@ export function kindOfDefaults(
   return isOpDefaults ? OP_DEFAULTS : RSC_DEFAULTS;
 }
 
-/**
- * Parse a text of statements. A line that starts with `#` is a comment on the next statement.
- * @param file the name to use in errors
- * @throws CibError with line and column; its details list the errors in other lines
- */
-export function readText(text: string, context: ParseContext, file?: string): PlacedDraft[] {
+/** A text of statements. A line that starts with `#` is a comment on the next statement. */
+export interface SourceText {
+  readonly text: string;
+  /** The name to use in errors. */
+  readonly file?: string | undefined;
+}
+
+/** @throws CibError with line and column; its details list the errors in other lines */
+export const readText = (text: string, context: ParseContext, file?: string): PlacedDraft[] =>
+  readTexts([{ text, file }], context);
+
+/** Parse several texts as one configuration. @throws CibError as `readText` does */
+export function readTexts(sources: readonly SourceText[], context: ParseContext): PlacedDraft[] {
+  const { drafts, errors } = parseStatements(sources.flatMap(splitStatements), context);
+  for (const { text, file } of errors.length > 0 && drafts.length === 0 ? sources : []) {
+    const advice = pastedReportAdvice(text);
+    if (advice) throw new CibError('EINVAL', advice, file === undefined ? {} : { file });
+  }
+  throwAll(errors);
+  return drafts;
+}
+
+/** @returns a draft for each valid statement, and an error with its place for each other one */
+export function parseStatements(
+  statements: readonly Statement[],
+  context: ParseContext,
+): { drafts: PlacedDraft[]; errors: CibError[] } {
   const drafts: PlacedDraft[] = [];
   const primitives = new Map<string | undefined, Element>();
   const monitored = new Set<Element>();
-  const errors: CibError[] = [];
+  const errors = new Map<Statement, CibError>();
   const currentText = context.currentTexts?.();
-  const statements = splitStatements(text);
   const nodes = (): string[] => [...new Set([...context.nodes(), ...declaredNodes(statements, context)])].sort();
   const withNewNodes = { ...context, nodes };
-  for (const statement of statements) {
-    const { line } = statement.line.place(0);
+  // A monitor may precede its primitive, or be in another file.
+  for (const statement of [
+    ...statements.filter((each) => !isMonitor(each.line)),
+    ...statements.filter((each) => isMonitor(each.line)),
+  ]) {
+    const place = { line: statement.line.place(0).line, ...(statement.file !== undefined && { file: statement.file }) };
     try {
       const words = wordsOf(statement.line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
         const element = addMonitor(primitives, words, context);
-        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, line });
+        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, ...place });
         primitives.set(element.id, element);
         monitored.add(element);
         continue;
@@ -98,30 +122,33 @@ export function readText(text: string, context: ParseContext, file?: string): Pl
       // Levels without a target also apply to the nodes that the text adds.
       const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > context.nodes().length;
       const isUnchanged = !hasNewTargets && isSameText(statement, currentText?.(kind, idOf(kind, element)));
-      drafts.push({ kind, element, line, isUnchanged });
+      drafts.push({ kind, element, ...place, isUnchanged });
       if (kind === PRIMITIVE) primitives.set(element.id, element);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      errors.push(located(error, statement.line, file));
+      errors.set(statement, located(error, statement.line, statement.file));
     }
   }
-  const advice = errors.length > 0 && drafts.length === 0 && pastedReportAdvice(text);
-  if (advice) throw new CibError('EINVAL', advice, file === undefined ? {} : { file });
-  throwAll(errors);
-  return drafts.map((draft) => (monitored.has(draft.element) ? { ...draft, isUnchanged: false } : draft));
+  return {
+    drafts: drafts.map((draft) => (monitored.has(draft.element) ? { ...draft, isUnchanged: false } : draft)),
+    errors: statements.flatMap((statement) => errors.get(statement) ?? []),
+  };
 }
 
-interface Statement {
+export interface Statement {
   readonly comments: readonly string[];
   readonly line: LogicalLine;
+  readonly file?: string | undefined;
 }
 
-function splitStatements(text: string): Statement[] {
+const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
+
+export function splitStatements({ text, file }: SourceText): Statement[] {
   const statements: Statement[] = [];
   const comments: string[] = [];
-  for (const line of logicalLines(text)) {
+  for (const line of file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text))) {
     if (line.text.startsWith('#')) comments.push(line.text);
-    else statements.push({ line, comments: /^monitor\s/i.test(line.text) ? [] : comments.splice(0) });
+    else statements.push({ line, file, comments: isMonitor(line) ? [] : comments.splice(0) });
   }
   return statements;
 }
@@ -153,7 +180,7 @@ function declaredNodes(statements: readonly Statement[], context: ParseContext):
 }
 
 /**
- * Adds a monitor to a primitive that is defined earlier in the text or is already configured.
+ * Adds a monitor to a primitive that is defined in the text or is already configured.
  * @returns the primitive, copied if it comes from the existing configuration
  */
 function addMonitor(

@@ -26,6 +26,7 @@ export interface DraftObject {
 /** A draft with its line number in the source text. */
 export interface PlacedDraft extends DraftObject {
   readonly line: number;
+  readonly file?: string | undefined;
   /** Whether the draft's text equals the configured object's text. Undefined for XML. */
   readonly isUnchanged?: boolean;
 }

@@ -9,7 +9,7 @@ import type { ConfiguredObject, DraftObject, PlacedDraft } from '../objects/conf
 import { reserveIds } from '../objects/identity.js';
 import { ALERT, LOCATION, NODE } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { draftsByKey, existingOf, keyOf } from './drafts.js';
+import { draftsByKey, existingOf, keyOf, placeOf } from './drafts.js';
 import { restoreSecrets } from './hidden.js';
 import { hasFormerParts, numberParts } from './location-parts.js';
 import { modernized } from './modern.js';
@@ -42,10 +42,10 @@ export function admit(
   const needsValues = Number(versionOf(configuration.cib.get('validate-with'))) >= 4;
   const goneAlerts = part.filter((object) => object.kind === ALERT && !stated.has(keyOf(object)));
   for (const draft of stated.values()) {
-    const { kind, element, line, isUnchanged } = draft;
+    const { kind, element, isUnchanged } = draft;
     if (isUnchanged) continue;
-    withLineNumber(line, () => restoreSecrets(configuration, element, kind));
-    if (needsValues) withLineNumber(line, () => checkValues(draft));
+    withPlace(draft, () => restoreSecrets(configuration, element, kind));
+    if (needsValues) withPlace(draft, () => checkValues(draft));
     completeIntervals(element);
     if (kind === ALERT) dropTakenIds(configuration, element, [existingOf(configuration, draft), ...goneAlerts]);
     reserveIds(element, configuration.ids);
@@ -62,7 +62,7 @@ function convertToSchema(
   const modern = written.flatMap((draft) => {
     const parts = draft.isUnchanged ? [draft] : modernized(draft, configuration.cib.get('validate-with'), warn);
     if (parts.length > 1) {
-      const former = withLineNumber(draft.line, () => numberParts(configuration, draft.element, parts, ids));
+      const former = withPlace(draft, () => numberParts(configuration, draft.element, parts, ids));
       for (const object of former) superseded.push(object);
       const [oldIds, newIds] = [former, parts].map((list) => list.map(({ element }) => element.id).join(' '));
       if (oldIds !== newIds)
@@ -102,12 +102,12 @@ function dropTakenIds(
   }
 }
 
-/** Add a line number to the errors of an action. A typed statement has line 0. */
-export function withLineNumber<T>(line: number, action: () => T): T {
+/** Add a statement's place to the errors of an action. A typed statement has line 0. */
+export function withPlace<T>(draft: PlacedDraft, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    if (!(error instanceof CibError) || line === 0 || error.place.line !== undefined) throw error;
-    throw new CibError(error.code, error.message, { ...error.place, line }, error.details);
+    if (!(error instanceof CibError) || draft.line === 0 || error.place.line !== undefined) throw error;
+    throw new CibError(error.code, error.message, { ...error.place, ...placeOf(draft) }, error.details);
   }
 }

@@ -3,7 +3,7 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { addTo } from '../../../cib/order/lists.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, type SourceLocation } from '../../../cib/result/error.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
 import { isOptions } from '../objects/competing-sets.js';
 import {
@@ -29,6 +29,8 @@ export const existingOf = (
   { kind, element }: DraftObject,
 ): ConfiguredObject | undefined => configuration.findAs(kind, idOf(kind, element));
 
+export const placeOf = ({ line, file }: PlacedDraft): SourceLocation => ({ line, ...(file !== undefined && { file }) });
+
 interface Source {
   readonly configuration: Configuration;
   /** The text was just printed from this configuration, so whatever differs from it was edited. */
@@ -43,20 +45,41 @@ interface Source {
 export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Map<string, PlacedDraft> {
   const { configuration } = source;
   const drafts = new Map<string, PlacedDraft>();
+  const values = new Map<string, StatedValue>();
   const additions = new Map<string, Element[]>();
   for (const draft of written) {
-    const { kind, element, line } = draft;
+    const { kind, element } = draft;
     // A node may be given by its name alone.
     const id = (kind === NODE && existingOf(configuration, draft)?.id) || idOf(kind, element);
     const key = keyOf({ kind, id });
     const earlier = drafts.get(key);
-    if (earlier && !canMerge(earlier, draft)) throw new CibError('EEXIST', `Duplicate ${key}`, { line });
+    if (earlier && !canMerge(earlier, draft)) throw duplicate(`Duplicate ${key}`, draft, earlier);
+    if (isOptions(kind)) refuseContradictions(values, key, draft);
     if (earlier) addTo(additions, key, element);
     else drafts.set(key, markIfUnchanged(configuration, draft));
   }
   for (const [key, later] of additions) drafts.set(key, mergeOptionSets(drafts.get(key) as PlacedDraft, later));
   for (const draft of [...drafts.values()]) separateMembers(source, draft, drafts);
   return drafts;
+}
+
+const duplicate = (problem: string, draft: PlacedDraft, { file, line }: PlacedDraft): CibError =>
+  new CibError('EEXIST', file === undefined ? problem : `${problem}, also defined at ${file}:${line}`, placeOf(draft));
+
+interface StatedValue {
+  readonly value: string | undefined;
+  readonly draft: PlacedDraft;
+}
+
+/** Files have no order, so two of them must not give an option different values. */
+function refuseContradictions(values: Map<string, StatedValue>, set: string, draft: PlacedDraft): void {
+  for (const pair of draft.element.elements().filter((each) => each.has('name'))) {
+    const [key, value] = [`${set} ${pair.get('name')}`, canonicalValue(pair, 'value')];
+    const earlier = values.get(key);
+    if (earlier && earlier.draft.file !== draft.file && earlier.value !== value)
+      throw duplicate(`${pair.get('name')} has two values`, draft, earlier.draft);
+    values.set(key, { value, draft });
+  }
 }
 
 function canMerge(first: DraftObject, second: DraftObject): boolean {
@@ -85,7 +108,7 @@ function mergeOptionSets(first: PlacedDraft, later: readonly Element[]): PlacedD
 }
 
 /** `show` prints an XML container's member twice. Its own statement wins, unless only the XML was edited. */
-function separateMembers(source: Source, { element, line }: PlacedDraft, drafts: Map<string, PlacedDraft>): void {
+function separateMembers(source: Source, { element, line, file }: PlacedDraft, drafts: Map<string, PlacedDraft>): void {
   const { configuration, isFresh, remark } = source;
   if (!CONTAINERS.has(element.name)) return;
   for (const [at, child] of element.children.entries()) {
@@ -93,7 +116,7 @@ function separateMembers(source: Source, { element, line }: PlacedDraft, drafts:
     const [kind, id] = [kindOf(child) as ObjectKind, child.id];
     const reference = new Element(REFERENCE, { id });
     [element.children[at], reference.parent, child.parent] = [reference, element, null];
-    const member = markIfUnchanged(configuration, { kind, element: child, line });
+    const member = markIfUnchanged(configuration, { kind, element: child, line, file });
     const own = drafts.get(keyOf({ kind, id }));
     separateMembers(source, member, drafts);
     if (!own || (isFresh && own.isUnchanged && !member.isUnchanged)) drafts.set(keyOf({ kind, id }), member);

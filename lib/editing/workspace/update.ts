@@ -14,10 +14,10 @@ import {
 } from '../objects/configured.js';
 import { CLONE, MASTER, NODE, TEMPLATE } from '../objects/kinds.js';
 import { keepNodeState } from './add.js';
-import { admit, withLineNumber } from './admit.js';
+import { admit, withPlace } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, needsCopies } from './constraints.js';
-import { existingOf, keyOf } from './drafts.js';
+import { existingOf, keyOf, placeOf } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
 import { describe, hanging, type Remark, removeObjects } from './remove.js';
 import type { Workspace } from './workspace.js';
@@ -104,11 +104,12 @@ function refuseExisting({ kind }: DraftObject, existing: ConfiguredObject | unde
 /** Deleting a template deletes its primitives, which must not happen to one that the text defines. */
 function refuseOrphans(drafts: Iterable<PlacedDraft>, gone: readonly ConfiguredObject[]): void {
   const templates = new Set(gone.filter(({ kind }) => kind === TEMPLATE).map(({ id }) => id));
-  for (const { element, line } of drafts) {
+  for (const draft of drafts) {
+    const { element } = draft;
     const template = element.get('template');
     if (template === undefined || !templates.has(template)) continue;
     const problem = `primitive ${element.id} needs the template ${template}, which would be deleted`;
-    throw new CibError('ENXIO', `${problem}: keep the template, or remove the primitive too`, { line });
+    throw new CibError('ENXIO', `${problem}: keep the template, or remove the primitive too`, placeOf(draft));
   }
 }
 
@@ -153,7 +154,7 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
   const errors: CibError[] = [];
   for (const draft of drafts.toSorted((a, b) => a.kind.rank - b.kind.rank)) {
     try {
-      if (!isInPlace(editor, draft)) changed.push(withLineNumber(draft.line, () => putOne(editor, draft, update)));
+      if (!isInPlace(editor, draft)) changed.push(withPlace(draft, () => putOne(editor, draft, update)));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       errors.push(error);

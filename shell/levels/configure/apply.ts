@@ -2,82 +2,62 @@ import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Reviewer } from '../../../lib/editing/commit.js';
 import { type Impact, impactText } from '../../../lib/editing/impact.js';
+import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { flag, list, maybe, object } from '../../answer/shape.js';
-import type { Grammar } from '../../grammar/argument.js';
-import { FILE, literal } from '../../grammar/expectation.js';
+import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { EXIT_CHANGES } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
+import { sourceFiles } from '../../source/paths.js';
 import { impactNow, isAtPrompt } from '../edits.js';
 import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
+import { APPLY_GRAMMAR, type Apply, pathsAndSelectors } from './apply-words.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
-import { SELECTOR, selectExisting } from './selection.js';
-import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
-
-interface Apply {
-  readonly file: string;
-  readonly plan: boolean;
-  /** A file of failover tests that the result must pass. */
-  readonly test: string | undefined;
-  readonly selectors: readonly string[];
-}
+import { selectExisting } from './selection.js';
+import { readSources, refuseEmpty, warnOfOrder } from './statements.js';
 
 interface Applied {
   readonly changes: readonly PlannedChange[];
   readonly impact?: Impact;
+  /** What operators have stopped, moved, or put in standby or maintenance, and the files lack. */
+  readonly ended?: readonly string[];
+  readonly kept?: readonly string[];
   /** The CIB was changed. */
   readonly applied: boolean;
 }
 
 type Result = CommandResult<Applied>;
 
-const GRAMMAR: Grammar<Apply> = {
-  usage: '<file> [--plan] [--test <file>] [<selector> ...]',
-  read(reader) {
-    const words: string[] = [];
-    let plan = false;
-    let test: string | undefined;
-    while (!reader.done) {
-      if (reader.next === '--plan') {
-        reader.any({ title: '--plan' });
-        plan = true;
-      } else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
-      // As a selector, a mistyped --plan would match nothing, and the file would be committed.
-      else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
-        reader.fail('Expected --plan, --test <file> or a selector');
-      else words.push(reader.any(words.length === 0 ? FILE : SELECTOR));
-    }
-    reader.expect(words.length === 0 ? FILE : { title: '--plan', complete: () => [{ text: '--plan' }] });
-    if (words.length > 0) for (const each of [literal('--test'), SELECTOR]) reader.expect(each);
-    const [file, ...selectors] = words;
-    if (file === undefined) return reader.fail('Expected <file>');
-    return { file, plan, test, selectors };
-  },
-};
-
 export const APPLY = command({
   name: 'apply',
-  summary: 'Apply a file as the desired configuration',
+  summary: 'Apply files as the desired configuration',
   help:
-    'The file contains the desired configuration in crm syntax or XML; - is standard input. Objects missing from ' +
-    'the file are deleted, except nodes and the attributes and constraints that the cluster and its agents maintain. Selectors ' +
-    'limit the deletions to the matching objects; every statement of the file is applied. It is idempotent: nothing is written if nothing differs. A file ' +
+    'The files contain the desired configuration in crm syntax or XML, in any order. A directory stands for its ' +
+    '*.crm files, and - for standard input. Objects missing from the files are deleted, except nodes and the ' +
+    'attributes and constraints that the cluster and its agents maintain. Selectors limit the deletions to the ' +
+    'matching objects; every statement is applied. It is idempotent: nothing is written if nothing differs. Input ' +
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
+    'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
+    'leaves them in place, and lists them.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them. ' +
     'With --test, the result must also pass the failover tests in that file.',
-  examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
-  grammar: GRAMMAR,
+  examples: [
+    'apply cluster.crm',
+    'apply cluster.crm --plan',
+    'apply cluster.crm --keep-operations',
+    'apply web.crm type:location',
+  ],
+  grammar: APPLY_GRAMMAR,
   skill: 'administrator',
   edits: (words) => !words.includes('--plan'),
   async run(request, session) {
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
     try {
-      return await applyFile(session, request);
+      return await applyFiles(session, request);
     } finally {
       session.dropWorkspace();
     }
@@ -85,36 +65,70 @@ export const APPLY = command({
   output: object({
     changes: list('change', PLANNED_CHANGE),
     impact: maybe(IMPACT_OUTPUT),
+    ended: maybe(list('operation', text(), 'The stops, moves, standby and maintenance that the change ends')),
+    kept: maybe(list('operation', text(), 'Those that --keep-operations leaves in place')),
     applied: flag('The CIB was changed'),
   }),
   render: {
-    text({ changes, impact }: Applied, { env }) {
-      if (changes.length === 0) return 'Nothing to change.\n';
-      return planText(changes) + (impact ? impactText(impact, env['CIB_shadow'] !== undefined) : '');
+    text({ changes, impact, ended, kept, applied }: Applied, { env, console }) {
+      const diff = changes.length === 0 ? 'Nothing to change.\n' : planText(changes, console.paint);
+      return [
+        diff,
+        impact ? impactText(impact, env['CIB_shadow'] !== undefined) : '',
+        kept ? `Left in place: ${kept.join(', ')}.\n` : '',
+        ended && !applied ? `This ${endingText(ended)}.\n` : '',
+      ].join('');
     },
   },
 });
 
-async function applyFile(session: Session, { file, plan, test, selectors }: Apply) {
+const endingText = (operations: readonly string[]): string =>
+  `ends ${operations.join(', ')}; --keep-operations leaves ${operations.length === 1 ? 'it' : 'them'} in place`;
+
+async function applyFiles(session: Session, { words, plan, test, keepsOperations }: Apply): Promise<Result> {
   const workspace = await session.workspace();
-  const text = await contentOf(file);
-  const xml = /^\s*</.test(text);
-  const drafts = await readStatements(session, workspace, text, { xml, file });
+  const { paths, selectors } = pathsAndSelectors(workspace, words);
+  const files = sourceFiles(paths);
+  const drafts = await readSources(session, workspace, await Promise.all(files.map(sourceOf)));
   await maskAsInSnapshot(session, workspace.base, drafts);
-  refuseEmpty(session, drafts, file);
+  refuseEmpty(session, drafts, paths.join(', '));
+  warnOfUnknown(session, workspace, selectors, drafts);
   await warnOfOrder(session, workspace, drafts);
   const { declare } = await import('../../plan/declare.js');
-  declare(workspace, drafts, selectExisting(workspace, selectors));
+  const operations = declare(workspace, drafts, selectExisting(workspace, selectors), keepsOperations);
+  const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   const gate = await testGateFor(session, test);
   if (!changed) {
     await gate?.(workspace.cib, await session.cib());
-    return { value: { changes: [], applied: false } };
+    return { value: { changes: [], ...listed, applied: false } };
   }
-  const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
-  if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
+  for (const file of files) {
+    const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
+    if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
+  }
+  if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
-  return plan ? planChanges(session, workspace, changes, gate) : commitChanges(session, workspace, changes, gate);
+  const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, gate);
+  return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
+}
+
+async function sourceOf(file: string): Promise<{ file: string; text: string; xml: boolean }> {
+  const text = await contentOf(file);
+  return { file, text, xml: /^\s*</.test(text) };
+}
+
+/** Such a word may be a mistyped file name, or the id of an object that an earlier run has deleted. */
+function warnOfUnknown(
+  session: Session,
+  workspace: Workspace,
+  selectors: readonly string[],
+  drafts: readonly PlacedDraft[],
+): void {
+  for (const word of selectors.filter((each) => isValidId(each) && !['changed', 'and', 'or'].includes(each))) {
+    if (workspace.named(word).length === 0 && !drafts.some(({ element }) => element.id === word))
+      session.say('warning', `${word} is no file, and selects no object`);
+  }
 }
 
 async function planChanges(

@@ -7,7 +7,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
-import { readText } from '../../syntax/read.js';
+import { readTexts, type SourceText } from '../../syntax/read.js';
 
 interface Source {
   readonly xml?: boolean;
@@ -19,14 +19,26 @@ interface Source {
  * Parse crm syntax or XML. A value that the schema requires is completed as at the prompt; optional defaults are not.
  * @throws CibError with the position in the text
  */
-export async function readStatements(
+export const readStatements = (
   session: Session,
   workspace: Workspace,
   text: string,
-  { xml = false, file }: Source = {},
+  source: Source = {},
+): Promise<PlacedDraft[]> => readSources(session, workspace, [{ text, ...source }]);
+
+/** As `readStatements`, for several texts that make one configuration. */
+export async function readSources(
+  session: Session,
+  workspace: Workspace,
+  sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
-  const context = await session.parseContextOf(workspace);
-  const drafts = xml ? draftsOfXml(text, file) : readText(text, context, file);
+  const drafts = [
+    ...sources.flatMap(({ xml, text, file }) => (xml ? draftsOfXml(text, file) : [])),
+    ...readTexts(
+      sources.filter(({ xml }) => !xml),
+      await session.parseContextOf(workspace),
+    ),
+  ];
   const { adviseIntervals, findMetadata } = await import('../../agents/complete.js');
   for (const { element, isUnchanged } of drafts)
     if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session));
@@ -35,7 +47,7 @@ export async function readStatements(
 
 /** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
 export function draftsOfXml(text: string, file?: string): PlacedDraft[] {
-  if (file !== undefined) return inFile(file, () => draftsOfXml(text));
+  if (file !== undefined) return inFile(file, () => draftsOfXml(text)).map((draft) => ({ ...draft, file }));
   checkXmlLimits(text);
   const root = parseXml(text);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB');

@@ -1,0 +1,72 @@
+/** The arguments of `apply`. */
+import { existsSync } from 'node:fs';
+import { CibError } from '../../../cib/result/error.js';
+import { nearest } from '../../../lib/command/suggest.js';
+import { isValidId, OBJECT_KINDS } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { FILE, literal } from '../../grammar/expectation.js';
+import { SELECTOR } from './selection.js';
+
+export interface Apply {
+  /** Paths and selectors. The first is a path. */
+  readonly words: readonly string[];
+  readonly plan: boolean;
+  readonly keepsOperations: boolean;
+  /** A file of failover tests that the result must pass. */
+  readonly test: string | undefined;
+}
+
+const FLAGS = ['--plan', '--keep-operations'];
+
+export const APPLY_GRAMMAR: Grammar<Apply> = {
+  usage: '<path> [<path> ...] [--plan] [--keep-operations] [--test <file>] [<selector> ...]',
+  read(reader) {
+    const words: string[] = [];
+    const flags = new Set<string>();
+    let test: string | undefined;
+    while (!reader.done) {
+      if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
+      else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      // As a selector, a mistyped --plan would match nothing, and the file would be committed.
+      else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
+        reader.fail('Expected --plan, --keep-operations, --test <file>, a path or a selector');
+      else words.push(reader.any(FILE));
+    }
+    const options = [...FLAGS, '--test'].map((flag) => literal(flag));
+    for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
+    if (words.length === 0) return reader.fail('Expected <file>');
+    return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test };
+  },
+};
+
+const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
+const PATH = /\/|\.(?:crm|xml)$/;
+
+/**
+ * An object takes precedence over a file of the same name: without its selector, a command would delete more.
+ * @throws CibError for a word that is neither a file nor a selector
+ */
+export function pathsAndSelectors(
+  workspace: Workspace,
+  [first = '', ...words]: readonly string[],
+): { paths: string[]; selectors: string[] } {
+  const [paths, selectors] = [[first], [] as string[]];
+  for (const word of words) {
+    const isSelector = PREFIXED.test(word) || workspace.named(word).length > 0;
+    if (!isSelector && (existsSync(word) || PATH.test(word))) paths.push(word);
+    else selectors.push(checkSelector(word, isSelector));
+  }
+  return { paths, selectors };
+}
+
+/** An id may name nothing, because an earlier run has deleted its object. */
+function checkSelector(word: string, isKnown: boolean): string {
+  const kinds = OBJECT_KINDS.map(({ name }) => `type:${name}`);
+  const isValid = word.startsWith('type:')
+    ? kinds.includes(word)
+    : isKnown || isValidId(word.replace(/[*?[\]!^]/g, 'x'));
+  if (isValid) return word;
+  const near = nearest(word, kinds);
+  throw new CibError('EINVAL', `${word} is neither a file nor a selector${near ? ` (did you mean ${near}?)` : ''}`);
+}

@@ -1,0 +1,146 @@
+/** What operators do to a running cluster is stored in its configuration, but is not part of a file. */
+import { restoresDefault } from '../../cib/merge/equivalence.js';
+import { booleanValue } from '../../cib/options/boolean.js';
+import { isBan, isRelocation } from '../../cib/references/relocation.js';
+import {
+  clusterOptions,
+  nodeAttributes,
+  plainPairs,
+  resourcesIn,
+  resourceView,
+  type SetKind,
+  type Settings,
+  sectionEntries,
+  sectionIn,
+} from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import { Configuration } from '../../lib/editing/workspace.js';
+
+/** A setting that a command of `resource`, `node` or `maintenance` switches. */
+interface Switch {
+  readonly name: string;
+  /** What the value does to its owner; undefined if that is nothing. */
+  describe(value: string, owner: string): string | undefined;
+}
+
+const when = (name: string, state: boolean, text: (owner: string) => string): Switch => ({
+  name,
+  describe: (value, owner) => (booleanValue(value) === state ? text(owner) : undefined),
+});
+
+const ROLE_TEXTS: Readonly<Record<string, string>> = { stopped: 'stop', unpromoted: 'demotion', slave: 'demotion' };
+
+const OF_RESOURCE: readonly Switch[] = [
+  {
+    name: 'target-role',
+    describe: (value, id) =>
+      Object.hasOwn(ROLE_TEXTS, value.toLowerCase()) ? `the ${ROLE_TEXTS[value.toLowerCase()]} of ${id}` : undefined,
+  },
+  when('is-managed', false, (id) => `the unmanaged state of ${id}`),
+  when('maintenance', true, (id) => `the maintenance of ${id}`),
+];
+const OF_NODE = [
+  when('standby', true, (node) => `the standby of ${node}`),
+  when('maintenance', true, (node) => `the maintenance of ${node}`),
+];
+const OF_CLUSTER = [when('maintenance-mode', true, () => 'maintenance mode')];
+
+/** A resource, a node or the cluster, as it is now and as it is desired. */
+interface Owner {
+  readonly name: string;
+  readonly kind: SetKind;
+  readonly switches: readonly Switch[];
+  readonly current: Element;
+  readonly desired: Element;
+  settingsOf(element: Element): Settings;
+}
+
+/** Containers come before their members, which inherit from them. */
+function ownersIn(current: Element, desired: Element): Owner[] {
+  const now = new Configuration(current);
+  const owner = (
+    name: string,
+    present: Element | undefined,
+    wanted: Element | undefined,
+    rest: Pick<Owner, 'kind' | 'switches' | 'settingsOf'>,
+  ): Owner[] => (present && wanted ? [{ name, current: present, desired: wanted, ...rest }] : []);
+  const ofResource = {
+    kind: 'meta_attributes',
+    switches: OF_RESOURCE,
+    settingsOf: (element: Element) => resourceView(element).meta,
+  } as const;
+  const ofNode = { kind: 'instance_attributes', switches: OF_NODE, settingsOf: nodeAttributes } as const;
+  const ofCluster = { kind: 'cluster_property_set', switches: OF_CLUSTER, settingsOf: clusterOptions } as const;
+  return [
+    ...owner('', sectionIn(current, 'crm_config'), sectionIn(desired, 'crm_config'), ofCluster),
+    ...sectionEntries(desired, 'nodes', 'node').flatMap((node) =>
+      owner(node.get('uname') ?? '', now.findNode(node.id ?? '')?.element, node, ofNode),
+    ),
+    ...resourcesIn(desired).flatMap(({ id, element }) => owner(id, now.findResource(id)?.element, element, ofResource)),
+  ];
+}
+
+/**
+ * Edit the desired configuration so that it leaves switches alone that have the desired effect already, as after a
+ * stop and a start.
+ * @param keeps also leave what operators have stopped, moved, or put in standby or maintenance
+ * @returns descriptions of those operations, which the desired configuration would otherwise end
+ */
+export function reconcileOperations(current: Element, desired: Element, keeps: boolean): string[] {
+  const operations: string[] = [];
+  for (const owner of ownersIn(current, desired)) {
+    for (const { name, describe } of owner.switches) {
+      const isStored = (element: Element): boolean => plainPairs(element, owner.kind, name).length > 0;
+      if (!isStored(owner.current) && !isStored(owner.desired)) continue;
+      const [present, wanted] = [owner.current, owner.desired].map((element) =>
+        describe(owner.settingsOf(element).usual(name) ?? '', owner.name),
+      );
+      if (wanted !== undefined) continue;
+      if (present !== undefined && isStored(owner.current)) operations.push(present);
+      if (present === undefined || keeps) carry(owner, name, present === undefined);
+    }
+    keepEmptySets(owner);
+  }
+  return [...operations, ...reconcileMoves(current, desired, keeps)];
+}
+
+/** Replace the desired pairs of a name with the present ones. */
+function carry(owner: Owner, name: string, isIdle: boolean): void {
+  const { current, desired, kind, settingsOf } = owner;
+  const [present, stated] = [plainPairs(current, kind, name), plainPairs(desired, kind, name)];
+  if (isIdle && ![...present, ...stated].every(restoresDefault)) return;
+  // The file's own pair may override a value that it gives to a container or as a default.
+  if (
+    isIdle &&
+    settingsOf(desired)
+      .get(name)
+      .definitions.some(({ pair }) => !restoresDefault(pair))
+  )
+    return;
+  for (const pair of stated) {
+    const set = pair.parent as Element;
+    pair.remove();
+    if (set.children.length === 0) set.remove();
+  }
+  for (const pair of present) {
+    const set = pair.parent as Element;
+    (desired.child(kind, set.id) ?? desired.append(set.cloneShallow())).append(pair.clone());
+  }
+}
+
+/** pcs leaves an empty set behind when it starts a resource. */
+function keepEmptySets({ current, desired, kind }: Owner): void {
+  for (const set of kind === 'cluster_property_set' ? [] : current.elements(kind)) {
+    const isEmpty = set.children.length === 0 && set.id !== undefined;
+    if (isEmpty && !desired.child(kind, set.id)) desired.append(set.clone());
+  }
+}
+
+function reconcileMoves(current: Element, desired: Element, keeps: boolean): string[] {
+  const wanted = new Configuration(desired);
+  const ended = sectionEntries(current, 'constraints', 'rsc_location').filter(
+    (each) => isRelocation(each) && !wanted.find(each.id ?? '') && wanted.findResource(each.get('rsc') ?? ''),
+  );
+  for (const constraint of keeps ? ended : []) sectionIn(desired, 'constraints')?.append(constraint.clone());
+  return ended.map((each) => `the ${isBan(each) ? 'ban' : 'move'} of ${each.get('rsc')} (${each.id})`);
+}

@@ -1,0 +1,93 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { bench, SMALL } from '../../harness.js';
+
+const FILES = {
+  'a.crm': 'monitor web 30s\ncolocation web-with-vip inf: web vip\nproperty batch-limit=3\n',
+  'b.crm': 'primitive vip IPaddr2 params ip=10.0.0.1\nprimitive web systemd:nginx\nproperty stonith-enabled=false\n',
+  '.#b.crm': 'a lock file',
+  'notes.txt': 'no statement',
+};
+
+t.test('files and directories are one configuration, in any order', async (t) => {
+  const results = new Set<string>();
+  for (const paths of ['conf', 'conf/a.crm conf/b.crm', 'conf/b.crm conf/a.crm', 'conf/a.crm conf']) {
+    const directory = t.testdir({ conf: FILES });
+    const { run, output, saved } = bench(directory);
+    t.ok(await run(`configure apply ${paths.replaceAll('conf', join(directory, 'conf'))}`), output());
+    results.add(saved());
+  }
+  t.equal(results.size, 1);
+  t.match([...results][0], /batch-limit[\s\S]*interval="30s"[\s\S]*web-with-vip/);
+});
+
+for (const [text, words, error] of [
+  ['\nprimitive web Dummy', 'conf', /conf\/c.crm:2: Duplicate .*web, also defined at .*conf\/b.crm:2/],
+  ['property batch-limit=4', 'conf', /c.crm:1: batch-limit has two values, also defined at .*a.crm:3/],
+  ['group g nosuch', 'conf', /c.crm:1: .*nosuch/],
+  ['', 'conf conf/missing.crm', /missing.crm: No such file/],
+  ['', 'conf type:locaton', /type:locaton is neither a file nor a selector \(did you mean type:location\?\)/],
+  ['', 'conf a=b', /a=b is neither a file nor a selector/],
+] as const) {
+  t.test(`apply ${words} is refused with '${text.trim()}'`, async (t) => {
+    const directory = t.testdir({ conf: { ...FILES, 'c.crm': text } });
+    const { run, output, saved } = bench(directory);
+    t.notOk(await run(`configure apply ${words.replaceAll('conf', join(directory, 'conf'))}`));
+    t.match(output(), error);
+    t.equal(saved(), SMALL);
+  });
+}
+
+const WANTED = `node 1: alpha
+node 2: beta attributes rack=4
+primitive vip IPaddr2 params ip=10.0.0.1 meta priority=1
+primitive web systemd:nginx meta target-role=Started
+primitive db Dummy
+group g vip web
+property stonith-enabled=false
+`;
+
+const OPERATIONS = [
+  ['resource stop db', 'resource start db', 'the stop of db'],
+  ['resource stop vip', 'resource start vip', 'the stop of vip'],
+  ['resource stop web', 'resource start web', 'the stop of web'],
+  ['resource stop g', 'resource start g', 'the stop of g'],
+  ['resource unmanage db', 'resource manage db', 'the unmanaged state of db'],
+  ['resource maintenance g on', 'resource maintenance g off', 'the maintenance of g'],
+  ['node standby alpha', 'node online alpha', 'the standby of alpha'],
+  ['node maintenance beta', 'node ready beta', 'the maintenance of beta'],
+  ['maintenance on', 'maintenance off', 'maintenance mode'],
+  ['resource ban g alpha', 'resource clear g', 'the ban of g (cli-ban-g-on-alpha)'],
+  ['resource move db beta', 'resource clear db', 'the move of db (cli-prefer-db)'],
+] as const;
+
+for (const [begin, end, name] of OPERATIONS) {
+  t.test(`apply after ${begin}`, async (t) => {
+    const directory = t.testdir({ 'wanted.crm': WANTED });
+    const { run, output, saved, result } = bench(directory, { options: { force: true } });
+    const apply = `configure apply ${join(directory, 'wanted.crm')}`;
+    t.ok(await run(apply, begin), output());
+    const operated = saved();
+    await run(`${apply} --plan`);
+    t.equal(result().status, 2);
+    t.match(output(), `This ends ${name}; --keep-operations leaves it in place.`);
+    t.ok(await run(`${apply} --keep-operations`));
+    t.equal(output(), `Nothing to change.\nLeft in place: ${name}.\n`);
+    t.equal(saved(), operated);
+    t.ok(await run(end, `${apply} --plan`));
+    t.equal(result().status, 0, `no drift after ${end}: ${output()}`);
+  });
+}
+
+t.test('a switch that overrides another one is no leftover', async (t) => {
+  const directory = t.testdir({ 'wanted.crm': WANTED });
+  const { run, output } = bench(directory);
+  const file = join(directory, 'wanted.crm');
+  await run(`configure apply ${file}`, 'resource stop db', 'resource start db');
+  writeFileSync(file, `${WANTED}rsc_defaults target-role=Stopped\n`);
+  t.ok(await run(`configure apply ${file} --keep-operations`));
+  output();
+  await run('configure show db web');
+  t.equal(output(), 'primitive db Dummy\nprimitive web systemd:nginx \\\n\tmeta target-role=Started\n');
+});
