@@ -12,6 +12,7 @@ import {
   type Settings,
   sectionEntries,
   sectionIn,
+  settingsOf,
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { Configuration } from '../../lib/editing/workspace.js';
@@ -53,6 +54,16 @@ interface Owner {
   readonly current: Element;
   readonly desired: Element;
   settingsOf(element: Element): Settings;
+  inheritedBy?(element: Element): Settings[];
+}
+
+function inheritedBy(resource: Element): Settings[] {
+  const { parent, template } = resourceView(resource);
+  const owners = [template, sectionIn(resource, 'rsc_defaults')];
+  return [
+    ...(parent ? [parent.meta] : []),
+    ...owners.flatMap((each) => (each ? settingsOf(each, 'meta_attributes') : [])),
+  ];
 }
 
 /** Containers come before their members, which inherit from them. */
@@ -62,11 +73,12 @@ function ownersIn(current: Element, desired: Element): Owner[] {
     name: string,
     present: Element | undefined,
     wanted: Element | undefined,
-    rest: Pick<Owner, 'kind' | 'switches' | 'settingsOf'>,
+    rest: Pick<Owner, 'kind' | 'switches' | 'settingsOf' | 'inheritedBy'>,
   ): Owner[] => (present && wanted ? [{ name, current: present, desired: wanted, ...rest }] : []);
   const ofResource = {
     kind: 'meta_attributes',
     switches: OF_RESOURCE,
+    inheritedBy,
     settingsOf: (element: Element) => resourceView(element).meta,
   } as const;
   const ofNode = { kind: 'instance_attributes', switches: OF_NODE, settingsOf: nodeAttributes } as const;
@@ -97,26 +109,23 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
       );
       if (wanted !== undefined) continue;
       if (present !== undefined && isStored(owner.current)) operations.push(present);
-      if (present === undefined || keeps) carry(owner, name, present === undefined);
+      if (present === undefined ? isLeftover(owner, name) : keeps) carry(owner, name);
     }
     keepEmptySets(owner);
   }
   return [...operations, ...reconcileMoves(current, desired, keeps)];
 }
 
+/** Whether the owner's pairs of this name only repeat the default, as opposed to overriding an inherited value. */
+function isLeftover({ current, desired, kind, inheritedBy }: Owner, name: string): boolean {
+  const pairs = [current, desired].flatMap((element) => plainPairs(element, kind, name));
+  const inherited = inheritedBy?.(desired).flatMap((settings) => settings.get(name).definitions) ?? [];
+  return [...pairs, ...inherited.map(({ pair }) => pair)].every(restoresDefault);
+}
+
 /** Replace the desired pairs of a name with the present ones. */
-function carry(owner: Owner, name: string, isIdle: boolean): void {
-  const { current, desired, kind, settingsOf } = owner;
+function carry({ current, desired, kind }: Owner, name: string): void {
   const [present, stated] = [plainPairs(current, kind, name), plainPairs(desired, kind, name)];
-  if (isIdle && ![...present, ...stated].every(restoresDefault)) return;
-  // The file's own pair may override a value that it gives to a container or as a default.
-  if (
-    isIdle &&
-    settingsOf(desired)
-      .get(name)
-      .definitions.some(({ pair }) => !restoresDefault(pair))
-  )
-    return;
   for (const pair of stated) {
     const set = pair.parent as Element;
     pair.remove();

@@ -126,7 +126,7 @@ t.test('apply intersects selectors with `and`', async (t) => {
 t.test('apply refuses an unknown option', async (t) => {
   const { output, file } = configure(t);
   writeFileSync(file, 'tag t vip\n');
-  for (const option of ['--dry-run', '-n', '\u2013plan'])
+  for (const option of ['--dryrun', '-n', '\u2013plan'])
     t.match(await output(`apply ${file} ${option}`), 'Expected --plan');
   t.equal(await output('show type:tag'), '');
 });
