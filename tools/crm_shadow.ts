@@ -262,6 +262,8 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   if (run.args.has('merge')) return merge(run);
   if (!run.args.has('force')) {
     const result = forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
+    // A script that works on CIB files gets exactly Pacemaker's message.
+    if (run.context.env['CIB_file'] && !run.context.terminal) return result;
     const advice = "To commit only the copy's edits and keep everyone else's changes, use --merge instead.";
     return { ...result, errors: [...(result.errors ?? []), advice] };
   }
