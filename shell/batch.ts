@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { fromFileError, inFile } from '../cib/result/error.js';
-import { readText, STANDARD_INPUT } from '../lib/os/fs/text.js';
-import { type LogicalLine, logicalLines } from './grammar/words.js';
+import { fromFileError } from '../cib/result/error.js';
+import { STANDARD_INPUT } from '../lib/os/fs/text.js';
+import { logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
 import { answer, type LineResult, runLine } from './run.js';
+import { type ScriptPart, scriptParts } from './script-input.js';
 import type { Session } from './session.js';
 
 /** Exit status if there is no such file. */
@@ -15,35 +16,54 @@ const EXIT_UNREADABLE = 2;
  * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
-  let text: string;
-  let lines: LogicalLine[];
-  try {
-    text = await readText(file ?? STANDARD_INPUT);
-    lines = inFile(file ?? STANDARD_INPUT, () => logicalLines(text));
-  } catch (error) {
-    const problem = fromFileError(error, file ?? 'standard input').located;
-    await runImplicit(session, `crm --file ${file}`, async () => {
-      session.say('error', `cannot read ${problem}`);
-      return { ok: false, status: EXIT_UNREADABLE };
-    });
-    return EXIT_UNREADABLE;
+  const parts = scriptParts(file ?? STANDARD_INPUT);
+  const state: ScriptState = { ok: true, isOnWrongCib: false };
+  for (;;) {
+    let next: IteratorResult<ScriptPart>;
+    try {
+      next = await parts.next();
+    } catch (error) {
+      return reportUnreadable(session, file, error);
+    }
+    if (next.done) return (await leaveAll(session)).ok && state.ok ? 0 : 1;
+    const status = await runPart(session, next.value, state);
+    if (status !== undefined) return status;
   }
-  let ok = true;
-  let isOnWrongCib = false;
-  const echo = session.options.regression ? createEcho(session, text) : () => {};
-  for (const line of lines) {
-    session.line = line.place(0).line;
+}
+
+interface ScriptState {
+  ok: boolean;
+  isOnWrongCib: boolean;
+}
+
+/** @returns the exit status, if the script ends here */
+async function runPart(session: Session, part: ScriptPart, state: ScriptState): Promise<number | undefined> {
+  const echo = session.options.regression ? createEcho(session, part.text) : () => {};
+  for (const line of part.lines) {
+    session.line = part.linesBefore + line.place(0).line;
     echo(line.place(line.text.length - 1).line);
     if (line.text.trimStart().startsWith('#')) continue;
-    if (isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
+    if (state.isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
     if (SWITCHES_CIB.test(session.command) && !(result.ok && HELP_OPTION.test(line.text)))
-      isOnWrongCib = !result.ok && session.cibName === 'live';
-    ok &&= result.ok;
-    if (result.quits) return ok ? result.status : 1;
+      state.isOnWrongCib = !result.ok && session.cibName === 'live';
+    state.ok &&= result.ok;
+    if (result.quits) return state.ok ? result.status : 1;
   }
   echo(Number.POSITIVE_INFINITY);
-  return (await leaveAll(session)).ok && ok ? 0 : 1;
+  return undefined;
+}
+
+/** A pipe can fail after some of its lines have run. Their staged edits may be incomplete, and are not committed. */
+async function reportUnreadable(session: Session, file: string | undefined, error: unknown): Promise<number> {
+  const problem = fromFileError(error, file ?? 'standard input').located;
+  const loss = session.openWorkspace?.isChanged ? '; the staged edits were not committed' : '';
+  session.line = 0;
+  await runImplicit(session, `crm --file ${file}`, async () => {
+    session.say('error', `cannot read ${problem}${loss}`);
+    return { ok: false, status: EXIT_UNREADABLE };
+  });
+  return EXIT_UNREADABLE;
 }
 
 const HELP_OPTION = /\s(['"]?)(-h|--help)\1(\s|$)/;

@@ -94,6 +94,7 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
     const history = openHistory(session.env, await secretNames(session));
     return runRepl(session, { input: process.stdin, output: process.stdout }, history);
   }
+  if (file === undefined && isTerminal(0)) return (await import('./plain-prompt.js')).runPlainPrompt(session);
   const { runScript } = await import('./batch.js');
   return runScript(session, file);
 }

@@ -7,8 +7,7 @@ const DECLARED = /^<\?xml[^>]*?\sencoding\s*=\s*["']([A-Za-z][A-Za-z0-9._-]*)["'
  * them would corrupt the configuration.
  * @throws CibError `EILSEQ` with the line
  */
-export function decodeText(bytes: Uint8Array): string {
-  const encoding = encodingOf(bytes);
+export function decodeText(bytes: Uint8Array, encoding = encodingOf(bytes)): string {
   const decoder = decoderOf(encoding);
   try {
     return decoder.decode(bytes);
@@ -20,7 +19,7 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /** Detects the encoding from the first bytes (XML 1.0, appendix F). */
-function encodingOf(bytes: Uint8Array): string {
+export function encodingOf(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if ((first === 0xff && second === 0xfe) || (first === 0x3c && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second === 0x3c)) return 'utf-16be';

@@ -26,19 +26,19 @@ export function checkXmlLimits(text: string): void {
     // Values and comments may contain `=` too.
     if (
       tagAttributes > MAX_ATTRIBUTES_PER_TAG &&
-      hasMore(text.slice(first, end), /=\s*["']/g, MAX_ATTRIBUTES_PER_TAG)
+      countMatches(text.slice(first, end), /=\s*["']/g, MAX_ATTRIBUTES_PER_TAG) > MAX_ATTRIBUTES_PER_TAG
     ) {
       throw exceeds(MAX_ATTRIBUTES_PER_TAG, 'attributes in one XML tag');
     }
   }
 }
 
-/** Whether a text has more matches than a limit. @param pattern must be global, with `lastIndex` at 0 */
-export function hasMore(text: string, pattern: RegExp, limit: number): boolean {
-  if (text.length <= limit) return false;
+/** Counts no further than one above the limit. @param pattern must be global */
+export function countMatches(text: string, pattern: RegExp, limit: number): number {
   let count = 0;
+  pattern.lastIndex = 0;
   while (count <= limit && pattern.test(text)) count++;
-  return count > limit;
+  return count;
 }
 
 export const exceeds = (limit: number, unit: string): CibError =>

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { exceeds, hasMore } from '../../cib/xml/limits.js';
+import { countMatches, exceeds } from '../../cib/xml/limits.js';
 
 /** An unquoted word of a command line, with its position. */
 export interface Word {
@@ -93,11 +93,30 @@ const MAX_SCRIPT_MIB = 32;
 const MAX_LINES = 500_000;
 const MAX_WORDS = 2_000_000;
 
-/** @throws CibError `EFBIG` */
-function checkScriptLimits(text: string): void {
-  if (text.length > MAX_SCRIPT_MIB * 1024 * 1024) throw exceeds(MAX_SCRIPT_MIB, 'MiB of crm syntax');
-  if (hasMore(text, /\r\n?|\n/g, MAX_LINES)) throw exceeds(MAX_LINES, 'lines');
-  if (hasMore(text, /[^\s()[\]]+/g, MAX_WORDS)) throw exceeds(MAX_WORDS, 'words');
+const LINE_END = /\r\n?|\n/g;
+const COUNTED_WORD = /[^\s()[\]]+/g;
+
+/** The size of a script, which may arrive in parts. */
+export class ScriptSize {
+  private characters = 0;
+  private lines = 0;
+  private words = 0;
+  /** Counting starts only when there are enough characters to exceed a limit. */
+  private readonly uncounted: string[] = [];
+
+  /** @throws CibError `EFBIG` */
+  add(text: string): void {
+    this.characters += text.length;
+    if (this.characters > MAX_SCRIPT_MIB * 1024 * 1024) throw exceeds(MAX_SCRIPT_MIB, 'MiB of crm syntax');
+    this.uncounted.push(text);
+    if (this.characters <= MAX_LINES) return;
+    for (const part of this.uncounted.splice(0)) {
+      this.lines += countMatches(part, LINE_END, MAX_LINES);
+      if (this.lines > MAX_LINES) throw exceeds(MAX_LINES, 'lines');
+      this.words += countMatches(part, COUNTED_WORD, MAX_WORDS);
+      if (this.words > MAX_WORDS) throw exceeds(MAX_WORDS, 'words');
+    }
+  }
 }
 
 /**
@@ -105,7 +124,7 @@ function checkScriptLimits(text: string): void {
  * @throws CibError `EFBIG` if the text is too large for a script
  */
 export function physicalLines(text: string): string[] {
-  checkScriptLimits(text);
+  new ScriptSize().add(text);
   if (!text.includes('\n')) return text.split('\r');
   return text.split(/\r*\n/).flatMap((line) => {
     if (!line.includes('\r')) return line;

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, type Stats } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 
 export const MIB = 1024 * 1024;
@@ -7,6 +7,15 @@ export const MAX_INPUT_BYTES = 256 * MIB;
 
 export const tooLarge = (source: string, limit = MAX_INPUT_BYTES): CibError =>
   new CibError('EFBIG', `${source}: input exceeds the limit of ${Math.floor(limit / MIB)} MiB`);
+
+let script: Stats | undefined;
+
+/** The rest of this pipe is the script that is being run, so the script's commands must find it empty. */
+export function reserveForScript(fd: number): void {
+  script = fstatSync(fd);
+}
+
+export const isReservedForScript = ({ dev, ino }: Stats): boolean => script?.dev === dev && script.ino === ino;
 
 /**
  * Reads a file or a stream to its end.
@@ -18,6 +27,7 @@ export function readWhole(file: string | number): Buffer {
   const fd = typeof file === 'number' ? file : openSync(file, 'r');
   try {
     const stats = fstatSync(fd);
+    if (isReservedForScript(stats)) return Buffer.alloc(0);
     if (!stats.isFile()) return readStream(fd, source);
     if (stats.size > MAX_INPUT_BYTES) throw tooLarge(source);
     return readFileSync(fd);

@@ -1,5 +1,5 @@
 import { inFile } from '../../../cib/result/error.js';
-import { decodeText } from '../../../cib/xml/decode.js';
+import { decodeText, encodingOf } from '../../../cib/xml/decode.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { readWhole } from './read.js';
 
@@ -25,9 +25,16 @@ export async function readText(path: string): Promise<string> {
   return decodeContent(readWhole(path === STANDARD_INPUT ? 0 : path), path);
 }
 
+const compressionOf = (bytes: Uint8Array): CompressionFormat | undefined =>
+  NAMES.find((name) => FORMATS[name].magic.every((byte, index) => bytes[index] === byte));
+
+/** Whether content that starts with this line is uncompressed UTF-8, whose lines can be decoded one by one. */
+export const isPlainText = (start: Uint8Array): boolean =>
+  compressionOf(start) === undefined && encodingOf(start) === 'utf-8';
+
 /** Like `readText`, for content that is already in memory. @param path for error messages */
 export async function decodeContent(bytes: Uint8Array, path: string): Promise<string> {
-  const format = NAMES.find((name) => FORMATS[name].magic.every((byte, index) => bytes[index] === byte));
+  const format = compressionOf(bytes);
   const decode = (content: Uint8Array) => inFile(path, () => withinLimits(decodeText(content)));
   if (format === undefined) return decode(bytes);
   // Imported lazily: `node:child_process` is slow to load, and few files are compressed.

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
+import { fstatSync } from 'node:fs';
 import type { LabNodeStatus } from '../../../lib/lab/lab.js';
-import { readIfReadable } from '../../../lib/os/fs/read.js';
+import { isReservedForScript, readIfReadable } from '../../../lib/os/fs/read.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { verbatim } from '../../grammar/expectation.js';
@@ -66,7 +67,10 @@ export const SH = command({
     const program = toArgv(words, session);
     const { runInTerminal } = session.console;
     const [env = '', ...args] = lab.commandOn(node, program);
-    const status = runInTerminal ? await runInTerminal(env, args) : spawnSync(env, args, { stdio: 'inherit' }).status;
+    const input = isReservedForScript(fstatSync(0)) ? 'ignore' : 'inherit';
+    const status = runInTerminal
+      ? await runInTerminal(env, args)
+      : spawnSync(env, args, { stdio: [input, 'inherit', 'inherit'] }).status;
     return status === 0 ? undefined : failure(`lab: ${program.join(' ')} exited with status ${status}`);
   },
 });
