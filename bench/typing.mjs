@@ -43,12 +43,17 @@ function populate() {
 /** A title, what is typed first, the key that is timed, and what answers it. Each run starts after a command. */
 const TOP_LEVEL = [
   ['a letter', 'resource sto', 'p', 'p'],
+  ['a letter that makes the command unknown', 'statu', 'x', '4mstatux'],
+  ['a letter that makes the id unknown', 'resource stop r1', 'x', '4mr1x'],
+  ['a letter that brings a suggestion', ' \x7f', 'l', '2ms'],
   ['Tab: the menu of all resources, reading the CIB', 'resource stop ', '\t', 'typing narrows'],
 ];
 const CONFIGURE = [
   ['Tab: the menu of all objects', 'show ', '\t', 'typing narrows'],
   ['Tab: the next choice', 'show \t', '\t', '> '],
   ['a letter that narrows the menu', 'show \t', 'r', 'typing narrows'],
+  ['a letter that makes the id unknown', 'colocation c inf: r1 r2', 'x', '4mr2x'],
+  ['a letter in a long statement', `primitive x Dummy ${'op monitor interval=1s '.repeat(10)}met`, 'a', '33mmeta'],
   ['Tab: parameters', 'primitive x Dummy params ', '\t', 'fake='],
   ['?', 'colocation c inf: ', '?', 'typing narrows'],
   ['Up', 'l', '\x1b[A', 's'],
@@ -95,7 +100,7 @@ async function measureKeys(bin) {
   try {
     await type('', prompt);
     console.log(
-      `   wall time      CPU time  ${bin}\n first median  first median  milliseconds with ${values.resources} resources (goal: 50)`,
+      `   wall time      CPU time  ${bin}\n first median  first median  milliseconds with ${values.resources} resources (goal: 10 for a letter, else 50)`,
     );
     for (const each of TOP_LEVEL) await measure(each);
     await type('configure\r', /configure# /);
