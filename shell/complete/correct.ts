@@ -21,7 +21,9 @@ export async function correct(session: Session, level: Level, line: string): Pro
     const names = [text.replace(/=.*/s, ''), text.replace(/[=:.].*/s, '')].filter((name) => named.has(name));
     for (const name of new Set(names)) {
       const { candidates, command } = await offerAfter(session, level, words.slice(0, at), name);
-      const valid = candidates.map((candidate) => candidate.text.replace(/[=.]$/, ''));
+      // Some commands offer only the words that begin with the typed text.
+      const { candidates: others } = await offerAfter(session, level, words.slice(0, at), '');
+      const valid = [...candidates, ...others].map((candidate) => candidate.text.replace(/[=.]$/, ''));
       const exists = session.openWorkspace?.find(name) !== undefined;
       if (!command || exists || valid.includes(name) || valid.includes(text)) break;
       const isScore = /^inf(inity)?$/i.test(name) && valid.includes('Mandatory:');
