@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from '../lib/command/command.js';
 import { TOOLS } from '../tools/registry.js';
+import { editorFiles } from './editors.js';
 import { manPage } from './man.js';
 import { crmManPage } from './man-crm.js';
 import { pcsdManPage, pcsManPage } from './man-pcs.js';
@@ -22,6 +23,7 @@ export function generatedFiles(command: Command): Record<string, string> {
 export async function shellFiles(): Promise<Record<string, string>> {
   return {
     ...completionScripts('crm'),
+    ...editorFiles(),
     'bash-completion/completions/pcs': await pcsCompletion(),
     'zsh/site-functions/_pcs': await pcsZshCompletion(),
     'fish/vendor_completions.d/pcs.fish': await pcsFishCompletion(),

@@ -171,6 +171,9 @@ export function toolsContents(build, { zshDirectory = 'site-functions' }) {
     completion('bash-completion/completions/crm', 'bash-completion/completions/mcrm'),
     completion('zsh/site-functions/_crm', `zsh/${zshDirectory}/_mcrm`),
     completion('fish/vendor_completions.d/crm.fish', 'fish/vendor_completions.d/mcrm.fish'),
+    ...tree(join(build.directory, 'share'), 'share')
+      .filter(({ path }) => /^share\/(?:n?vim|nano)\//.test(path))
+      .map(({ path, source }) => ({ path: path.replace('metronome', 'metronome-tools'), source })),
     manual('crm', 'mcrm'),
     manual('pcs', 'metronome-pcs'),
     ...documentation('share/doc/metronome-tools'),

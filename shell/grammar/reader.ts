@@ -22,6 +22,8 @@ export class Reader {
   readonly expected: Expectation[] = [];
   /** An optional argument was omitted, so later arguments are not offered as completions. */
   hasGap = false;
+  /** The indexes of the words that `configure show` would put first in a line. */
+  readonly clauses: number[] = [];
 
   constructor(readonly words: readonly Word[]) {
     this.end = words.length;
@@ -102,6 +104,19 @@ export class Reader {
     const match = last ? anchor(pattern).exec(last) : null;
     if (match) this.end--;
     return match ?? undefined;
+  }
+
+  /** Record that a clause begins at a word; by default, the one just read. */
+  beginClause(at = this.position - 1): void {
+    this.clauses.push(at);
+  }
+
+  /** Read a part that stays in one line, whatever clauses it has. */
+  inOneLine<T>(read: () => T): T {
+    const count = this.clauses.length;
+    const result = read();
+    this.clauses.length = count;
+    return result;
   }
 
   back(): void {

@@ -26,6 +26,8 @@ export interface ObjectSyntax {
   readonly kind: ObjectKind;
   /** Alternative keywords. */
   readonly aliases?: readonly string[];
+  /** The keywords of its own that can follow the first word, for editors. */
+  readonly keywords?: readonly string[];
   readonly minArguments: number;
   /** The statement's first line and continuation lines; undefined if crm syntax cannot express the element. */
   write(element: Element, printOptions: PrintOptions): string[] | undefined;

@@ -177,7 +177,7 @@ export function readSetContent(
   }
   const score = reader.next?.endsWith(':') ? reader.take(SCORE, NO_COMPLETION) : undefined;
   if (score) set.set('score', numericScore(score[1] as string)?.[1] ?? (score[1] as string));
-  for (const rule of readRules(reader, context)) set.append(rule);
+  for (const rule of reader.inOneLine(() => readRules(reader, context))) set.append(rule);
   for (const nvpair of readPairs(reader, context, element, options)) set.append(nvpair);
   return options.omitEmpty && set.flat.length === 0 && set.children.length === 0 ? undefined : set;
 }
@@ -196,11 +196,13 @@ export function readSets(
     const set = readSetContent(reader, context, words[options.implicit] as string, { ...options, omitEmpty: true });
     if (set) into.append(set);
   } else if (word !== undefined) {
+    reader.beginClause();
     into.append(readSetContent(reader, context, words[word] as string, options) as Element);
   }
   for (;;) {
     const next = reader.keyword(...names);
     if (next === undefined) return;
+    reader.beginClause();
     into.append(readSetContent(reader, context, words[next] as string, options) as Element);
   }
 }

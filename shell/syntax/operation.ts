@@ -36,6 +36,7 @@ const OPERATION_NAME: Expectation = { title: '<operation>', complete: (sources) 
 export function readOperations(reader: Reader, context: ParseContext, into: Element): void {
   const operations = into.child('operations') ?? into.append(new Element('operations'));
   if (reader.keyword('operations')) {
+    reader.beginClause();
     const idspec = reader.need(IDSPEC, 'Expected $id-ref=<id> or $id=<id>', free('$id=<id>'));
     setOption(reader, operations, (idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   }
@@ -43,11 +44,15 @@ export function readOperations(reader: Reader, context: ParseContext, into: Elem
 }
 
 function readOperation(reader: Reader, context: ParseContext): Element {
+  reader.beginClause();
   const name = readName(reader, OPERATION_NAME);
   const op = new Element('op', { name });
   let parameters: Element | undefined;
-  for (const nvpair of readPairs(reader, context, 'op')) {
+  const first = reader.at;
+  for (const [at, nvpair] of readPairs(reader, context, 'op').entries()) {
     const attribute = nvpair.get('name') ?? '';
+    // Like crmsh, `show` repeats the description in a line of its own.
+    if (attribute === 'description' && op.has(attribute)) reader.beginClause(first + at);
     if (!context.vocabulary.opAttributes.has(attribute)) {
       parameters ??= op.append(new Element('instance_attributes'));
       parameters.append(nvpair);

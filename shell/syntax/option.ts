@@ -9,7 +9,9 @@ export const readName = (reader: Reader, expectation: Expectation = free('<id>')
 /** Store an optional `description=<text>`. */
 export function readDescription(reader: Reader, element: Element): void {
   const match = reader.take(/description=(.+)/i, free('description=<text>'));
-  if (match) element.set('description', match[1] as string);
+  if (!match) return;
+  reader.beginClause();
+  element.set('description', match[1] as string);
 }
 
 export const isOptionName = (name: string): boolean => /^[a-z_][\w.-]*$/i.test(name);

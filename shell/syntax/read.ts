@@ -23,17 +23,28 @@ import { syntaxOfWord } from './kinds.js';
 import { newMonitor, readMonitor } from './monitor.js';
 
 /** Read `primitive d Dummy …`. @throws SyntaxFault */
-export function readObject(words: readonly Word[], context: ParseContext): DraftObject {
+export function readObject(words: readonly Word[], context: ParseContext, reader = new Reader(words)): DraftObject {
   const keyword = words[0]?.text.toLowerCase() ?? '';
   if (keyword === 'xml') return readXml(words, context);
   const syntax = syntaxOfWord(keyword);
   if (!syntax) throw new SyntaxFault('Unknown command', words, 0, '');
-  const reader = new Reader(words);
   reader.any({ title: keyword });
   if (reader.left < syntax.minArguments) reader.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
   const element = syntax.read(reader, context);
   reader.finish();
   return { kind: syntax.kind, element };
+}
+
+/** The words of a statement, in the lines that `configure show` would give them. @throws CibError */
+export function clausesOf(statement: string, context: ParseContext): Word[][] {
+  const words = wordsOf(statement);
+  const reader = new Reader(words);
+  if (reader.keyword('monitor')) {
+    readMonitor(reader, context.vocabulary);
+    reader.finish();
+  } else readObject(words, context, reader);
+  const starts = [...new Set([0, ...reader.clauses])];
+  return starts.map((start, at) => words.slice(start, starts[at + 1]));
 }
 
 function readXml(words: readonly Word[], context: ParseContext): DraftObject {
@@ -143,10 +154,14 @@ export interface Statement {
 
 const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
 
+/** The statements and comments of a text. @throws CibError if it is too large */
+export const linesIn = ({ text, file }: SourceText): LogicalLine[] =>
+  file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text));
+
 export function splitStatements({ text, file }: SourceText): Statement[] {
   const statements: Statement[] = [];
   const comments: string[] = [];
-  for (const line of file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text))) {
+  for (const line of linesIn({ text, file })) {
     if (line.text.startsWith('#')) comments.push(line.text);
     else statements.push({ line, file, comments: isMonitor(line) ? [] : comments.splice(0) });
   }

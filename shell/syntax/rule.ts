@@ -19,6 +19,16 @@ const DATE_BOUNDS = ['start', 'end'];
 /** Recognised in both places, so that a misplaced field is refused instead of becoming an attribute of the set. */
 const DATE_FIELDS = [...SPEC_FIELDS, ...DURATION_FIELDS, 'yearsdays'];
 
+export const RULE_WORDS: readonly string[] = [
+  ...OPERATORS,
+  'and',
+  'or',
+  'defined',
+  'not_defined',
+  'date',
+  ...Object.keys(DATE_NAMES),
+];
+
 export function writeRule(rule: Element, printOptions: PrintOptions): string {
   const { paint } = printOptions;
   const id = rule.get('id');
@@ -90,7 +100,10 @@ const ATTRIBUTE: Expectation = {
 /** Any number of `rule …`. */
 export function readRules(reader: Reader, context: ParseContext): Element[] {
   const rules: Element[] = [];
-  while (reader.keyword('rule')) rules.push(readRule(reader, context));
+  while (reader.keyword('rule')) {
+    reader.beginClause();
+    rules.push(readRule(reader, context));
+  }
   return rules;
 }
 

@@ -3,6 +3,7 @@ import { level } from '../define.js';
 import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { AUDIT } from './audit.js';
 import { EXPECT } from './expect.js';
+import { FMT } from './fmt.js';
 import { GET } from './get.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
@@ -81,5 +82,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, SNAPSHOT, REPORT, SCHEMA, WEB],
+  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, FMT, SNAPSHOT, REPORT, SCHEMA, WEB],
 });

@@ -9,7 +9,8 @@ import { readDescription, readName } from '../option.js';
 import { INITIAL_ID } from '../patterns.js';
 import { description, type PrintOptions, pair, quoted } from '../text.js';
 
-const RIGHT: Expectation = oneOf('<right>', ['read', 'write', 'deny']);
+const RIGHTS = ['read', 'write', 'deny'];
+const RIGHT: Expectation = oneOf('<right>', RIGHTS);
 /** Maps a permission's XML attributes to crm keywords, in output order. */
 const PERMISSION_WORDS: Readonly<Record<string, string>> = {
   xpath: 'xpath',
@@ -83,8 +84,10 @@ function specsAllowedAfter(specs: readonly string[], previous: string): string[]
   return specs.filter((spec) => !excluded.includes(spec));
 }
 
-const readRight = (reader: Reader): string =>
-  reader.need(/read|write|deny/i, 'Expected read, write or deny', RIGHT)[0].toLowerCase();
+function readRight(reader: Reader): string {
+  reader.beginClause(reader.at);
+  return reader.need(/read|write|deny/i, 'Expected read, write or deny', RIGHT)[0].toLowerCase();
+}
 
 function readOldRule(reader: Reader): Element {
   const rule = new Element(readRight(reader));
@@ -116,7 +119,7 @@ function readPermissions(reader: Reader): Element[] {
   const permission = new Element('acl_permission', { kind });
   const id = reader.take(INITIAL_ID, free('<id>:'));
   if (id) permission.set('id', (id[1] ?? id[2]) as string);
-  readDescription(reader, permission);
+  reader.inOneLine(() => readDescription(reader, permission));
   const targets = new Map<string, string[]>();
   for (;;) {
     reader.expect(SPEC);
@@ -143,6 +146,7 @@ function readPermissions(reader: Reader): Element[] {
 
 export const ROLE_SYNTAX: ObjectSyntax = {
   kind: ROLE,
+  keywords: RIGHTS,
   minArguments: 2,
   write: (element, printOptions) => write('role', element, printOptions),
   read(reader, context: ParseContext) {
@@ -166,6 +170,7 @@ export const USER_SYNTAX: ObjectSyntax = {
     const role = fromSources('role:<role>', (sources) => sources.ids('role').map((id) => `role:${id}`));
     while (!reader.done) {
       const reference = reader.take(/role:(.+)/i, role);
+      if (reference) reader.beginClause();
       user.append(reference ? new Element('role_ref', { id: reference[1] as string }) : readOldRule(reader));
     }
     reader.expect(role);
@@ -182,6 +187,7 @@ const subjectSyntax = (kind: ObjectKind): ObjectSyntax => ({
     const target = new Element(kind.name, { id: readName(reader) });
     const role = fromSources('<role>', (sources) => sources.ids('role'));
     while (!reader.done) {
+      reader.beginClause(reader.at);
       target.append(new Element('role', { id: readName(reader, role) }));
     }
     reader.expect(role);

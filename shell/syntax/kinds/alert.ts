@@ -66,6 +66,7 @@ function readSelect(reader: Reader, alert: Element): void {
 
 export const ALERT_SYNTAX: ObjectSyntax = {
   kind: ALERT,
+  keywords: CLAUSES,
   minArguments: 2,
   write(alert, printOptions) {
     const { paint } = printOptions;
@@ -90,6 +91,7 @@ export const ALERT_SYNTAX: ObjectSyntax = {
     let recipients = 0;
     while (!reader.done) {
       const word = reader.keyword(...CLAUSES);
+      if (word !== undefined) reader.beginClause();
       if (word === 'select') readSelect(reader, alert);
       else if (word === 'to') {
         const braces = reader.keyword('{') !== undefined;
@@ -97,9 +99,11 @@ export const ALERT_SYNTAX: ObjectSyntax = {
           id: `${id}-recipient-${++recipients}`,
           value: reader.any(free('<recipient>')),
         });
-        readDescription(reader, recipient);
         const until = [...CLAUSES, ...(braces ? ['}'] : [])];
-        readArguments(reader, context, recipient, ALERT_SETS, { until });
+        reader.inOneLine(() => {
+          readDescription(reader, recipient);
+          readArguments(reader, context, recipient, ALERT_SETS, { until });
+        });
         if (braces && !reader.keyword('}')) reader.fail('Expected }');
         alert.append(recipient);
       } else if (word !== undefined) {

@@ -58,6 +58,7 @@ function readPart(word: string, reader: Reader, context: ParseContext, bundle: E
 
 export const BUNDLE_SYNTAX: ObjectSyntax = {
   kind: BUNDLE,
+  keywords: [...KEYWORDS, ...MAPPINGS],
   minArguments: 2,
   write: (bundle, printOptions) => [
     `${printOptions.paint.keyword('bundle')} ${printOptions.paint.id(bundle.get('id') ?? '')}`,
@@ -70,6 +71,7 @@ export const BUNDLE_SYNTAX: ObjectSyntax = {
     for (;;) {
       const word = reader.keyword(...KEYWORDS);
       if (word === undefined) return bundle;
+      reader.beginClause();
       readPart(word, reader, context, bundle);
     }
   },

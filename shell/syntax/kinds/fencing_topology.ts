@@ -55,6 +55,7 @@ export const FENCING_TOPOLOGY_SYNTAX: ObjectSyntax = {
     while (!reader.done) {
       const match = reader.take(TARGET_WORDS, TARGET);
       if (match) {
+        reader.beginClause();
         target = targetFrom(match);
         reader.expect(DEVICES);
         const at = reader.at - 1;

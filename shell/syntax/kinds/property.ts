@@ -29,7 +29,11 @@ function read(keyword: string, element: string, reader: Reader, context: ParseCo
   else if (idspec) set.set((idspec[1] as string).slice(1).toLowerCase(), idspec[2] as string);
   for (const rule of readRules(reader, context)) set.append(rule);
   const options = context.typed ? { until: [], nonEmpty: true } : {};
-  for (const nvpair of readPairs(reader, context, keyword, options)) set.append(nvpair);
+  const first = reader.at;
+  for (const [at, nvpair] of readPairs(reader, context, keyword, options).entries()) {
+    reader.beginClause(first + at);
+    set.append(nvpair);
+  }
   if (context.typed) rejectConflictingValues(reader, set);
   return set;
 }

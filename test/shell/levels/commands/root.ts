@@ -9,6 +9,10 @@ export const ROOT_ROWS: LevelRows = {
     audit: [{ run: 'audit', fails: true, prints: /./ }],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
     // With a snapshot as its source, it runs no agent of this machine.
+    fmt: [
+      { run: 'fmt DIR/cib.xml', fails: true, prints: /cib.xml:1:1: syntax/ },
+      { run: ['configure save DIR/a.crm', 'fmt --check DIR'], prints: '' },
+    ],
     snapshot: [
       {
         run: 'snapshot -',
