@@ -48,6 +48,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'lib/clients/pacemaker/',
     'lib/editing/checks/',
     'lib/setup/migration/',
+    'tools/cibadmin/input.ts',
   ],
   [
     'puts a statement into the configuration, or compares it with the stored one',

@@ -1,10 +1,11 @@
 import { CibError } from '../cib/result/error.js';
-import { parseInterval } from '../cib/time/interval.js';
+import { parseInterval, tryInterval } from '../cib/time/interval.js';
 import { Element } from '../cib/xml/element.js';
 import { resolveNodeArgument } from '../lib/attributes/node.js';
 import type { Attributes, AttributeUpdate, AttributeValue, SyncPoint } from '../lib/clients/attributes/attributes.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 
@@ -82,9 +83,12 @@ function checkValues(args: Args<Name>): void {
   }
 }
 
+const COMMANDS = ['update', 'update-both', 'update-delay', 'query', 'delete', 'refresh'] as const;
+
 export const attrdUpdater = command({
   name: 'attrd_updater',
   actsLive: ['update', 'update-both', 'update-delay', 'delete', 'refresh'],
+  ignored: (args) => [...lastWins(args, COMMANDS), ...lastWins(args, ['name']), ...lastWins(args, ['node'])],
   summary: 'query and update node attributes through the attribute manager',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
@@ -95,7 +99,7 @@ export const attrdUpdater = command({
   options: OPTIONS,
   async run(args, context): Promise<CommandResult<Value>> {
     checkValues(args);
-    const given = args.last('update', 'update-both', 'update-delay', 'query', 'delete', 'refresh');
+    const given = args.last(...COMMANDS);
     const command = given?.name ?? 'query';
     const name = subject(args, command);
     if (command === 'query') return query(name ?? '', args, context);
@@ -107,6 +111,7 @@ export const attrdUpdater = command({
       if (command === 'refresh') await attributes.refresh();
       else await attributes.update([updateOf(name ?? '', command, given?.value, args, context)], waitOf(args));
       attributes.close();
+      await checkValue(name ?? '', given?.value, args, context);
       return outcome;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -119,6 +124,13 @@ export const attrdUpdater = command({
     xml: (value) => ('warning' in value ? [] : value.values.map(valueXml)),
   },
 });
+
+async function checkValue(name: string, value: string | undefined, args: Args<Name>, context: Context): Promise<void> {
+  if (value === undefined) return;
+  const { warnOfInvalidValue } = await import('../lib/command/option-values.js');
+  const set = args.has('utilization') ? 'utilization' : 'instance_attributes';
+  warnOfInvalidValue(context, { set, owner: 'transient_attributes' }, name, value);
+}
 
 type Value = { readonly warning: string } | { readonly values: readonly AttributeValue[] };
 
@@ -158,19 +170,29 @@ function updateOf(
   command: Name,
   value: string | undefined,
   args: Args<Name>,
-  { env }: Context,
+  context: Context,
 ): AttributeUpdate {
-  const delay = args.value('delay');
+  const dampening = dampeningOf(args.value('delay'), command, context);
   return {
     name,
     pattern: args.has('pattern'),
     value: command === 'delete' || command === 'update-delay' ? undefined : value,
-    node: resolveNodeArgument(args.value('node'), env),
+    node: resolveNodeArgument(args.value('node'), context.env),
     changes: ({ 'update-both': 'both', 'update-delay': 'dampening' } as const)[command as 'update-both'] ?? 'value',
-    ...(delay !== undefined && { dampening: parseInterval(delay) }),
+    ...(dampening !== undefined && { dampening }),
     private: args.has('private'),
     set: { id: args.value('set'), ...(args.has('utilization') && { type: 'utilization' }) },
   };
+}
+
+/** Agents pass an unset parameter as an empty delay, which must not cost them the value. @throws CibError */
+function dampeningOf(delay: string | undefined, command: Name, { program, warn }: Context): number | undefined {
+  if (delay === undefined) return undefined;
+  if (command === 'update-both' || command === 'update-delay') return parseInterval(delay);
+  const dampening = tryInterval(delay);
+  if (dampening === undefined && delay !== '')
+    warn(`${program}: warning: --delay is ignored: invalid time '${delay}' (expected one such as 5s)\n`);
+  return dampening;
 }
 
 const waitOf = (args: Args<Name>): SyncPoint => (args.value('wait') ?? 'no') as SyncPoint;

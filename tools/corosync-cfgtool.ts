@@ -3,6 +3,7 @@ import { Element } from '../cib/xml/element.js';
 import type { Administration, Link } from '../lib/clients/membership/administration.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { checkNumber, withEngine } from '../lib/command/corosync.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 
@@ -37,13 +38,16 @@ const OPTIONS = {
   reset: flag('Has no effect', { short: 'r', hidden: true, deprecated: true }),
 } as const;
 
+const COMMANDS = ['status', 'nodes', 'reload', 'reopen', 'kill', 'address', 'shutdown'] as const;
+
 export const corosyncCfgtool = command({
   name: 'corosync-cfgtool',
+  ignored: (args) => lastWins(args, COMMANDS),
   summary: 'show the links between nodes, and control Corosync',
   formats: ['text', 'xml', 'json'],
   options: OPTIONS,
   run(args, context): Promise<CommandResult<Value>> | CommandResult<Value> {
-    const requested = args.last('status', 'nodes', 'reload', 'reopen', 'kill', 'address', 'shutdown');
+    const requested = args.last(...COMMANDS);
     if (!requested) return { exit: 1, errors: [`${context.program}: no action specified; see --help`] };
     return withEngine(context, async (engine) => {
       const { value } = requested;

@@ -12,6 +12,7 @@ import {
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { withEngine } from '../lib/command/corosync.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readWhole } from '../lib/os/fs/read.js';
@@ -44,8 +45,11 @@ const OPTIONS = {
   }),
 } as const;
 
+const COMMANDS = ['get', 'set', 'delete', 'delete-prefix', 'load', 'track', 'track-prefix', 'clear'] as const;
+
 export const corosyncCmapctl = command({
   name: 'corosync-cmapctl',
+  ignored: (args) => lastWins(args, COMMANDS),
   summary: "show and set Corosync's runtime configuration",
   usage: '[KEY…]',
   positional: { title: 'KEY', many: true },
@@ -53,16 +57,7 @@ export const corosyncCmapctl = command({
   options: OPTIONS,
   run(args, context): Promise<CommandResult<Value>> | CommandResult<Value> {
     const keys = args.positional;
-    const requested = args.last(
-      'get',
-      'set',
-      'delete',
-      'delete-prefix',
-      'load',
-      'track',
-      'track-prefix',
-      'clear',
-    )?.name;
+    const requested = args.last(...COMMANDS)?.name;
     if (requested && requested !== 'load' && requested !== 'clear' && keys.length === 0)
       return { exit: 1, errors: ['Expected key after options'] };
     const map = args.value('map') === 'stats' ? 'stats' : 'icmap';

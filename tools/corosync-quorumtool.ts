@@ -5,6 +5,7 @@ import type { Administration, QuorumStatus, Votes } from '../lib/clients/members
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { checkNumber, nodeNames, withEngine } from '../lib/command/corosync.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 
@@ -50,6 +51,7 @@ const OPTIONS = {
 
 export const corosyncQuorumtool = command({
   name: 'corosync-quorumtool',
+  ignored: (args) => lastWins(args, ['status', 'list']),
   summary: 'show and set votes and quorum',
   formats: ['text', 'xml', 'json'],
   options: OPTIONS,

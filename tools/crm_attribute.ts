@@ -3,6 +3,7 @@ import { attributeText, attributeXml } from '../lib/attributes/attribute.js';
 import { type AttributeReport, type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { withDisplayOptions } from '../lib/command/display-options.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { optionListText, optionListXml } from '../lib/command/option-list.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
@@ -125,9 +126,16 @@ function requestOf(args: Args<Name>, env: Readonly<Record<string, string | undef
   };
 }
 
+const COMMANDS = ['list-options', 'delete', 'query', 'update'] as const;
+
 export const crmAttribute = command({
   name: 'crm_attribute',
   edits: ['update', 'delete'],
+  ignored: (args) => [
+    ...lastWins(args, COMMANDS),
+    ...lastWins(args, ['name', 'promotion']),
+    ...lastWins(args, ['node']),
+  ],
   summary: 'query and update cluster options and node attributes',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
@@ -151,7 +159,7 @@ export const crmAttribute = command({
     if (wait !== undefined && !OPTIONS.wait.values?.includes(wait)) {
       throw new UsageError("--wait= must be one of 'no', 'local', 'cluster'");
     }
-    if (args.last('list-options', 'delete', 'query', 'update')?.name === 'list-options') {
+    if (args.last(...COMMANDS)?.name === 'list-options') {
       const type = args.value('list-options');
       if (type !== 'cluster') throw new UsageError(`Invalid --list-options value '${type}'. Allowed values: cluster`);
       const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');

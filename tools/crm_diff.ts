@@ -7,6 +7,7 @@ import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { firstListedWins, lastWins } from '../lib/command/exclusive.js';
 import { readXml } from '../lib/command/input.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
@@ -110,6 +111,10 @@ async function difference(
 
 export const crmDiff = command({
   name: 'crm_diff',
+  ignored: (args) => [
+    ...firstListedWins(args, ['original-string', 'original']),
+    ...(args.has('new-string') ? firstListedWins(args, ['new-string', 'new']) : lastWins(args, ['new', 'patch'])),
+  ],
   summary: 'compare two Pacemaker configurations, or apply a patch',
   usage: '[ORIGINAL NEW]',
   formats: ['text', 'xml', 'json'],

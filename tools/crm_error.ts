@@ -1,6 +1,7 @@
 import { ERRNO, EXIT, RC, type ReturnCode } from '../cib/result/codes.js';
 import { Element } from '../cib/xml/element.js';
 import { command } from '../lib/command/command.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { exitCode } from '../lib/command/run.js';
 import { flag } from '../lib/os/arguments/option.js';
 
@@ -93,8 +94,11 @@ function parseCode(word: string): number {
   return digits === undefined ? -(2 ** 31) : Number(digits);
 }
 
+const FAMILY_OPTIONS = ['exit', 'rc'] as const;
+
 export const crmError = command({
   name: 'crm_error',
+  ignored: (args) => lastWins(args, FAMILY_OPTIONS),
   summary: 'display name or description of a Pacemaker error code',
   usage: '[-- <rc> [<rc>...]]',
   formats: ['text', 'xml', 'json'],
@@ -108,7 +112,7 @@ export const crmError = command({
   },
   examples: [{ text: 'Explain exit status 105', command: 'crm_error --exit --name 105' }],
   run(args): { value: Value } {
-    const family = FAMILIES[args.last('exit', 'rc')?.name ?? 'legacy'];
+    const family = FAMILIES[args.last(...FAMILY_OPTIONS)?.name ?? 'legacy'];
     const listed = args.has('list') || args.positional.length === 0;
     const codes = listed ? family.all() : args.positional.map((word) => family.lookup(parseCode(word)));
     return { value: { codes, withNames: args.has('name'), listed } };

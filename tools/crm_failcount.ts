@@ -11,6 +11,7 @@ import { isSameName } from '../lib/clients/membership/registry.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { withDisplayOptions } from '../lib/command/display-options.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { parseArgs, UsageError } from '../lib/os/arguments/parse.js';
 
@@ -39,6 +40,11 @@ const INFINITY = 1_000_000;
 
 export const crmFailcount = command({
   name: 'crm_failcount',
+  ignored: (args) => [
+    ...lastWins(args, ['query', 'delete', ...(args.value('attr-value') === '0' ? ['attr-value'] : [])]),
+    ...lastWins(args, ['resource']),
+    ...lastWins(args, ['node']),
+  ],
   summary: 'query or delete resource fail counts',
   script: { misuse: 'USAGE' },
   groups: [

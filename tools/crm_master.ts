@@ -1,11 +1,20 @@
 import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
 import { combineResults, renderScript, type ScriptReport } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
+import { lastWins, overriddenBy } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
 
+const COMMANDS = ['query', 'update', 'delete'] as const;
+
 export const crmMaster = command({
   name: 'crm_master',
+  ignored: (args) => [
+    ...lastWins(args, COMMANDS),
+    ...lastWins(args, ['resource', 'promote']),
+    ...lastWins(args, ['node']),
+    ...overriddenBy(args.last('query', 'delete'), args, ['promote']),
+  ],
   summary: "query, update or delete a resource's promotion score",
   description: 'This command is deprecated: use crm_attribute with the --promotion option.',
   script: { misuse: 'ERROR' },
@@ -47,7 +56,7 @@ export const crmMaster = command({
   async run(args, context): Promise<CommandResult<ScriptReport>> {
     const resource = args.last('resource', 'promote')?.value || context.env['OCF_RESOURCE_INSTANCE'];
     if (!resource) throw new UsageError('No resource specified');
-    const given = args.last('query', 'update', 'delete')?.name;
+    const given = args.last(...COMMANDS)?.name;
     const request: AttributeRequest = {
       command: given ?? (args.has('promote') ? 'update' : 'query'),
       value: args.value('update') ?? 'INFINITY',

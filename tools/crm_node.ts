@@ -13,6 +13,7 @@ import {
 import { isSameName } from '../lib/clients/membership/registry.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { helpText } from '../lib/command/help.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
@@ -48,9 +49,12 @@ const OPTIONS = {
 
 const REFUSED = 'Connection refused';
 
+const COMMANDS = ['cluster-id', 'list', 'name', 'partition', 'quorum', 'name-for-id', 'remove'] as const;
+
 export const crmNode = command({
   name: 'crm_node',
   actsLive: ['remove'],
+  ignored: (args) => lastWins(args, COMMANDS),
   summary: 'display low-level information about nodes',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
@@ -60,7 +64,7 @@ export const crmNode = command({
   options: OPTIONS,
   async run(args, context): Promise<CommandResult<Value>> {
     const { env, program } = context;
-    const given = args.last('cluster-id', 'list', 'name', 'partition', 'quorum', 'name-for-id', 'remove');
+    const given = args.last(...COMMANDS);
     if (!given) return { exit: 'USAGE', errors: [helpText(crmNode, 'main')] };
     if (args.has('remove') && !args.has('force')) {
       const danger = 'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster,';
@@ -160,7 +164,7 @@ function answerQuery(
   const id = name === 'name' ? self.id : nodeIdOf(value) || self.id;
   const found = [self, ...nodes].find((node) => node.id === id);
   if (found) return { value: { kind: 'name', name: found.name } };
-  return { exit: 'NOSUCH', errors: [`error: Node with ID ${id} is not known`] };
+  return { exit: 'NOHOST', errors: [`error: Node with ID ${id} is not known`] };
 }
 
 /** Purge a permanently removed node from the CIB and the daemons' caches. */

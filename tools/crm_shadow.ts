@@ -16,6 +16,7 @@ import { markEdited, shadowFile } from '../lib/clients/cib/shadow.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { quoteWords } from '../lib/command/quote.js';
 import type { ConflictPolicy } from '../lib/editing/commit.js';
 import { impactText } from '../lib/editing/impact.js';
@@ -413,6 +414,7 @@ const RUNNERS = {
 
 export const crmShadow = command<Value, typeof OPTIONS>({
   name: 'crm_shadow',
+  ignored: (args) => lastWins(args, Object.keys(RUNNERS)),
   summary: 'try configuration changes on a copy of the CIB',
   usage: '<query>|<command>',
   description:

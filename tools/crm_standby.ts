@@ -1,11 +1,15 @@
 import { type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
 import { combineResults, renderScript, type ScriptReport } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
+
+const COMMANDS = ['query', 'update', 'delete', 'on', 'off'] as const;
 
 export const crmStandby = command({
   name: 'crm_standby',
   edits: ['update', 'delete'],
+  ignored: (args) => [...lastWins(args, COMMANDS), ...lastWins(args, ['node'])],
   summary: 'query, enable or disable standby mode of a node',
   description: 'A node in standby mode runs no resources.',
   script: { misuse: 'ERROR' },
@@ -52,7 +56,7 @@ export const crmStandby = command({
   },
   examples: [{ text: 'Put web1 in standby', command: 'crm_standby --node web1 --update on' }],
   async run(args, context): Promise<CommandResult<ScriptReport>> {
-    const given = args.last('query', 'update', 'delete', 'on', 'off');
+    const given = args.last(...COMMANDS);
     const quiet = args.has('quiet');
     const request: AttributeRequest = {
       command: given?.name === 'delete' ? 'delete' : given && given.name !== 'query' ? 'update' : 'query',

@@ -5,7 +5,8 @@ import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
 import { command } from '../lib/command/command.js';
 import { type Context, LOG_LEVELS } from '../lib/command/context.js';
-import { heuristicsWarnings, verifyCib } from '../lib/editing/checks.js';
+import { firstListedWins } from '../lib/command/exclusive.js';
+import { defaultChecks, heuristicsWarnings, type Verdict, verify, verifyCib } from '../lib/editing/checks.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -18,6 +19,7 @@ interface Value {
 
 const OPTIONS = {
   quiet: flag('Do not print the result', { short: 'q' }),
+  full: flag("Also run a commit's checks: agents and their parameters, attribute names and values"),
   'live-check': flag('Check the configuration of the running cluster', {
     short: 'L',
     aliases: ['live'],
@@ -61,7 +63,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   const { format, verbosity } = context;
   // -q cancels one -V.
   const netVerbosity = verbosity - (args.has('quiet') ? 1 : 0);
-  const verbose = format === 'text' ? netVerbosity > 0 : true;
+  const verbose = format !== 'text' || netVerbosity > 0 || (args.has('full') && !args.has('quiet'));
   const errors: string[] = [];
   const findings: Finding[] = [];
   const report = (line: string): void => {
@@ -69,13 +71,15 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
     if (format === 'text') context.warn(`${line}\n`);
     else errors.push(line);
   };
-  const verdict = await verifyCib(root, context.now().getTime(), {
+  const reported = new Set<string>();
+  let verdict = await verifyCib(root, context.now().getTime(), {
     invalid(found) {
       findings.push(...found);
       for (const { message } of found) report(`${message}\n`);
       if (verbose && format === 'text') for (const each of found) report(located(each, file));
     },
     fault({ level, text }) {
+      reported.add(text);
       if (verbose) report(`${level}: ${text}`);
     },
     remark: report,
@@ -84,12 +88,38 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
       if (netVerbosity === verbosity || LOG_LEVELS.indexOf(level) <= netVerbosity) context.log(level, source, text);
     },
   });
-  if (!args.has('quiet'))
+  if (args.has('full') && verdict !== 'no CIB' && findings.length === 0) {
+    const full = await commitVerdict(root, file, args, context);
+    const faults = [...full.errors.map((text) => ({ level: 'error', text })), ...full.findings];
+    const lines = faults.filter(({ text }) => !reported.has(text)).map(({ level, text }) => `${level}: ${text}`);
+    // XML and JSON have error lines only after a failure.
+    if (full.accepted && verdict === 'valid' && verbose) for (const line of lines) context.warn(`${line}\n`);
+    else if (verbose) lines.forEach(report);
+    if (!full.accepted) verdict = 'invalid';
+  } else if (!args.has('quiet'))
     for (const text of await heuristicsWarnings(root, context.now().getTime())) context.warn(`warning: ${text}\n`);
   if (verdict !== 'valid' && !args.has('quiet')) {
     report(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
   }
   return { valid: verdict === 'valid', findings, errors };
+}
+
+/** The checks of `crm configure verify`, with its default settings. */
+async function commitVerdict(
+  root: Element,
+  file: string | undefined,
+  args: Args<Name>,
+  context: Context,
+): Promise<Verdict> {
+  const [{ documentClient }, { Workspace }] = await Promise.all([
+    import('../lib/clients/cib/document.js'),
+    import('../lib/editing/workspace.js'),
+  ]);
+  const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
+  const client = isLive ? await context.cib() : documentClient(root.clone(), context.now().getTime());
+  // A snapshot has the metadata of its agents.
+  const env = file === undefined ? context.env : { ...context.env, CIB_file: file };
+  return verify(await Workspace.open(client), client, defaultChecks(env), context.now());
 }
 
 const VERDICTS = { invalid: 'invalid', doubtful: 'may need attention', 'no CIB': '' } as const;
@@ -103,10 +133,12 @@ function located({ line, path, attribute, message }: Finding, file: string | und
 
 export const crmVerify = command<Value, typeof OPTIONS>({
   name: 'crm_verify',
+  ignored: (args) => firstListedWins(args, ['xml-file', 'xml-text', 'xml-pipe', 'live-check']),
   summary: 'check a configuration for errors',
   description:
     'Checks that a CIB validates against its schema, that its references resolve, and that the scheduler accepts\n' +
-    'it. Exits with 0 if it is valid, or 78 on errors or warnings; -V shows the details.',
+    'it. Exits with 0 if it is valid, or 78 on errors or warnings; -V shows the details. It does not look at resource\n' +
+    'agents unless --full is given.',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'data', title: 'Data sources:', help: 'Show data options' },
@@ -115,6 +147,7 @@ export const crmVerify = command<Value, typeof OPTIONS>({
   options: OPTIONS,
   examples: [
     { text: 'Check the configuration of the running cluster', command: 'crm_verify --live-check' },
+    { text: 'Also check it against the installed agents', command: 'crm_verify --live-check --full' },
     { text: 'Check a file and show the errors', command: 'crm_verify --xml-file file.xml --verbose' },
   ],
   async run(args, context) {

@@ -8,6 +8,7 @@ import { connectLauncher, type LauncherStatus } from '../lib/clients/launcher/la
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { requestWithTimeout } from '../lib/command/daemon-request.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { helpText } from '../lib/command/help.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
@@ -24,8 +25,11 @@ type Value =
 
 const DEFAULT_TIMEOUT = '30s';
 
+const COMMANDS = ['status', 'pacemakerd', 'dc_lookup', 'nodes'] as const;
+
 export const crmadmin = command({
   name: 'crmadmin',
+  ignored: (args) => lastWins(args, COMMANDS),
   summary: 'query and manage the controller',
   description:
     'A DURATION is a number of seconds, a number with a unit (us, ms, s, min or h), or an ISO 8601 duration.',
@@ -60,7 +64,7 @@ export const crmadmin = command({
   },
   async run(args, context): Promise<CommandResult<Value>> {
     const timeoutMs = parseTimeout(args.value('timeout') ?? DEFAULT_TIMEOUT);
-    const command = args.last('status', 'pacemakerd', 'dc_lookup', 'nodes');
+    const command = args.last(...COMMANDS);
     const usageErrors = [
       ...(args.has('health') ? ['Cluster-wide health option not supported'] : []),
       ...(command ? [] : ['error: Must specify a command option']),

@@ -10,6 +10,7 @@ import type { ExecutorEvent, ExecutorRequest } from '../lib/clients/executor/liv
 import { connectRemote, defaultRemotePort, KEY_FILE } from '../lib/clients/executor/remote.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { firstListedWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, parseArgs } from '../lib/os/arguments/parse.js';
 
@@ -17,6 +18,7 @@ const DEFAULT_TIMEOUT_MS = 20_000;
 
 export const ctsExecHelper = command({
   name: 'cts-exec-helper',
+  ignored: (args) => firstListedWins(args, ['is-running', 'api-call']),
   summary: 'send a request to the executor, or wait for an event',
   description: "Intended for Pacemaker's regression tests; administrators use crm_resource.",
   options: {

@@ -9,6 +9,7 @@ import { parsePeriod } from '../cib/time/period.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
 /** The formatted results. A field is absent if it was not requested, or an earlier value was invalid. */
@@ -41,8 +42,11 @@ const parseDateOrNow = (text: string, now: DateTime): DateTime =>
 
 const textElement = (name: string, text: string): Element => new Element(name, {}, [new Text(text)]);
 
+const DATE_OPTIONS = ['now', 'date'] as const;
+
 export const iso8601 = command({
   name: 'iso8601',
+  ignored: (args) => lastWins(args, DATE_OPTIONS),
   summary: 'parse, convert and add up ISO 8601 dates, durations and periods (deprecated upstream)',
   description: 'ISO 8601 is explained at https://en.wikipedia.org/wiki/ISO_8601',
   formats: ['text', 'xml', 'json'],
@@ -83,7 +87,7 @@ export const iso8601 = command({
     let date: DateTime | undefined;
     let duration: Duration | undefined;
     try {
-      const given = args.last('now', 'date');
+      const given = args.last(...DATE_OPTIONS);
       const dateText = given?.name === 'now' ? 'now' : given?.value;
       if (dateText !== undefined) {
         date = parseOption('date/time', dateText, context, parseDateOrNow);

@@ -5,6 +5,7 @@ import { Element, Text } from '../cib/xml/element.js';
 import { connectLauncher } from '../lib/clients/launcher/launcher.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
+import { firstListedWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
 /** The supported features, named as in Pacemaker. */
@@ -14,6 +15,7 @@ type Value = { readonly features: readonly string[] };
 
 export const pacemakerd = command({
   name: 'pacemakerd',
+  ignored: (args) => firstListedWins(args, ['features', 'shutdown', 'dismiss-sbd', 'standby']),
   summary: 'start and supervise the cluster daemons on this node',
   formats: ['text', 'xml', 'json', 'none'],
   options: {

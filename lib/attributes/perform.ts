@@ -58,6 +58,7 @@ export async function performAttribute(
     if (request.command === 'query') attributes.push(...(await find(job, log)));
     else if (!(await sendToAttributeManager(job, context)))
       await (request.command === 'update' ? update(job, log) : remove(job, log));
+    if (request.command === 'update') await checkValue(job, context);
     return { value: { attributes, notes }, errors };
   } catch (error) {
     if (error instanceof Failure) return error.outcome;
@@ -71,6 +72,15 @@ export async function performAttribute(
       errors: [...errors, `${PROGRAM}: ${message}`, ...(context.verbosity > 0 ? error.details : [])],
     };
   }
+}
+
+async function checkValue(
+  { request: { name = '', value = '', utilization }, scope }: Job,
+  context: Context,
+): Promise<void> {
+  const { placeInSection, warnOfInvalidValue } = await import('../command/option-values.js');
+  const place = utilization ? { set: 'utilization' } : placeInSection(scope.toLowerCase());
+  if (place) warnOfInvalidValue(context, place, name, value);
 }
 
 interface Job {

@@ -82,6 +82,7 @@ export async function runCommand(
   if (args.has('version')) {
     return print(PRODUCT_COMMAND, { value: undefined }, context, streams);
   }
+  for (const text of command.ignored?.(args) ?? []) context.warn(`${program}: warning: ${text}\n`);
   try {
     const outcome = await outcomeOf(command, args, context);
     const given = args.given.map(({ name }) => name);

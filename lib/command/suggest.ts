@@ -23,7 +23,10 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 
 /** For example `unknown resource or node 'wbe' (did you mean web?)`. */
 export function unknownIdText(kinds: readonly string[], id: string, known: readonly string[]): string {
-  const near = nearest(id, known);
+  const near = nearest(
+    id,
+    known.filter((each) => each !== id),
+  );
   const kind = kinds.join(', ').replace(/, (?=\w+$)/, ' or ');
   return `unknown ${kind} '${id}'${near === undefined ? '' : ` (did you mean ${near}?)`}`;
 }

@@ -10,6 +10,6 @@ export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
 export { validate } from './checks/schema.js';
 export { checkTypos } from './checks/typos.js';
-export { ON_FAIL, schemaFaults } from './checks/values.js';
+export { schemaFaults } from './checks/values.js';
 export { type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';
 export { watchdogProblems } from './checks/watchdog.js';

@@ -2,7 +2,7 @@ import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
-import { ON_FAIL } from '../../lib/editing/checks.js';
+import { ON_FAIL } from '../../lib/command/option-values.js';
 import type { Word } from '../grammar/words.js';
 
 const option = (name: string, short: string, values?: readonly string[]): Option => ({

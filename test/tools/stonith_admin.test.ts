@@ -14,7 +14,7 @@ t.test('usage errors', async (t) => {
   const cases: [string[], number, RegExp | string][] = [
     [[], 64, /^Usage:\n {2}stonith_admin /],
     [['-M'], 64, /^Please specify an agent to query using -a,--agent \[value\]\nUsage:/],
-    [['-K', '-I'], 64, /^Please specify an agent/],
+    [['-K', '-I'], 64, /^stonith_admin: warning: --validate is ignored.*\nPlease specify an agent/],
     [['-R', 'd'], 64, /^Please specify an agent/],
     [['-L', '-t', 'x'], 64, 'stonith_admin: Cannot parse integer value “x” for -t\n'],
     [['-L', '-t', '-1'], 64, 'Integer value "-1" for -t out of range\n'],
@@ -46,7 +46,10 @@ t.test('commands that need the fencer', async (t) => {
     [['-L'], 'Could not connect to fencer: Transport endpoint is not connected\n'],
     [['-H', '*'], 'Could not connect to fencer: Transport endpoint is not connected\n'],
     [['-F', 'n1'], "stonith_admin: Couldn't fence n1: Transport endpoint is not connected\n"],
-    [['-B', 'n1', '-F', 'n2'], "stonith_admin: Couldn't fence n2: Transport endpoint is not connected\n"],
+    [
+      ['-B', 'n1', '-F', 'n2'],
+      "stonith_admin: warning: --reboot is ignored: it cannot be combined with --fence\nstonith_admin: Couldn't fence n2: Transport endpoint is not connected\n",
+    ],
     [['-U', 'n1'], "stonith_admin: Couldn't unfence n1: Transport endpoint is not connected\n"],
   ];
   for (const [args, stderr] of cases) t.same(await run(...args), { code: 102, stdout: '', stderr }, args.join(' '));

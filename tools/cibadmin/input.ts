@@ -3,6 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import type { Context } from '../../lib/command/context.js';
 import { readXml } from '../../lib/command/input.js';
+import { placeInSection, warnOfInvalidValue } from '../../lib/command/option-values.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import type { Name } from './options.js';
 
@@ -24,6 +25,17 @@ export async function readInput(args: Args<Name>, context: Context, orXpath: boo
     if (!(error instanceof CibError)) throw error;
     const source = file ?? (text === undefined ? 'stdin' : 'input string');
     throw new CibError('bad_input', `Couldn't parse input from ${source}`, {}, [reason(error, file)]);
+  }
+}
+
+/** Warn of invalid option values. The place of a lone pair is known only from --scope. */
+export function checkValues(input: Element, args: Args<Name>, context: Context): void {
+  const inScope = placeInSection(args.value('scope') ?? '');
+  for (const pair of input.walk()) {
+    if (pair.name !== 'nvpair') continue;
+    const { parent: set } = pair;
+    const place = set ? { set: set.name, owner: set.parent?.name ?? inScope?.owner ?? 'primitive' } : inScope;
+    if (place) warnOfInvalidValue(context, place, pair.get('name') ?? '', pair.get('value') ?? '');
   }
 }
 

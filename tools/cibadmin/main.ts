@@ -3,6 +3,7 @@ import { Element, Text } from '../../cib/xml/element.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
+import { firstListedWins, lastWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import { type CibadminOutput, CibCall } from './call.js';
@@ -32,6 +33,8 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
   const input = requiresInput ? await readInput(args, context, takesXpath ?? false) : undefined;
   if (!operation) return { value: await runOffline(name, args, input) };
 
+  if (input && ['create', 'modify', 'replace'].includes(name))
+    (await import('./input.js')).checkValues(input, args, context);
   const call = new CibCall(args, context, name);
   if (!accessRendering || !access) return call.run({ input, user });
   call.warn(...access.accessWarning(user as string));
@@ -54,6 +57,10 @@ async function runOffline(name: CommandName, args: Args<Name>, input: Element | 
 export const cibadmin = command<CibadminOutput, typeof OPTIONS>({
   name: 'cibadmin',
   edits: ['upgrade', 'erase', 'create', 'modify', 'patch', 'replace', 'delete', 'delete-all'],
+  ignored: (args) => [
+    ...lastWins(args, Object.keys(COMMANDS)),
+    ...firstListedWins(args, ['xml-file', 'xml-text', 'xml-pipe']),
+  ],
   summary: 'query and edit the Pacemaker configuration',
   usage: '[<command>]',
   formats: ['text', 'xml', 'json', 'none'],

@@ -3,6 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { asData } from '../../lib/command/data.js';
+import { lastWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import { STACK_STATES } from '../../lib/status/stack-state.js';
@@ -12,7 +13,7 @@ import { statusXml } from '../../lib/status/xml/status.js';
 import { type Mode, modeOf } from './mode.js';
 import { type Name, OPTIONS } from './options.js';
 import { BAD_HISTORY } from './sections.js';
-import { collectStatus, displayOptionsOf, isFile, type Status, UpgradeError } from './status.js';
+import { collectStatus, displayOptionsOf, isFile, type Status, UpgradeError, unknownFilters } from './status.js';
 
 interface Value extends Status {
   /** The newest API version that the caller supports, if the output must be restricted to it. */
@@ -96,6 +97,7 @@ async function showStatus(mode: Mode, args: Args<Name>, context: Context): Promi
   if (args.has('simple-status'))
     return { printed: (await import('../../lib/status/simple.js')).simpleStatus(status.cluster) };
   const { cluster, view } = status;
+  for (const text of unknownFilters(status, args, context)) context.warn(`${context.program}: warning: ${text}\n`);
   const apiVersion = mode.format === 'xml' && isPcs(context.caller?.() ?? []) ? installedApi() : undefined;
   const value: Value = { cluster, view, apiVersion, toJSON: () => asData(statusXml(cluster, view)) };
   if (mode.format !== 'html' && mode.format !== 'legacy-xml') return { value };
@@ -123,6 +125,7 @@ async function failurePage(
 
 export const crmMon = command<Value, typeof OPTIONS>({
   name: 'crm_mon',
+  ignored: (args) => lastWins(args, ['one-shot', 'daemonize']),
   summary: "show the state of the cluster's nodes and resources",
   description:
     'Output consists of sections: attributes, bans, counts, dc, failcounts, failures, fencing (fencing-failed,\n' +

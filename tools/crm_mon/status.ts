@@ -1,11 +1,21 @@
+import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Context } from '../../lib/command/context.js';
+import { nearest, unknownIdText } from '../../lib/command/suggest.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { reduceHistory } from '../../lib/status/fencing.js';
-import { DETAIL, nodesNamed, resourcesNamed, type Section, type Show, type View } from '../../lib/status/view.js';
+import {
+  DETAIL,
+  type Names,
+  nodesNamed,
+  resourcesNamed,
+  type Section,
+  type Show,
+  type View,
+} from '../../lib/status/view.js';
 import type { Name } from './options.js';
 import { chooseSections, type SectionSelection } from './sections.js';
 
@@ -83,6 +93,21 @@ export async function collectStatus(
     fencing: live.fencing && args.value('fence-history') !== '3' ? reduceHistory(live.fencing) : live.fencing,
   };
   return { cluster, view };
+}
+
+/** A filter that matches nothing hides every failure, which a check must not take for health. */
+export function unknownFilters({ cluster, view }: Status, args: Args<Name>, context: Context): string[] {
+  const problem = (kind: 'node' | 'resource', selected: Names, names: Iterable<string>): string[] => {
+    if (selected.length > 0) return [];
+    const [given, known] = [args.value(kind) ?? '', [...names, ...cluster.tags.keys()]];
+    // A script may apply one filter to many files. It gets Pacemaker's exact output, unless the name looks mistyped.
+    if (isFile(args, context) && !context.terminal && nearest(given, known) === undefined) return [];
+    return [unknownIdText([kind], given, known)];
+  };
+  return [
+    ...problem('node', view.onlyNodes, cluster.nodesByName.keys()),
+    ...problem('resource', view.onlyResources, [...cluster.resourcesById.keys()].map(withoutInstance)),
+  ];
 }
 
 export const isFile = (args: Args<Name>, { env }: Context): boolean =>

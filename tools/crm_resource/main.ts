@@ -1,4 +1,5 @@
 import { command } from '../../lib/command/command.js';
+import { ignoredOptions } from './choice.js';
 import { OPTIONS } from './options.js';
 import type { Report } from './report.js';
 
@@ -6,6 +7,7 @@ export const crmResource = command<Report, typeof OPTIONS>({
   name: 'crm_resource',
   actsLive: ['force-start', 'force-stop', 'force-promote', 'force-demote'],
   edits: ['set-parameter', 'delete-parameter', 'move', 'ban', 'clear', 'delete'],
+  ignored: ignoredOptions,
   summary: 'query and manage resources and resource agents',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [

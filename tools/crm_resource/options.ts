@@ -128,7 +128,10 @@ export const OPTIONS = {
   }),
   expired: flag('With --clear: only expired constraints', { short: 'e', ...LOCATION }),
   lifetime: value('TIMESPEC', 'How long a move or ban lasts, as an ISO 8601 duration', { short: 'u', ...LOCATION }),
-  promoted: flag('Apply to the promoted role only', { aliases: ['master'], ...LOCATION }),
+  promoted: flag('Apply to the promoted role only (with --move, --ban, --clear, --locate)', {
+    aliases: ['master'],
+    ...LOCATION,
+  }),
 
   delete: flag('Delete the resource from the CIB; requires -t', { short: 'D', ...ADVANCED }),
   fail: flag('Tell the cluster that the resource failed', { short: 'F', ...ADVANCED }),
@@ -137,7 +140,10 @@ export const OPTIONS = {
       'completes',
     ADVANCED,
   ),
-  wait: flag('Wait until the cluster is idle', ADVANCED),
+  wait: flag(
+    'Wait until the cluster is idle; with a command that changes it, such as --ban, after that change',
+    ADVANCED,
+  ),
   digests: flag(
     'Show the parameter digests used for change detection on the node given by -N; NAME=VALUE arguments override ' +
       'the configuration',

@@ -70,7 +70,19 @@ async function attempt(request: Request, context: Context, report: Report): Prom
     const { executeAgentSpec } = await import('./agents/execute.js');
     return executeAgentSpec(job, agent);
   }
-  return dispatch(command, job);
+  const exit = await dispatch(command, job);
+  return request.waits && exitCode(exit).number === EXIT.OK.number ? waitAfterChange(job) : exit;
+}
+
+async function waitAfterChange(job: Job): Promise<Exit> {
+  const { context, report } = job;
+  const client = await context.cib();
+  if (client.backend !== 'live') {
+    report.error(`${context.program}: warning: --wait is ignored: no cluster acts on a CIB file or shadow copy`);
+    return undefined;
+  }
+  report.flush(context);
+  return (await import('./restart/wait.js')).waitUntilStable({ ...job, client });
 }
 
 const missing = (what: string): Fault => new Fault('NOSUCH', `${what} not found`);

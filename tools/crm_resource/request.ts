@@ -1,6 +1,7 @@
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import { type CommandName, TABLE } from './commands.js';
+import { chosenCommand, SYNONYMS, waitsAfterChange } from './choice.js';
+import type { CommandName } from './commands.js';
 import type { Name } from './options.js';
 import { Fault } from './report.js';
 
@@ -32,6 +33,8 @@ export interface Request {
   readonly node: string | undefined;
   readonly attribute: Attribute;
   readonly newValue: string | undefined;
+  /** Wait for the cluster after the command. */
+  readonly waits: boolean;
   readonly force: boolean;
   readonly quiet: boolean;
   readonly recursive: boolean;
@@ -54,18 +57,6 @@ export interface Request {
   readonly overrides: ReadonlyMap<string, string> | undefined;
 }
 
-/** Options that are aliases or variants of another command. */
-const SYNONYMS: Readonly<Partial<Record<Name, CommandName>>> = {
-  stack: 'constraints',
-  'get-property': 'get-parameter',
-  'set-property': 'set-parameter',
-  validate: 'execute',
-  'force-demote': 'execute',
-  'force-stop': 'execute',
-  'force-start': 'execute',
-  'force-promote': 'execute',
-  'force-check': 'execute',
-};
 const AGENT_RUNS = Object.keys(SYNONYMS).filter((name) => SYNONYMS[name as Name] === 'execute') as Name[];
 const WITH_OVERRIDES: readonly Name[] = ['digests', ...AGENT_RUNS];
 
@@ -98,8 +89,7 @@ const positionalResource = (args: Args<Name>): string | undefined =>
 
 /** @throws Fault for conflicting options */
 export function requestOf(args: Args<Name>): Request {
-  const options = [...Object.keys(TABLE), ...Object.keys(SYNONYMS)] as Name[];
-  const given = args.last(...options.filter((name) => (name as string) !== 'execute'));
+  const given = chosenCommand(args);
   const option = given?.name ?? 'list';
   const command = SYNONYMS[option] ?? (option as CommandName);
   if (args.has('expired') && command !== 'clear') throw new Fault('USAGE', '--expired requires --clear or -U');
@@ -122,6 +112,7 @@ export function requestOf(args: Args<Name>): Request {
       pairId: args.value('nvpair'),
     },
     newValue: args.value('parameter-value'),
+    waits: waitsAfterChange(args),
     force: args.has('force'),
     quiet: args.has('quiet'),
     recursive: args.has('recursive') || args.has('stack'),

@@ -5,6 +5,7 @@ import { serializePretty } from '../../cib/xml/serialize.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { asData } from '../../lib/command/data.js';
+import { lastWins, overriddenBy } from '../../lib/command/exclusive.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
@@ -90,8 +91,10 @@ const OPTIONS = {
 
 type Name = keyof typeof OPTIONS;
 
+const SOURCES = ['live-check', 'xml-file', 'xml-pipe'] as const;
+
 function sourceOf(args: Args<Name>): InputSource {
-  const given = args.last('live-check', 'xml-file', 'xml-pipe');
+  const given = args.last(...SOURCES);
   if (given?.name === 'live-check') return { kind: 'live' };
   if (given?.name === 'xml-file' && given.value !== undefined && given.value !== '-') {
     return { kind: 'file', file: given.value };
@@ -237,6 +240,10 @@ async function runProfile(directory: string, args: Args<Name>, context: Context)
 
 export const crmSimulate = command<Simulation, typeof OPTIONS>({
   name: 'crm_simulate',
+  ignored: (args) => [
+    ...lastWins(args, SOURCES),
+    ...overriddenBy(args.last('profile'), args, [...SOURCES, 'in-place']),
+  ],
   summary: "simulate a Pacemaker cluster's response to events",
   description:
     'An OPSPEC names an operation and its result, an OCF exit status: RESOURCE_TASK_INTERVAL@NODE=STATUS, with the\ninterval in milliseconds, e.g. memcached_monitor_20000@node1=7.',

@@ -1,6 +1,7 @@
 import { connect, Failure } from '../../lib/attributes/client.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import { asData } from '../../lib/command/data.js';
+import { lastWins, overriddenBy } from '../../lib/command/exclusive.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { performTicket, type TicketOutput, type TicketRequest } from './perform.js';
@@ -97,6 +98,13 @@ function jsonOf(output: TicketOutput): object {
 
 export const crmTicket = command({
   name: 'crm_ticket',
+  ignored: (args) => [
+    ...lastWins(args, QUERIES),
+    ...overriddenBy(args.last(...QUERIES), args, [...Object.keys(SWITCHES), 'set-attr', 'delete-attr']),
+    ...lastWins(args, ['grant', 'revoke']),
+    ...lastWins(args, ['standby', 'activate']),
+    ...lastWins(args, ['ticket']),
+  ],
   summary: 'query and change the tickets of a site',
   usage: '[TICKET]',
   formats: ['text', 'xml', 'json', 'none'],

@@ -3,6 +3,7 @@ import { Element, Text } from '../../cib/xml/element.js';
 import { types } from '../../lib/agents/list.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
+import { firstListedWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { nameOfNodeId } from '../../lib/command/node-id.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
@@ -38,6 +39,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
     'confirm',
     'cleanup',
   ],
+  ignored: (args) => firstListedWins(args, COMMANDS.toReversed()),
   summary: 'manage fence devices, fence nodes and show the fencing history',
   description:
     'Installed agents can be listed, described and validated on any host. Commands for devices, levels, history\n' +

@@ -1,4 +1,5 @@
 /** Schema violations in the words of crm syntax: the object, the word at fault, and what is expected. */
+
 import { type Fault, faultsIn } from '../../../cib/schema/faults.js';
 import { schemaAt } from '../../../cib/schema/forms.js';
 import type { Datatype } from '../../../cib/schema/grammar/pattern.js';
@@ -6,8 +7,6 @@ import { VERSIONS, type Version, versionOf } from '../../../cib/schema/versions.
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import { enclosingObject } from '../objects/configured.js';
-
-export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
 
 const LATEST_VERSION = VERSIONS.at(-1) as Version;
 const A_SCORE = 'an integer, inf or -inf';

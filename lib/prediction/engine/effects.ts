@@ -1,5 +1,6 @@
 /** Compares the services before and after the events of a prediction. */
-import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
+import { hostOf, type Instance } from '../../../cib/cluster/placement/instances.js';
 import {
   nodesOf,
   type Outages,
@@ -53,6 +54,7 @@ export function effectsOf(outcome: Outcome): Effects {
       if (servesClients(before[0].primitive)) effects.down.push(resource);
       continue;
     }
+    effects.down.push(...lostInstances(before, after));
     const isSame =
       before.length === after.length &&
       before.every(({ node, isPromoted }, at) => node === after[at]?.node && isPromoted === after[at].isPromoted);
@@ -69,6 +71,14 @@ export function effectsOf(outcome: Outcome): Effects {
   }
   return effects;
 }
+
+/** The instances of a globally unique clone cannot stand in for each other, so each is a service of its own. */
+const lostInstances = (before: readonly Instance[], after: readonly Instance[]): string[] =>
+  before
+    .map(({ primitive }) => primitive)
+    .filter((each) => cloneOf(each)?.unique && !bundleOf(each) && servesClients(each))
+    .map(({ id }) => id)
+    .filter((id) => !after.some(({ primitive }) => primitive.id === id));
 
 const shiftOf = (resource: string, before: readonly string[], after: readonly string[]): Shift => ({
   resource,

@@ -54,6 +54,7 @@ t.test('crm_mon shows the local node and the state of its daemons', async (t) =>
 t.test('node names match in any case', async (t) => {
   succeeds(t, 'crm_attribute -N NODE2 -l reboot -n "fail-count-a#start_0" -v 3');
   await eventually(t, 'crm_failcount -G -r a -N Node2', /value=3/);
+  t.match(run('crm_node --name-for-id 9'), /is not known\nrc=68/);
   t.match(run('crm_node --force -R NODE2'), /is active.*rc=1/s);
 });
 

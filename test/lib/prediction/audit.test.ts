@@ -22,6 +22,16 @@ function consequences(situation: Situation, what: 'nodes' | 'resources'): Record
 const never = (rsc: string, node: string): string =>
   `<rsc_location id="${rsc}-not-${node}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
 
+t.test('each instance of a globally unique clone is a service', async (t) => {
+  const lostWith = (perNode: number) => {
+    const options = meta('X', { 'globally-unique': 'true', 'clone-max': 3, 'clone-node-max': perNode });
+    const lost = consequences({ resources: `<clone id="X">${primitive('c')}${options}</clone>`, active: {} }, 'nodes');
+    return Object.values(lost).flatMap(({ down }) => down);
+  };
+  t.same(lostWith(1).sort(), ['c:0', 'c:1', 'c:2']);
+  t.same(lostWith(2), []);
+});
+
 t.test('a node fails', (t) => {
   const clone = `<clone id="X">${primitive('c')}${meta('X', {})}</clone>`;
   const lost = consequences(

@@ -11,6 +11,7 @@ import {
   withoutRuleBased,
 } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
+import { warnOfInvalidValue } from '../../../lib/command/option-values.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
 import { assignTo, changeElement, configured, findConfigured, unnamedOwner } from './element.js';
@@ -51,6 +52,7 @@ export async function setCommand(job: ResourceJob): Promise<undefined> {
     unpackConstraints(cluster);
   }
   await changeAttribute(job, (each) => setAttribute(each, resource, newValue));
+  warnOfInvalidValue(job.context, { set: attribute.set, owner: resource.xml.name }, attribute.name, newValue);
   await warnOfOverrides(job, newValue);
 }
 

@@ -32,9 +32,9 @@ function requestedClone(resource: Resource, requestedId: string): Resource | und
 
 export function locate({ resource, request, report, context }: ResourceJob): undefined {
   const requestedId = request.resource ?? '';
-  const places = activeInstancesOf(resource, requestedId);
+  const places = activeInstancesOf(resource, requestedId).filter(({ promoted }) => promoted || !request.promoted);
   if (places.length === 0 && !request.quiet && context.format !== 'xml')
-    report.error(`resource ${requestedId} is NOT running`);
+    report.error(`resource ${requestedId} is NOT ${request.promoted ? 'promoted' : 'running'}`);
   const line = ({ node, promoted }: ActiveInstance): string =>
     request.quiet ? node : `resource ${requestedId} is running on: ${node}${promoted ? ' Promoted' : ''}`;
   report.show({

@@ -1,0 +1,106 @@
+/** Checks the values of cluster options and well-known attributes, for the verifier and for the tools that store them. */
+import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
+import { booleanValue } from '../../cib/options/boolean.js';
+import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import type { Option } from '../../cib/options/option.js';
+import { PRIMITIVE_META } from '../../cib/options/primitive.js';
+import { tryInterval } from '../../cib/time/interval.js';
+import type { Context } from './context.js';
+import { nearest } from './suggest.js';
+
+type Typed = Pick<Option, 'name' | 'alias' | 'type' | 'values'>;
+
+const typed = (type: Option['type'], ...names: string[]): Typed[] => names.map((name) => ({ name, type }));
+
+const RESOURCE_OPTIONS: readonly Typed[] = [
+  ...PRIMITIVE_META.options,
+  ...typed('integer', 'clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'promoted-node-max'),
+  ...typed('boolean', 'notify', 'globally-unique', 'ordered', 'interleave', 'promotable'),
+];
+export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
+const OPERATION_OPTIONS: readonly Typed[] = [
+  ...typed('duration', 'timeout', 'interval', 'start-delay'),
+  ...typed('boolean', 'enabled', 'record-pending'),
+  { name: 'on-fail', type: 'select', values: ON_FAIL },
+];
+const NODE_OPTIONS = typed('boolean', 'standby', 'maintenance');
+
+/** Values that the cluster accepts although the option metadata omits them. */
+const LEGACY_VALUES = ['', '#default', 'default', 'master', 'slave', 'poweroff', 'suicide', 'nothing'];
+
+/** Where a pair is stored: the element names of its set, and of the set's parent. */
+export interface PairPlace {
+  readonly set: string;
+  readonly owner?: string | undefined;
+}
+
+const PLACES: ReadonlyMap<string, PairPlace> = new Map([
+  ['crm_config', { set: 'cluster_property_set' }],
+  ['rsc_defaults', { set: 'meta_attributes', owner: 'rsc_defaults' }],
+  ['op_defaults', { set: 'meta_attributes', owner: 'op_defaults' }],
+  ['nodes', { set: 'instance_attributes', owner: 'node' }],
+  ['status', { set: 'instance_attributes', owner: 'transient_attributes' }],
+]);
+
+/** The place of the options or node attributes in a section of the CIB. */
+export const placeInSection = (section: string): PairPlace | undefined => PLACES.get(section);
+
+/** The options that a pair of this name could be. */
+export function optionsIn({ set, owner = '' }: PairPlace, name: string): readonly Typed[] {
+  if (set === 'cluster_property_set') return CLUSTER_OPTIONS.options;
+  if (set === 'utilization') return typed('integer', name);
+  if (set !== 'meta_attributes') return owner === 'node' || owner === 'transient_attributes' ? NODE_OPTIONS : [];
+  if (['op', 'op_defaults', 'alert', 'recipient'].includes(owner)) return OPERATION_OPTIONS;
+  return owner === 'rsc_defaults' || RESOURCES_AND_TEMPLATES.has(owner) ? RESOURCE_OPTIONS : [];
+}
+
+/** For a tool that stores the value regardless, as Pacemaker's does. */
+export function warnOfInvalidValue(
+  { program, warn }: Pick<Context, 'program' | 'warn'>,
+  place: PairPlace,
+  name: string,
+  value: string,
+): void {
+  // `NAME++` and `NAME+=N` are increments.
+  if (value.startsWith(`${name}+`) || value.startsWith('value+')) return;
+  const option = optionsIn(place, name).find((each) => each.name === name || each.alias === name);
+  const hint = option && correction(option, value);
+  if (hint) warn(`${program}: warning: invalid value '${value}' for ${name} (${hint})\n`);
+}
+
+export const INTEGER = /^\s*[+-]?\d+\s*$/;
+/** The cluster reads only the start of a unit, and so takes `3months` for three minutes. */
+const TIME = /^\s*[+-]?[\d.]+\s*([mu]?s|[mu]?sec(ond)?s?|m|min(ute)?s?|h|h(ou)?rs?)?\s*$/i;
+
+/** @returns undefined if the value is valid */
+export function correction({ type, values = ['true', 'false'] }: Typed, value: string): string | undefined {
+  const lower = value.toLowerCase();
+  if (LEGACY_VALUES.includes(lower)) return undefined;
+  const oneOf = (): string => {
+    const near = nearest(value, values);
+    return near ? `did you mean ${near}?` : `expected one of ${values.join(', ')}`;
+  };
+  switch (type) {
+    case 'duration':
+    case 'timeout':
+      return TIME.test(value) || (value.startsWith('P') && tryInterval(value) !== undefined)
+        ? undefined
+        : 'expected a time such as 30s, 5min or 1h';
+    case 'score':
+      return INTEGER.test(value) || /^[+-]?INFINITY$/.test(value) || ['red', 'yellow', 'green'].includes(lower)
+        ? undefined
+        : 'expected an integer, INFINITY or -INFINITY';
+    case 'integer':
+    case 'nonnegative_integer':
+    case 'port':
+      return INTEGER.test(value) || /^[+-]?INFINITY$/.test(value) ? undefined : 'expected an integer';
+    case 'percentage':
+      return /^\s*\+?[\d.]+%$/.test(value) ? undefined : 'expected a percentage such as 80%';
+    case 'boolean':
+      return booleanValue(value) === undefined ? oneOf() : undefined;
+    case 'select':
+      return values.some((each) => each.toLowerCase() === lower) ? undefined : oneOf();
+    default:
+      return undefined;
+  }
+}
