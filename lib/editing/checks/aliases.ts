@@ -26,15 +26,15 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
   });
 }
 
-/** Warn about the properties that a change sets under an old name, if the cluster's DC knows the new one. */
+/** Warn about the properties that a change adds under an old name, if the cluster's DC knows the new one. */
 export function deprecatedNames(base: Element, cib: Element): CheckFinding[] {
   if (isOlder(dcVersionOf(base) ?? '0', RENAMING_RELEASE)) return [];
   const [before, after] = [clusterOptions(base), clusterOptions(cib)];
-  return after.all.flatMap(({ name, value }) => {
+  return after.all.flatMap(({ name }) => {
     const current = after.currentName(name);
-    const isUnchanged = before.definitions(name).some((each) => each.name === name && each.value === value);
-    // An edit keeps both names at the same value.
-    if (isUnchanged || after.definitions(name).some((each) => each.name === current)) return [];
+    // Setup writes old names, which every release reads. Changing their values is no reason for a warning.
+    const wasSet = before.definitions(name).some((each) => each.name === name);
+    if (wasSet || name === current) return [];
     return { ...warning(`property ${name} is deprecated: use ${current} instead`), isDeprecation: true };
   });
 }

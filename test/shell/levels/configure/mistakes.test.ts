@@ -133,7 +133,7 @@ t.test('a former property name gets a warning where the new one works', async (t
     'WARNING: property stonith-timeout is deprecated: use fencing-timeout instead\n',
   );
   t.equal(await printed('2.1.5-x', 'configure property stonith-timeout=90s'), '');
-  t.equal(await printed('3.0.2-x', 'configure property batch-limit=1', 'configure set fencing-timeout 9s'), '');
+  t.equal(await printed('3.0.2-x', 'configure set stonith-enabled no', 'configure set fencing-timeout 9s'), '');
 });
 
 t.test('a remote connection in a group gets a warning', async (t) => {
