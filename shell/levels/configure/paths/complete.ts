@@ -77,12 +77,14 @@ async function wholePaths(sources: CompletionSources, workspace: Workspace, posi
     ...(before.length === 0 ? (SELECTOR.complete?.(sources, partial) ?? []) : []).filter(({ text }) =>
       text.includes(':'),
     ),
-  ].filter(({ text }) => text.startsWith(partial) && text !== partial);
+  ].filter(({ text }) => text !== partial);
   for (const head of headsOf(workspace, partial))
     found.push(
       ...prefixed(partial.slice(0, partial.length - head.rest.length), await pathsIn(sources.session, head, isSet)),
     );
-  return found.length > 0 ? found : pathsIn(sources.session, optionsHead(workspace, PROPERTY, partial), isSet);
+  // The many properties would hide the ids, so they are offered last.
+  if (found.some(({ text }) => text.startsWith(partial))) return found;
+  return [...found, ...(await pathsIn(sources.session, optionsHead(workspace, PROPERTY, partial), isSet))];
 }
 
 /** The values that an object has, the starts of its scopes, and the known names of the scopes that are typed out. */
