@@ -32,7 +32,9 @@ export function nameAndOptions(
     read(reader, session) {
       reader.expect(SHADOW);
       const { next } = reader;
-      const isName = next !== undefined && (!options.includes(next) || shadowNames(session.env).includes(next));
+      // The option `test` needs a file.
+      const isOption = options.includes(next ?? '') && (next !== 'test' || reader.left > 1);
+      const isName = next !== undefined && (!isOption || shadowNames(session.env).includes(next));
       return { name: isName ? reader.any(SHADOW) : undefined, ...commitWords(reader, session, options) };
     },
   };

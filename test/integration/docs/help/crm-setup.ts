@@ -15,6 +15,7 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^(lab|test --lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
   [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],
   [/^cib (redo|dismiss) 0/, 'needs a change that was lost in a partition'],
+  [/^cib \w+ "1 hour ago"/, 'needs a history of an hour'],
   [/^snapshot \S+$/, "runs this machine's fence agents"],
   [/^ra .* systemd/, "reads this machine's systemd units"],
 ];
@@ -103,8 +104,8 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^history wdiff/, program('wdiff')],
   [/ nano$/, program('nano')],
 
-  [/^cib (log|show|undo|dismiss|diff 0)|^configure blame|commit.* confirm/, cibDaemon],
-  [/^cib (use|status|rebase|commit|diff$)|shadow:test/, 'cib new test', 'configure property batch-limit=9'],
+  [/^cib (log|show|undo|dismiss|diff 0|restore 0)|^configure blame|commit.* confirm/, cibDaemon],
+  [/^cib (use|status|rebase|commit|plan|diff$)|shadow:test/, 'cib new test', 'configure property batch-limit=9'],
   [/^cib commit trial/, 'cib new trial', 'configure property batch-limit=8'],
   [/failover\.test/, files({ 'failover.test': 'scenario drain\nstandby node of vip\nexpect vip started\n' })],
   [/^cib commit backup/, 'cib new backup'],
@@ -131,7 +132,7 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^configure rsctest/, ({ session }) => Object.assign(session.env, { MONITOR_STATUS: '7' })],
   [/^configure acl_target/, 'configure role operator read status'],
   [/edit\.py/, files({ 'edit.py': '#!/bin/sh\nsed s/10s/20s/\n' })],
-  [/^configure (load|apply)/, 'configure save cluster.crm', files({ 'extra.crm': LOCATION, 'web.crm': LOCATION })],
+  [/^configure (load|apply)|^fmt/, 'configure save cluster.crm', files({ 'extra.crm': LOCATION, 'web.crm': LOCATION })],
   [/^configure template/, ...['virtual-ip', 'apache', 'filesystem'].map(template)],
   [/^configure template apply/, 'configure template new vip virtual-ip'],
 

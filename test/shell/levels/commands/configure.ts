@@ -48,7 +48,9 @@ export const CONFIGURE_ROWS: LevelRows = {
           'ERROR: configure.set: Attribute not found: vip.nothing (name its set: `set vip.params.nothing 1` or `set vip.meta.nothing 1` or `set vip.utilization.nothing 1`)\n',
       },
     ],
-    unset: [{ run: 'configure unset vip.monitor.timeout', prints: '', changes: ['vip-monitor-10s timeout: 20s → '] }],
+    unset: [
+      { run: 'configure unset vip.monitor.timeout', prints: '', changes: ['vip-monitor-10s timeout: 20s → (none)'] },
+    ],
     diff: [{ run: 'configure diff', prints: '' }],
     blame: [
       {
@@ -163,7 +165,7 @@ export const CONFIGURE_ROWS: LevelRows = {
         run: 'configure verify',
         fails: true,
         prints:
-          /^ERROR: Resource start-up disabled since no fencing .*\nERROR: a: required parameter "ip" not defined\nERROR: b: required parameter "ip" not defined\nERROR: d: required parameter "ip" not defined\nERROR: e: required parameter "ip" not defined\nWARNING: e has no monitor .*\[primary-unmonitored\]\n$/,
+          /^ERROR: Resource start-up disabled since no fencing .*\nERROR: a: required parameter "ip" not defined\nERROR: b: required parameter "ip" not defined\nERROR: d: required parameter "ip" not defined\nERROR: e: required parameter "ip" not defined\nWARNING: e has no monitor .*\[primary-unmonitored\]\nINFO: a, b, d, e have no monitor.*\n$/,
       },
       {
         run: 'configure primitive bad Thing params nonsense=1 op monitor interval=10s timeout=1s',
