@@ -7,6 +7,7 @@ import { basename } from 'node:path';
 import { consumeSettings, restartWith } from './restart.js';
 
 const COMMANDS = new Set(['crm_simulate', 'crm_mon', 'crm_verify', 'crm_resource']);
+const CRM_GET = /^m?crm (?:-o \w+ )?get /;
 /** The break-even size: a restart takes 4 ms. */
 const LARGE_INPUT_BYTES = 256 * 1024;
 const SETTINGS = {
@@ -29,8 +30,8 @@ function tuneRuntime() {
   const { env, argv } = process;
   const words = argv.slice(2);
   const name = basename(env.METRONOME_ARGV0 ?? process.argv0);
-  const command = COMMANDS.has(name) ? name : (words[0] ?? '');
-  if (!COMMANDS.has(command) || consumeSettings(SETTINGS)) return;
+  const isOnePass = COMMANDS.has(name) || COMMANDS.has(words[0] ?? '') || CRM_GET.test([name, ...words].join(' '));
+  if (!isOnePass || consumeSettings(SETTINGS)) return;
   const files = [env.CIB_file, ...words.map((word) => word.replace(/^(?:--xml-file=|-x(?=.))/, ''))];
   if (files.some((file) => sizeOf(file) >= LARGE_INPUT_BYTES)) restartWith(SETTINGS, process.execPath, ...words);
 }
