@@ -15,6 +15,8 @@ export interface SourceLocation {
   readonly path?: string;
   /** The configuration object at fault, if the message names it and needs no further context. */
   readonly object?: string;
+  /** The word of a statement that is at fault. */
+  readonly word?: string;
 }
 
 /** An expected failure: what went wrong, where, and the code a caller or script sees. */
@@ -113,6 +115,21 @@ export function inFile<T>(file: string, read: () => T): T {
   }
 }
 
+/** Several errors, which read as the first one with the others in its details. */
+class ErrorList extends CibError {
+  constructor(
+    first: CibError,
+    details: readonly string[],
+    readonly errors: readonly CibError[],
+  ) {
+    super(first.code, first.message, first.place, details);
+  }
+}
+
+/** The errors that `throwAll` has combined, or else the error itself. */
+export const errorsIn = (error: CibError): readonly CibError[] =>
+  error instanceof ErrorList ? error.errors.flatMap(errorsIn) : [error];
+
 /**
  * Throws the first error, with the others in its details.
  * @throws CibError unless there are none
@@ -121,5 +138,5 @@ export function throwAll(errors: readonly CibError[]): void {
   const [first, ...others] = errors;
   if (!first) return;
   const details = [...first.details, ...others.flatMap((error) => [error.located, ...error.details])];
-  throw new CibError(first.code, first.message, first.place, details);
+  throw new ErrorList(first, details, errors);
 }

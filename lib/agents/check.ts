@@ -8,6 +8,9 @@ export interface AgentFinding {
   readonly level: 'error' | 'warning';
   /** The whole message, in crmsh's format. */
   readonly text: string;
+  /** The word at fault, and words that precede it in the statement. */
+  readonly word?: string | undefined;
+  readonly after?: readonly string[];
   /** A required parameter is missing. */
   readonly isIncomplete?: boolean;
   /** The unknown name, and the valid ones. */
@@ -53,7 +56,11 @@ export function checkParameters(
     })),
     ...[...names]
       .filter((name) => !name.startsWith('$') && !known.has(name))
-      .map((name) => ({ ...finding('error', `${id}: parameter "${name}" is not known`), unknown: { name, known } })),
+      .map((name) => ({
+        ...finding('error', `${id}: parameter "${name}" is not known`),
+        word: name,
+        unknown: { name, known },
+      })),
   ];
 }
 
@@ -75,7 +82,7 @@ export function checkOperations(resource: ResourceView, metadata: AgentMetadata,
       if (fencing && MANDATORY_ACTIONS.includes(name)) return [];
       if (!known.has(name)) {
         const text = `${context.id}: Action '${name}' not found in Resource Agent meta-data`;
-        return [{ ...finding('error', text), unknown: { name, known } }];
+        return [{ ...finding('error', text), word: name, after: ['op'], unknown: { name, known } }];
       }
       return [...checkInterval(context, name, op), ...checkTimeout(context, name, op, intervalMs)];
     }),
@@ -92,6 +99,13 @@ interface Context {
   /** The monitor intervals seen so far, in milliseconds. */
   readonly intervals: Set<number>;
 }
+
+/** A warning on an option of an operation. */
+const onOption = (action: string, option: string, value: string | undefined, text: string): AgentFinding => ({
+  ...finding('warning', text),
+  word: value,
+  after: [action, option],
+});
 
 const selectorOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
 
@@ -112,7 +126,7 @@ function checkTimeout(
   const [givenMs, advisedMs] = [millisecondsOf(given), millisecondsOf(advice)];
   if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];
   const what = own === undefined ? 'default timeout' : 'specified timeout';
-  return [finding('warning', `${id}: ${what} ${given} for ${name} is smaller than the advised ${advice}`)];
+  return [onOption(name, 'timeout', own, `${id}: ${what} ${given} for ${name} is smaller than the advised ${advice}`)];
 }
 
 function checkInterval({ id, metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
@@ -120,7 +134,7 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
   const intervalMs = millisecondsOf(given ?? '0');
   if (name !== 'monitor') {
     if (!NON_RECURRING.has(name) || intervalMs === 0 || intervalMs === undefined) return [];
-    return [finding('warning', `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
+    return [onOption(name, 'interval', given, `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
   }
   const advice = advised(metadata, name, 'interval', selectorOf(op));
   const problem =
@@ -129,8 +143,10 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
   return problem === undefined
     ? []
     : [
-        finding(
-          'warning',
+        onOption(
+          name,
+          'interval',
+          given,
           `${id}: interval in monitor ${problem}${advice === undefined ? '' : `, advised is ${advice}`}`,
         ),
       ];

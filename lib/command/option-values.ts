@@ -72,6 +72,10 @@ export const INTEGER = /^\s*[+-]?\d+\s*$/;
 /** The cluster reads only the start of a unit, and so takes `3months` for three minutes. */
 const TIME = /^\s*[+-]?[\d.]+\s*([mu]?s|[mu]?sec(ond)?s?|m|min(ute)?s?|h|h(ou)?rs?)?\s*$/i;
 
+/** The keyword that an invalid value is probably a typo of. */
+export const nearestValue = ({ type, values = ['true', 'false'] }: Typed, value: string): string | undefined =>
+  type === 'boolean' || type === 'select' ? nearest(value, values) : undefined;
+
 /** @returns undefined if the value is valid */
 export function correction({ type, values = ['true', 'false'] }: Typed, value: string): string | undefined {
   const lower = value.toLowerCase();

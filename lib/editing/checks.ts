@@ -1,9 +1,10 @@
 /** Verifies a configuration or a change. */
 export { adviceOn, unmonitoredAdvice } from './checks/advice.js';
+export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
 export { check } from './checks/check.js';
 export { newCycles } from './checks/cycles.js';
-export { type CheckFinding, error, withHint } from './checks/finding.js';
+export { type CheckFinding, type Culprit, didYouMean, error, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
@@ -11,5 +12,5 @@ export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
 export { validate } from './checks/schema.js';
 export { checkTypos } from './checks/typos.js';
 export { schemaFaults } from './checks/values.js';
-export { type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';
+export { blocks, type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';
 export { watchdogProblems } from './checks/watchdog.js';

@@ -31,10 +31,11 @@ function describe(problem: string, words: readonly Word[], at: number, context: 
 /** Add the file, line and column to an error. */
 export function located(error: CibError, line: LogicalLine, file: string | undefined): CibError {
   const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
+  const { word } = error.place;
   return new CibError(
     error.code,
     error.message,
-    { ...line.place(offset), ...(file !== undefined && { file }) },
+    { ...line.place(offset), ...(file !== undefined && { file }), ...(word !== undefined && { word }) },
     error.details,
   );
 }

@@ -209,14 +209,14 @@ function addMonitor(
   reader.finish();
   const { resource } = monitor;
   const element = primitives.get(resource) ?? context.primitive?.(resource)?.clone();
-  if (!element) throw new CibError('ENXIO', `monitor: primitive ${resource} not found`);
+  if (!element) throw new CibError('ENXIO', `monitor: primitive ${resource} not found`, { word: resource });
   const op = newMonitor(element, monitor);
   (element.child('operations') ?? element.append(new Element('operations'))).append(op);
   return element;
 }
 
 /** XML is kept as one word, to preserve its quotes and spaces. */
-function wordsOf(line: string): Word[] {
+export function wordsOf(line: string): Word[] {
   const start = /^xml\s+/i.exec(line)?.[0].length;
   if (start === undefined) return splitWords(line);
   return [

@@ -39,7 +39,7 @@ export async function checkAgent(
     );
     if (ignoreMissing || !isSymmetric) return [];
     if (agentFile(agent, env) !== undefined) return [error(`${name}: returned no valid meta-data`)];
-    return [{ ...error(`${name}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
+    return [{ ...error(`${name}: no such resource agent`), ...didYouMean(nearestAgent(agent, env)) }];
   }
   if (metadata.short === STAND_IN_DESCRIPTION) return [];
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
@@ -55,11 +55,16 @@ export async function checkAgent(
 
 function missingTemplate(workspace: Workspace, name: string): CheckFinding {
   const ids = workspace.ofKind('rsc_template').map(({ id }) => id);
-  return { ...error(`${name}: no such resource template`), hint: didYouMean(nearest(name, ids)), isIncomplete: true };
+  return {
+    ...error(`${name}: no such resource template`),
+    word: name,
+    ...didYouMean(nearest(name, ids)),
+    isIncomplete: true,
+  };
 }
 
 const hinted = ({ unknown, ...finding }: AgentFinding): CheckFinding =>
-  unknown ? { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known])) } : finding;
+  unknown ? { ...finding, ...didYouMean(nearest(unknown.name, [...unknown.known])) } : finding;
 
 /** A mistyped keyword of crm syntax is read as a parameter. */
 const KEYWORDS = ['params', 'meta', 'op', 'utilization'];
@@ -69,11 +74,11 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
   if (PRIMITIVE_META.options.some(({ name }) => name === unknown.name)) {
     return { ...finding, hint: 'it is a meta attribute: put it after `meta`' };
   }
-  return { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
+  return { ...finding, ...didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
 }
 
 /** The installed agent with the most similar type. Ties prefer the same class and provider. */
-function nearestAgent(agent: AgentName, env: Environment): string | undefined {
+export function nearestAgent(agent: AgentName, env: Environment): string | undefined {
   const installed = installedAgents(env);
   const similarity = ({ standard, provider }: AgentName): number =>
     Number(standard === agent.standard) + Number(provider === agent.provider);
@@ -87,7 +92,7 @@ function nearestAgent(agent: AgentName, env: Environment): string | undefined {
 }
 
 /** Statements may omit the class and provider. */
-const agentOf = ({ agent }: ResourceView): AgentName | undefined =>
+export const agentOf = ({ agent }: ResourceView): AgentName | undefined =>
   agent && agentName(agent.standard, agent.provider, agent.type);
 
 /**
@@ -135,6 +140,9 @@ export async function checkUnique(
     .map(({ name, value, ids }) => ({
       ...warning(`Resources ${ids.sort().join(',')} violate uniqueness for parameter "${name}": "${value}"`),
       serious: true,
+      object: ids.findLast((id) => changed.has(id)),
+      word: value,
+      after: [name],
     }));
 }
 

@@ -22,7 +22,10 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
     const winner = given.set === set ? options.get(name).definitions.at(-1) : undefined;
     if (!winner || winner.rule || winner.name === name) return [];
     if (canonicalValue(winner.pair, 'value') === canonicalValue(given.pair, 'value')) return [];
-    return warning(`${id}: ${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`);
+    return {
+      ...warning(`${id}: ${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`),
+      word: name,
+    };
   });
 }
 
@@ -35,6 +38,11 @@ export function deprecatedNames(base: Element, cib: Element): CheckFinding[] {
     // Setup writes old names, which every release reads. Changing their values is no reason for a warning.
     const wasSet = before.definitions(name).some((each) => each.name === name);
     if (wasSet || name === current) return [];
-    return { ...warning(`property ${name} is deprecated: use ${current} instead`), isDeprecation: true };
+    return {
+      ...warning(`property ${name} is deprecated: use ${current} instead`),
+      word: name,
+      replacement: current,
+      isDeprecation: true,
+    };
   });
 }

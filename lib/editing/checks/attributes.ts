@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { isInterval } from '../objects/interval.js';
-import { type CheckFinding, didYouMean, error, warning } from './finding.js';
+import { type CheckFinding, didYouMean, error, type Hint, warning } from './finding.js';
 import { isRefused, replacementOf } from './retired.js';
 
 const OPTIONS = new Set([
@@ -50,7 +50,9 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
       const value = op.get(name);
       if (value === undefined || isInterval(value)) return [];
       const text = `${id}: ${name} of ${op.get('name')} is not a valid duration: ${value}`;
-      return [{ ...error(text), hint: 'expected a time such as 30s, 5min or 1h' }];
+      return [
+        { ...error(text), word: value, after: [op.get('name'), name], hint: 'expected a time such as 30s, 5min or 1h' },
+      ];
     }),
   );
 }
@@ -60,13 +62,16 @@ const checkUnknownNames = (id: string, set: Element, known: ReadonlySet<string>)
     const name = pair.get('name');
     // Schema validation already reports the names that the schema rejects.
     if (name === undefined || known.has(name) || isRefused(pair)) return [];
-    return [{ ...warning(`${id}: unknown attribute '${name}'`), hint: hintFor(pair, name, known) }];
+    return [
+      { ...warning(`${id}: unknown attribute '${name}'`), word: name, after: ['meta'], ...hintFor(pair, name, known) },
+    ];
   });
 
-function hintFor(pair: Element, name: string, known: ReadonlySet<string>): string | undefined {
+function hintFor(pair: Element, name: string, known: ReadonlySet<string>): Hint {
   const replacement = replacementOf(pair);
-  if (replacement) return `it is retired; ${replacement}`;
-  if (known !== OPTIONS && CLONE_META.includes(name)) return 'only a clone has it';
-  if (known === OPTIONS && RESOURCE_META.includes(name)) return 'it is a meta attribute: set it in `rsc_defaults`';
+  if (replacement) return { hint: `it is retired; ${replacement}` };
+  if (known !== OPTIONS && CLONE_META.includes(name)) return { hint: 'only a clone has it' };
+  if (known === OPTIONS && RESOURCE_META.includes(name))
+    return { hint: 'it is a meta attribute: set it in `rsc_defaults`' };
   return didYouMean(nearest(name, [...known]));
 }

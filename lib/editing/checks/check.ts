@@ -38,19 +38,20 @@ export async function check(
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
   if (agents && !isLocal && ids.size > 0) findings.push(...(await checkUnique(workspace, ids, env)));
   for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
-    findings.push(
+    const own = [
       ...checkNames(object),
       ...checkDurations(object),
       ...checkIgnored(object),
       ...checkAliases(object),
       ...checkFailIgnore(object),
       ...checkGroupedRemotes(object),
-    );
-    if (object.element.name === 'acl_role') findings.push(...(await checkPermissions(object)));
-    if (!isLocal) findings.push(...checkReferences(workspace, object));
+    ];
+    if (object.element.name === 'acl_role') own.push(...(await checkPermissions(object)));
+    if (!isLocal) own.push(...checkReferences(workspace, object));
     if (agents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
-      findings.push(...(await checkAgent(workspace, object, options, metadata)));
+      own.push(...(await checkAgent(workspace, object, options, metadata)));
     }
+    for (const finding of own) findings.push({ ...finding, object: object.id });
   }
   return findings;
 }

@@ -11,9 +11,18 @@ export function checkFailIgnore({ id, element }: ConfiguredObject): CheckFinding
     const [set, value = ''] = [pair.parent, pair.get('value')];
     if (set?.name !== 'meta_attributes' || !['op', 'op_defaults'].includes(set.parent?.name ?? '')) {
       const hint = `write 'op monitor ... op_meta ${MAX_FAIL_IGNORE}=${value}'`;
-      return { ...warning(`${id}: ${MAX_FAIL_IGNORE} has an effect only as a meta attribute of an operation`), hint };
+      return {
+        ...warning(`${id}: ${MAX_FAIL_IGNORE} has an effect only as a meta attribute of an operation`),
+        word: MAX_FAIL_IGNORE,
+        hint,
+      };
     }
     if (isFailIgnoreLimit(value)) return [];
-    return { ...error(`${id}: invalid value '${value}' for ${MAX_FAIL_IGNORE}`), hint: 'expected a count such as 2' };
+    return {
+      ...error(`${id}: invalid value '${value}' for ${MAX_FAIL_IGNORE}`),
+      word: value,
+      after: [MAX_FAIL_IGNORE],
+      hint: 'expected a count such as 2',
+    };
   });
 }

@@ -1,11 +1,25 @@
-/** A problem in a configuration that passes schema validation. */
-export interface CheckFinding {
+/** Where a problem is in the text of a configuration. */
+export interface Culprit {
+  /** The id of the object. */
+  readonly object?: string | undefined;
+  /** The word at fault. */
+  readonly word?: string | undefined;
+  /** Words that precede it in the statement, in order. They tell its occurrences apart. */
+  readonly after?: readonly (string | undefined)[];
+  /** The word that was probably meant. */
+  readonly replacement?: string | undefined;
+}
+
+/** A problem in a configuration. */
+export interface CheckFinding extends Culprit {
   readonly level: 'error' | 'warning';
   readonly text: string;
   /** What was probably meant, or what to use instead. */
   readonly hint?: string | undefined;
   /** A later statement may supply what is missing. */
   readonly isIncomplete?: boolean;
+  /** The word is not the name of a known node. */
+  readonly isUnknownNode?: boolean;
   /** The configuration uses a feature that a future release will remove. */
   readonly isDeprecation?: boolean;
   /** It blocks a commit, regardless of its level and the check mode. */
@@ -17,6 +31,9 @@ export interface CheckFinding {
 export const error = (text: string): CheckFinding => ({ level: 'error', text });
 export const warning = (text: string): CheckFinding => ({ level: 'warning', text });
 
-export const didYouMean = (name: string | undefined): string | undefined => name && `did you mean ${name}?`;
+export type Hint = Pick<CheckFinding, 'hint' | 'replacement'>;
+
+export const didYouMean = (name: string | undefined): Hint =>
+  name ? { hint: `did you mean ${name}?`, replacement: name } : {};
 
 export const withHint = ({ text, hint }: CheckFinding): string => (hint ? `${text} (${hint})` : text);

@@ -39,14 +39,20 @@ function checkPairs(id: string, set: Element): CheckFinding[] {
     const [name, value = ''] = [pair.get('name'), pair.get('value')];
     if (name === undefined) continue;
     if ((values.get(name) ?? value) !== value)
-      findings.push(warning(`${id}: '${name}' is set twice in one set, and only one value counts`));
+      findings.push({
+        ...warning(`${id}: '${name}' is set twice in one set, and only one value counts`),
+        word: name,
+        after: [name],
+      });
     values.set(name, value);
     // crm syntax passes the options that it does not know to the agent.
     const near = isOfOperation && !OPERATION_OPTIONS.includes(name) && nearest(name, OPERATION_OPTIONS);
     if (near)
       findings.push({
         ...warning(`${id}: unknown option '${name}' of ${parent.get('name') ?? 'operations'}`),
-        hint: didYouMean(near),
+        word: name,
+        after: [parent.get('name')],
+        ...didYouMean(near),
       });
   }
   return findings;

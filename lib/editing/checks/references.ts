@@ -25,13 +25,18 @@ export function checkGroupedRemotes({ id, element }: ConfiguredObject): CheckFin
   return members
     .filter(({ isRemoteConnection }) => isRemoteConnection)
     .map((member) =>
-      warning(`${id}: the remote connection ${member.id} should not be in a group; use constraints instead`),
+      warningOn(
+        member.id,
+        `${id}: the remote connection ${member.id} should not be in a group; use constraints instead`,
+      ),
     );
 }
 
+const warningOn = (word: string, text: string): CheckFinding => ({ ...warning(text), word });
+
 const missing = (subject: string, name: string, known: readonly string[]): CheckFinding => ({
-  ...warning(`${subject} does not exist`),
-  hint: didYouMean(nearest(name, known)),
+  ...warningOn(name, `${subject} does not exist`),
+  ...didYouMean(nearest(name, known)),
   isIncomplete: true,
 });
 
@@ -48,12 +53,12 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
   const findings: CheckFinding[] = [];
   const checkNode = (node: string | undefined) => {
     if (node && !workspace.isNode(node))
-      findings.push(missing(`${id}: referenced node ${node}`, node, workspace.allNodes));
+      findings.push({ ...missing(`${id}: referenced node ${node}`, node, workspace.allNodes), isUnknownNode: true });
   };
   checkNode(location.get('node'));
   const pattern = location.get('rsc-pattern');
   if (pattern && !posixPattern(pattern.replace(/^!/, ''))) {
-    findings.push(warning(`${id}: '${pattern}' may not be a valid regular expression`));
+    findings.push(warningOn(pattern, `${id}: '${pattern}' may not be a valid regular expression`));
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {
@@ -69,10 +74,10 @@ function checkSubject(workspace: Workspace, id: string, constraint: Element, res
   const parent = workspace.findResource(resource)?.element.parent?.name ?? '';
   if (!workspace.findResource(resource)) return [missing(`${id}: resource ${resource}`, resource, idsIn(workspace))];
   if (parent === 'group' && constraint.name === 'rsc_colocation') {
-    return [warning(`${id}: resource ${resource} is grouped, constraints should apply to the group`)];
+    return [warningOn(resource, `${id}: resource ${resource} is grouped, constraints should apply to the group`)];
   }
   return CONTAINERS.has(parent)
-    ? [warning(`${id}: resource ${resource} ambiguous, apply constraints to container`)]
+    ? [warningOn(resource, `${id}: resource ${resource} ambiguous, apply constraints to container`)]
     : [];
 }
 
@@ -83,12 +88,12 @@ function checkTopology(workspace: Workspace, id: string, topology: Element): Che
   return [
     ...targets
       .filter((target) => !workspace.isNode(target))
-      .map((target) => warning(`${id}: target ${target} not a node`)),
+      .map((target) => ({ ...warningOn(target, `${id}: target ${target} not a node`), isUnknownNode: true })),
     ...devices.flatMap((device) => {
       const found = workspace.findResource(device)?.element;
       if (!found) return [missing(`${id}: resource ${device}`, device, idsIn(workspace))];
       const fences = found.name === 'primitive' && resourceView(found).isFenceDevice;
-      return fences ? [] : [warning(`${id}: ${device} not a stonith resource`)];
+      return fences ? [] : [warningOn(device, `${id}: ${device} not a stonith resource`)];
     }),
   ];
 }

@@ -15,6 +15,7 @@ import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/r
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
+import { type CheckFinding, error } from './finding.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {
   if (set?.name === 'cluster_property_set') return REFUSED_PROPERTIES;
@@ -50,12 +51,17 @@ export function replacementOf(pair: Element): string | undefined {
   return `use \`${found.under ?? (isProperty ? 'property' : 'meta')} ${found.as}=${found.value ?? value}\``;
 }
 
-/** A line for each retired option in a part of a CIB that the schema refuses. */
-export function retiredOptions(part: Element): string[] {
+/** An error for each retired option in a part of a CIB that the schema refuses. */
+export function retiredOptions(part: Element): CheckFinding[] {
   return [...part.walk()]
     .filter((element) => element.name === 'nvpair' && isRefused(element))
     .map((pair) => {
       const setting = `${pair.get('name')}=${pair.get('value')}`;
-      return `${enclosingObject(pair)?.id}: ${setting} is retired; ${replacementOf(pair) ?? 'remove it'}`;
+      const object = enclosingObject(pair)?.id;
+      return {
+        ...error(`${object}: ${setting} is retired; ${replacementOf(pair) ?? 'remove it'}`),
+        object,
+        word: pair.get('name'),
+      };
     });
 }

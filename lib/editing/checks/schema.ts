@@ -8,10 +8,15 @@ import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { enclosingObject, objectName } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
+import { type CheckFinding, error } from './finding.js';
 import { schemaFaults } from './values.js';
 
 /** Validate a configuration against its schema, and check its references. @returns the errors */
-export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
+export const validate = async (workspace: Pick<Workspace, 'cib'>): Promise<string[]> =>
+  (await violationsIn(workspace)).map(({ text }) => text);
+
+/** As `validate`, with the object and the word at fault. */
+export async function violationsIn(workspace: Pick<Workspace, 'cib'>): Promise<CheckFinding[]> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
@@ -22,7 +27,7 @@ export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<strin
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];
-  return explained.length > 0 ? explained : findings.map(({ path, message }) => `${path}: ${message}`);
+  return explained.length > 0 ? explained : findings.map(({ path, message }) => error(`${path}: ${message}`));
 }
 
 /**
@@ -37,22 +42,32 @@ export async function validateMerge(current: Element, merged: Element): Promise<
 }
 
 /** Duplicate ids, for which the schema's own errors are hard to understand. */
-async function duplicateIds(cib: Element): Promise<string[]> {
+async function duplicateIds(cib: Element): Promise<CheckFinding[]> {
   const version = versionOf(cib.get('validate-with'));
   if (version === undefined) return [];
   const { ReferenceIndex } = await import('../../../cib/references/index.js');
   return ReferenceIndex.of(cib, version)
     .repeated()
-    .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`);
+    .map(({ id, element, first }) => ({
+      ...error(`${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`),
+      object: enclosingObject(element)?.id,
+      word: id,
+    }));
 }
 
 /** References that the schema would report as unknown IDREFs. */
-function missingTargets(cib: Element): string[] {
+function missingTargets(cib: Element): CheckFinding[] {
   const ids = new Set([...cib.walk()].map(ownId));
   return [...referrersIn(cib)].flatMap(([id, referrers]) =>
     referrers.flatMap((referrer) => {
       const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
-      return object ? `${objectName(object)} refers to '${id}', which does not exist` : [];
+      if (!object) return [];
+      return {
+        ...error(`${objectName(object)} refers to '${id}', which does not exist`),
+        object: object.id,
+        word: id,
+        isIncomplete: true,
+      };
     }),
   );
 }

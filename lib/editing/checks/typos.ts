@@ -5,10 +5,10 @@ import { tryOrUndefined } from '../../../cib/result/error.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { parseDate } from '../../../cib/time/parse.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { correction, INTEGER, optionsIn } from '../../command/option-values.js';
+import { correction, INTEGER, nearestValue, optionsIn } from '../../command/option-values.js';
 import { nearest } from '../../command/suggest.js';
 import { type ConfiguredObject, objectAt } from '../objects/configured.js';
-import { type CheckFinding, didYouMean, error } from './finding.js';
+import { type CheckFinding, didYouMean, error, type Hint } from './finding.js';
 import { isRefused } from './retired.js';
 
 export interface Typo extends CheckFinding {
@@ -19,8 +19,11 @@ export interface Typo extends CheckFinding {
 /** A mistyped keyword of crm syntax is read as an attribute without a value. */
 const KEYWORDS = ['attributes', 'utilization', 'params', 'meta'];
 
-const typo = (text: string, word: string, hint: string | undefined): Typo[] =>
-  hint === undefined ? [] : [{ ...error(text), word, hint }];
+/** @param name the option whose value the word is */
+function typo(text: string, word: string, advice: Hint | string | undefined, name?: string): Typo[] {
+  const hint = typeof advice === 'string' ? { hint: advice } : advice;
+  return hint?.hint === undefined ? [] : [{ ...error(text), word, after: [name], ...hint }];
+}
 
 export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
   const subject = element.get('uname') ?? id;
@@ -28,7 +31,7 @@ export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
     ...(part.name === 'nvpair' ? checkPair(subject, part) : checkRulePart(subject, part)),
     ...part.elements().flatMap((child) => (objectAt(child) ? [] : visit(child))),
   ];
-  return visit(element);
+  return visit(element).map((found) => ({ ...found, object: id }));
 }
 
 function checkPair(subject: string, pair: Element): Typo[] {
@@ -41,7 +44,11 @@ function checkPair(subject: string, pair: Element): Typo[] {
   }
   const options = optionsIn({ set: set.name, owner: set.parent?.name }, name);
   const option = options.find((each) => each.name === name || each.alias === name);
-  if (option) return typo(`${subject}: invalid value '${value}' for ${name}`, value, correction(option, value));
+  if (option) {
+    const hint = correction(option, value);
+    const advice = hint && { hint, replacement: nearestValue(option, value) };
+    return typo(`${subject}: invalid value '${value}' for ${name}`, value, advice || undefined, name);
+  }
   // Defaults may have any name, so only a near miss is reported.
   const names = set.parent?.name === 'rsc_defaults' ? options.map((each) => each.name) : [];
   const near = /^master-/.test(name) ? undefined : nearest(name, names);
@@ -73,5 +80,7 @@ function checkRulePart(subject: string, part: Element): Typo[] {
   return part
     .attributes()
     .filter(([name]) => name !== 'id')
-    .flatMap(([name, value]) => typo(`${subject}: invalid value '${value}' for ${name}`, value, hintFor(name, value)));
+    .flatMap(([name, value]) =>
+      typo(`${subject}: invalid value '${value}' for ${name}`, value, hintFor(name, value), name),
+    );
 }

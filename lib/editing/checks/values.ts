@@ -7,6 +7,7 @@ import { VERSIONS, type Version, versionOf } from '../../../cib/schema/versions.
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import { enclosingObject } from '../objects/configured.js';
+import { type CheckFinding, type Culprit, error } from './finding.js';
 
 const LATEST_VERSION = VERSIONS.at(-1) as Version;
 const A_SCORE = 'an integer, inf or -inf';
@@ -32,12 +33,32 @@ const PART_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** A message for each schema violation that can be traced to one word. @param part the subtree to check */
-export function schemaFaults(cib: Element, part = cib.child('configuration')): string[] {
+export function schemaFaults(cib: Element, part = cib.child('configuration')): CheckFinding[] {
   const version = versionOf(cib.get('validate-with'));
   const schema = part && schemaAt(version ?? LATEST_VERSION, part);
   const faults = part && schema ? faultsIn(schema, part) : [];
   // Without a schema the structure is free, but the cluster still reads only the known keywords.
-  return faults.filter((fault) => version || (fault.problem === 'value' && fault.words.length > 0)).map(faultText);
+  return faults
+    .filter((fault) => version || (fault.problem === 'value' && fault.words.length > 0))
+    .map((fault) => ({ ...error(faultText(fault)), object: enclosingObject(fault.element)?.id, ...wordOf(fault) }));
+}
+
+function wordOf(fault: Fault): Culprit {
+  const { element, name } = fault;
+  const [value, owner] = [element.get(name), element.name === 'op' ? element.get('name') : undefined];
+  if (fault.problem === 'value')
+    return { word: value, after: [owner, name], replacement: nearest(value ?? '', fault.words) };
+  if (fault.problem !== 'unknown') return { word: name, after: [owner] };
+  return name === 'score-attribute'
+    ? { word: value }
+    : {
+        word: name,
+        after: [owner],
+        replacement: nearest(
+          name,
+          fault.known.filter((each) => each !== 'id'),
+        ),
+      };
 }
 
 function faultText(fault: Fault): string {

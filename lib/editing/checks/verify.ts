@@ -14,13 +14,15 @@ import { heuristicsWarnings, newHeuristicsWarnings } from './heuristics.js';
 import { KnownProblems } from './known.js';
 import { removalFindings } from './removals.js';
 import { withoutRepeats } from './repeated.js';
-import { validate } from './schema.js';
+import { validate, violationsIn } from './schema.js';
 import { stallFindings } from './stall.js';
 import { watchdogFindings } from './watchdog.js';
 
 export interface Verdict {
   /** Schema and reference errors. */
   readonly errors: readonly string[];
+  /** The same errors, with the object and the word at fault. */
+  readonly violations?: readonly CheckFinding[];
   /** Semantic problems. The user's options decide whether they block a commit. */
   readonly findings: readonly CheckFinding[];
   /** No error or finding blocks the commit. */
@@ -56,6 +58,8 @@ export interface CheckSettings {
   readonly refusesRunning?: boolean;
   /** Omit the findings that crmsh's regression tests do not expect: deprecations and running resources. */
   readonly isRegression?: boolean;
+  /** Report a warning for each object, even if many share it. */
+  readonly keepsRepeats?: boolean;
 }
 
 /** crm's default settings, for front ends without user options. */
@@ -76,7 +80,7 @@ export async function verify(
   now: Date,
 ): Promise<Verdict> {
   const isChecked = isKnown(workspace.cib.get('validate-with'));
-  const errors = isChecked ? await validate(workspace) : [];
+  const errors = isChecked ? await violationsIn(workspace) : [];
   // The scheduler needs a schema-valid configuration.
   const isUsable = isChecked && errors.length === 0;
   const cluster = isUsable ? await schedulerFindings(workspace.cib, now.getTime()) : [];
@@ -105,7 +109,7 @@ export async function verifyChange(
 ): Promise<Verdict> {
   const workspace = Workspace.resumed(base, cib, []);
   const isChecked = isKnown(cib.get('validate-with'));
-  const invalid = isChecked ? await validate(workspace) : [];
+  const invalid = isChecked ? await violationsIn(workspace) : [];
   const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
   const isRefused = invalid.length > 0 && wasInvalid.size === 0;
   const changes = changedObjects(base, cib);
@@ -122,24 +126,31 @@ export async function verifyChange(
   }
   const findings = [
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
-    ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
+    ...(wasInvalid.size > 0 ? invalid.filter(({ text }) => !wasInvalid.has(text)).map(demoted) : []),
     ...newInCluster,
     ...(isRefused ? [] : await sideEffectWarnings({ base, cib, renames }, client, now, undefined, changes)).map(
       warning,
     ),
     ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
-    ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
+    ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? demoted(finding) : finding)),
     ...(await typoWarnings(affected, settings, cluster)),
     ...deprecatedNames(base, cib),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
   ];
   return verdictOn(
     wasInvalid.size > 0 ? [] : invalid,
-    settings.isRegression ? findings : withoutRepeats(findings),
+    settings.isRegression || settings.keepsRepeats ? findings : withoutRepeats(findings),
     settings,
   );
 }
+
+const demoted = ({ text, object, word, after = [] }: CheckFinding): CheckFinding => ({
+  ...warning(text),
+  object,
+  word,
+  after,
+});
 
 /** The workspace's versions of the given objects, and the resources that use one of them as a template. */
 function affectedBy(objects: readonly ConfiguredObject[], { objects: all }: Workspace): ConfiguredObject[] {
@@ -171,15 +182,26 @@ async function typoWarnings(
   const quoted = new Set(reported.flatMap(({ text }) => text.match(/'[^']*'/g) ?? []));
   return objects
     .flatMap(checkTypos)
-    .flatMap(({ word, text, hint }) => (quoted.has(`'${word}'`) ? [] : { ...warning(text), hint }));
+    .flatMap((typo) => (quoted.has(`'${typo.word}'`) ? [] : { ...typo, level: 'warning' }));
 }
 
-const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
+/** Whether a finding blocks a commit. */
+export const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
   serious === true || (strict && level === 'error');
 
-function verdictOn(errors: readonly string[], all: readonly CheckFinding[], settings: CheckSettings): Verdict {
+function verdictOn(
+  violations: readonly CheckFinding[],
+  all: readonly CheckFinding[],
+  settings: CheckSettings,
+): Verdict {
   const findings = settings.isRegression
     ? all.filter(({ isDeprecation }) => !isDeprecation)
     : all.map((finding) => ({ ...finding, text: withHint(finding) }));
-  return { errors, findings, accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)) };
+  const errors = violations.map(({ text }) => text);
+  return {
+    errors,
+    violations,
+    findings,
+    accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)),
+  };
 }

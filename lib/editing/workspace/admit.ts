@@ -1,6 +1,6 @@
 /** Fits statements to the configuration that they enter, whether they were typed, loaded or edited. */
 
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, errorsIn } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { completeIntervals } from '../../agents/advise.js';
@@ -9,7 +9,7 @@ import type { ConfiguredObject, DraftObject, PlacedDraft } from '../objects/conf
 import { reserveIds } from '../objects/identity.js';
 import { ALERT, LOCATION, NODE } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
-import { draftsByKey, existingOf, keyOf, placeOf } from './drafts.js';
+import { draftsByKey, existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { restoreSecrets } from './hidden.js';
 import { hasFormerParts, numberParts } from './location-parts.js';
 import { modernized } from './modern.js';
@@ -24,6 +24,7 @@ export interface Admission {
   readonly remark: Remark;
   /** Receives a warning for each retired property. */
   readonly warn: Remark;
+  readonly refuse: Refuse;
 }
 
 /** @returns one draft for each object, by key; and the objects that the drafts replace under another id */
@@ -31,7 +32,7 @@ export function admit(
   admission: Admission,
   written: readonly PlacedDraft[],
 ): { stated: Map<string, PlacedDraft>; superseded: ConfiguredObject[] } {
-  const { configuration, part } = admission;
+  const { configuration, part, refuse } = admission;
   for (const { kind, element } of written) {
     // Node names are case-insensitive.
     const known = kind === NODE && !element.has('id') && configuration.nodeName(element.get('uname') ?? '');
@@ -44,8 +45,8 @@ export function admit(
   for (const draft of stated.values()) {
     const { kind, element, isUnchanged } = draft;
     if (isUnchanged) continue;
-    withPlace(draft, () => restoreSecrets(configuration, element, kind));
-    if (needsValues) withPlace(draft, () => checkValues(draft));
+    attempt(draft, refuse, () => restoreSecrets(configuration, element, kind));
+    if (needsValues) attempt(draft, refuse, () => checkValues(draft));
     completeIntervals(element);
     if (kind === ALERT) dropTakenIds(configuration, element, [existingOf(configuration, draft), ...goneAlerts]);
     reserveIds(element, configuration.ids);
@@ -54,7 +55,7 @@ export function admit(
 }
 
 function convertToSchema(
-  { configuration, part, remark, warn }: Admission,
+  { configuration, part, remark, warn, refuse }: Admission,
   written: readonly PlacedDraft[],
 ): { modern: PlacedDraft[]; superseded: ConfiguredObject[] } {
   const superseded: ConfiguredObject[] = [];
@@ -62,7 +63,8 @@ function convertToSchema(
   const modern = written.flatMap((draft) => {
     const parts = draft.isUnchanged ? [draft] : modernized(draft, configuration.cib.get('validate-with'), warn);
     if (parts.length > 1) {
-      const former = withPlace(draft, () => numberParts(configuration, draft.element, parts, ids));
+      const former = attempt(draft, refuse, () => numberParts(configuration, draft.element, parts, ids));
+      if (!former) return [];
       for (const object of former) superseded.push(object);
       const [oldIds, newIds] = [former, parts].map((list) => list.map(({ element }) => element.id).join(' '));
       if (oldIds !== newIds)
@@ -82,7 +84,9 @@ function checkValues({ kind, element }: DraftObject): void {
     const name = pair.name === 'nvpair' && !pair.has('value') && !pair.has('id-ref') && pair.get('name');
     if (!name) continue;
     const asId = isOptions(kind) ? `, or '${name}:' as the id of the set` : '';
-    throw new CibError('EINVAL', `${kind.name}: '${name}' has no value: expected ${name}=<value>${asId}`);
+    throw new CibError('EINVAL', `${kind.name}: '${name}' has no value: expected ${name}=<value>${asId}`, {
+      word: name,
+    });
   }
 }
 
@@ -102,12 +106,19 @@ function dropTakenIds(
   }
 }
 
-/** Add a statement's place to the errors of an action. A typed statement has line 0. */
-export function withPlace<T>(draft: PlacedDraft, action: () => T): T {
+/** Run an action on a statement, and refuse the statement with each of its errors. */
+export function attempt<T>(draft: PlacedDraft, refuse: Refuse, action: () => T): T | undefined {
   try {
     return action();
   } catch (error) {
-    if (!(error instanceof CibError) || draft.line === 0 || error.place.line !== undefined) throw error;
-    throw new CibError(error.code, error.message, { ...error.place, ...placeOf(draft) }, error.details);
+    if (!(error instanceof CibError)) throw error;
+    for (const each of errorsIn(error)) refuse(withPlace(each, draft), draft);
+    return undefined;
   }
 }
+
+/** A typed statement has line 0. */
+const withPlace = (error: CibError, draft: PlacedDraft): CibError =>
+  draft.line === 0 || error.place.line !== undefined
+    ? error
+    : new CibError(error.code, error.message, { ...error.place, ...placeOf(draft) }, error.details);

@@ -31,19 +31,23 @@ export const existingOf = (
 
 export const placeOf = ({ line, file }: PlacedDraft): SourceLocation => ({ line, ...(file !== undefined && { file }) });
 
+/** Receives the error of a statement. Unless it throws, the other statements are still entered. */
+export type Refuse = (error: CibError, draft: PlacedDraft) => void;
+
 interface Source {
   readonly configuration: Configuration;
   /** The text was just printed from this configuration, so whatever differs from it was edited. */
   readonly isFresh: boolean;
   readonly remark: Remark;
+  readonly refuse: Refuse;
 }
 
 /**
  * Statements on the same option set are merged, and the members inside an XML container become drafts of their own.
- * @throws CibError `EEXIST` if any other object has two statements
+ * A second statement on any other object is refused.
  */
 export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Map<string, PlacedDraft> {
-  const { configuration } = source;
+  const { configuration, refuse } = source;
   const drafts = new Map<string, PlacedDraft>();
   const values = new Map<string, StatedValue>();
   const additions = new Map<string, Element[]>();
@@ -53,8 +57,11 @@ export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Ma
     const id = (kind === NODE && existingOf(configuration, draft)?.id) || idOf(kind, element);
     const key = keyOf({ kind, id });
     const earlier = drafts.get(key);
-    if (earlier && !canMerge(earlier, draft)) throw duplicate(`Duplicate ${key}`, draft, earlier);
-    if (isOptions(kind)) refuseContradictions(values, key, draft);
+    if (earlier && !canMerge(earlier, draft)) {
+      refuse(duplicate(`Duplicate ${key}`, draft, earlier), draft);
+      continue;
+    }
+    if (isOptions(kind)) refuseContradictions(values, key, draft, refuse);
     if (earlier) addTo(additions, key, element);
     else drafts.set(key, markIfUnchanged(configuration, draft));
   }
@@ -63,8 +70,11 @@ export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Ma
   return drafts;
 }
 
-const duplicate = (problem: string, draft: PlacedDraft, { file, line }: PlacedDraft): CibError =>
-  new CibError('EEXIST', file === undefined ? problem : `${problem}, also defined at ${file}:${line}`, placeOf(draft));
+const duplicate = (problem: string, draft: PlacedDraft, { file, line }: PlacedDraft, word?: string): CibError =>
+  new CibError('EEXIST', file === undefined ? problem : `${problem}, also defined at ${file}:${line}`, {
+    ...placeOf(draft),
+    ...(word && { word }),
+  });
 
 interface StatedValue {
   readonly value: string | undefined;
@@ -72,12 +82,12 @@ interface StatedValue {
 }
 
 /** Files have no order, so two of them must not give an option different values. */
-function refuseContradictions(values: Map<string, StatedValue>, set: string, draft: PlacedDraft): void {
+function refuseContradictions(values: Map<string, StatedValue>, set: string, draft: PlacedDraft, refuse: Refuse): void {
   for (const pair of draft.element.elements().filter((each) => each.has('name'))) {
     const [key, value] = [`${set} ${pair.get('name')}`, canonicalValue(pair, 'value')];
     const earlier = values.get(key);
     if (earlier && earlier.draft.file !== draft.file && earlier.value !== value)
-      throw duplicate(`${pair.get('name')} has two values`, draft, earlier.draft);
+      refuse(duplicate(`${pair.get('name')} has two values`, draft, earlier.draft, pair.get('name')), draft);
     values.set(key, { value, draft });
   }
 }

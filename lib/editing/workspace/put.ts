@@ -1,6 +1,6 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { hasNoEffect, isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, throwAll } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions } from '../objects/competing-sets.js';
 import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../objects/configured.js';
@@ -101,9 +101,8 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, dest
 
 function checkConstraint(editor: ConfigurationEditor, id: string, constraint: Element): void {
   const missing = resourcesOf(constraint).filter((resource) => !editor.findResource(resource));
-  if (missing.length === 0) return;
-  const lines = missing.map((name) => `constraint ${id} references a resource ${name} which doesn't exist`);
-  throw new CibError('ENXIO', lines[0], { object: id }, lines.slice(1));
+  const problem = (name: string): string => `constraint ${id} references a resource ${name} which doesn't exist`;
+  throwAll(missing.map((word) => new CibError('ENXIO', problem(word), { object: id, word })));
 }
 
 /** Move the resources that a container names into it. @returns their ids */
@@ -114,8 +113,12 @@ function gatherMembers(
   old: Element | undefined,
 ): Set<string> {
   const references = container.elements(REFERENCE);
+  const missing = references.map((reference) => reference.id ?? '').filter((name) => !editor.findResource(name));
+  throwAll(
+    missing.map((word) => new CibError('ENXIO', `${id} refers to missing object ${word}`, { object: id, word })),
+  );
   const named = references.map((reference) => {
-    const member = memberNamed(editor, id, container, reference.id ?? '');
+    const member = memberNamed(editor, container, reference.id ?? '');
     checkFree(container, member, old);
     return member;
   });
@@ -133,16 +136,15 @@ function gatherMembers(
   return members;
 }
 
-/** @throws CibError if there is no such resource, or the container cannot hold one of its kind */
-function memberNamed(editor: ConfigurationEditor, id: string, container: Element, name: string): ConfiguredObject {
-  const member = editor.findResource(name);
-  if (!member) throw new CibError('ENXIO', `${id} refers to missing object ${name}`, { object: id });
+/** @throws CibError if the container cannot hold an object of that kind */
+function memberNamed(editor: ConfigurationEditor, container: Element, name: string): ConfiguredObject {
+  const member = editor.findResource(name) as ConfiguredObject;
   const { element } = member;
   if (container.name === 'group' ? element.name === 'primitive' : MEMBERS.has(element.name)) return member;
   const found = `${name} is ${member.kind.name}`;
   if (container.name === 'group')
-    throw new CibError('EINVAL', `a group may contain only primitives; ${found}`, { object: name });
-  throw new CibError('EINVAL', `${container.name} may contain a primitive or a group; ${found}`);
+    throw new CibError('EINVAL', `a group may contain only primitives; ${found}`, { object: name, word: name });
+  throw new CibError('EINVAL', `${container.name} may contain a primitive or a group; ${found}`, { word: name });
 }
 
 /** @throws CibError if a resource is in another container */
@@ -151,7 +153,7 @@ function checkFree(container: Element, { kind, id, element }: ConfiguredObject, 
   if (!holder || !CONTAINERS.has(holder.name) || holder === old) return;
   const place = `${holder.name}:${holder.get('id')}`;
   const problem = `Cannot create ${container.name}:${container.get('id')}: Child ${kind.name}:${id} already in ${place}`;
-  throw new CibError('EINVAL', problem, { object: id });
+  throw new CibError('EINVAL', problem, { object: id, word: id });
 }
 
 /** Move the members that a container does not keep to the top level. */

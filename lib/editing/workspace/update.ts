@@ -14,10 +14,10 @@ import {
 } from '../objects/configured.js';
 import { CLONE, MASTER, NODE, TEMPLATE } from '../objects/kinds.js';
 import { keepNodeState } from './add.js';
-import { admit, withPlace } from './admit.js';
+import { admit, attempt } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, needsCopies } from './constraints.js';
-import { existingOf, keyOf, placeOf } from './drafts.js';
+import { existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
 import { describe, hanging, type Remark, removeObjects } from './remove.js';
 import type { Workspace } from './workspace.js';
@@ -63,6 +63,8 @@ interface Options {
   readonly isFresh?: boolean;
   /** Receives a warning for each retired property, instead of the remarks. */
   readonly warn?: Remark | undefined;
+  /** Receives the errors of single statements, which then do not fail the update. */
+  readonly refuse?: Refuse;
 }
 
 /** Enter a typed statement. It may be called inside `Workspace.editInPlace`. */
@@ -74,11 +76,15 @@ export function updateThrough(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  { method = 'replace', isFresh = false, warn }: Options,
+  { method = 'replace', isFresh = false, warn, refuse }: Options,
 ): Outcome {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
-  const { stated, superseded } = admit({ configuration: editor, part, isFresh, remark, warn: warn ?? remark }, written);
+  const errors: CibError[] = [];
+  refuse ??= (error) => errors.push(error);
+  const admission = { configuration: editor, part, isFresh, remark, warn: warn ?? remark, refuse };
+  const { stated, superseded } = admit(admission, written);
+  throwAll(errors);
   if (method === 'define')
     for (const draft of written) refuseExisting(draft, superseded[0] ?? existingOf(editor, draft));
   const covered = [...new Set([...part, ...superseded].flatMap(({ kind, id }) => editor.findAs(kind, id) ?? []))];
@@ -88,7 +94,7 @@ export function updateThrough(
   const expected = new Map((gone.length > 0 ? editor.objects : []).map((object) => [keyOf(object), object]));
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
-  const changed = putAll(editor, { stated, gone, retyped, remark, method });
+  const changed = putAll(editor, { stated, gone, retyped, remark, method, refuse, errors });
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
@@ -129,11 +135,14 @@ interface Update {
   readonly retyped: readonly ConfiguredObject[];
   readonly remark: Remark;
   readonly method: Method;
+  readonly refuse: Refuse;
+  /** The refusals that fail the update. */
+  readonly errors: readonly CibError[];
 }
 
 /** @returns the ids of the drafts; `editor.changed` gets those of the objects that changed as a consequence */
 function putAll(editor: ConfigurationEditor, update: Update): string[] {
-  const { stated, gone, retyped, remark } = update;
+  const { stated, gone, retyped, remark, refuse, errors } = update;
   const drafts = [...stated.values()];
   // Remove containers and constraints first, to free their resources. Other objects are removed last.
   const isRemovedFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
@@ -151,14 +160,8 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     .flatMap((draft) => (isOptions(draft.kind) && existingOf(editor, draft)) || [])
     .sort((a, b) => positionOf(a.element) - positionOf(b.element));
   const changed: string[] = [];
-  const errors: CibError[] = [];
   for (const draft of drafts.toSorted((a, b) => a.kind.rank - b.kind.rank)) {
-    try {
-      if (!isInPlace(editor, draft)) changed.push(withPlace(draft, () => putOne(editor, draft, update)));
-    } catch (error) {
-      if (!(error instanceof CibError)) throw error;
-      errors.push(error);
-    }
+    if (!isInPlace(editor, draft)) attempt(draft, refuse, () => changed.push(putOne(editor, draft, update)));
   }
   throwAll(errors);
   for (const kind of OPTION_KINDS.filter((each) => drafts.some((draft) => draft.kind === each))) {

@@ -73,7 +73,7 @@ export function addByXpath(workspace: Workspace, expression: string, element: El
       const taken = [...element.walk()].map(ownId).find((id) => id !== undefined && editor.ids.has(id));
       if (taken !== undefined)
         throw new CibError('EEXIST', `the id ${taken} is already used; leave it out to have one generated`);
-      const known = new Set(schemaFaults(cib, parent));
+      const known = new Set(schemaFaults(cib, parent).map(({ text }) => text));
       const copy = withIds(editor, element, parent.id ?? parent.parent.id ?? element.name);
       // A container's members come last.
       const member =
@@ -81,7 +81,9 @@ export function addByXpath(workspace: Workspace, expression: string, element: El
           ? undefined
           : parent.elements().find(({ name }) => MEMBERS.has(name));
       parent.insert(copy, member ? positionOf(member) : parent.children.length);
-      const [fault, ...others] = schemaFaults(cib, parent).filter((text) => !known.has(text));
+      const [fault, ...others] = schemaFaults(cib, parent)
+        .map(({ text }) => text)
+        .filter((text) => !known.has(text));
       if (fault !== undefined) throw new CibError('EINVAL', fault, {}, others);
     }
   });

@@ -55,7 +55,7 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
   ]);
   const isLocal = session.prompter === undefined;
   return [
-    ...invalid.map(error),
+    ...invalid,
     ...(await check(workspace, objects, { env, agents: true, ignoreMissing, isLocal })),
     ...objects.flatMap(checkTypos),
     ...(isLocal ? [] : await Promise.all(objects.map(checkNodeNamedAsCommand))).flat(),
