@@ -36,7 +36,7 @@ export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'reboot, stonith': ['node fence', 'node standby', 'cluster patch'],
   'pin, prefer, affinity': ['configure location', 'configure colocation', 'resource move'],
   'dependency, depends': ['configure order', 'configure colocation', 'configure group'],
-  'lint, check': ['verify', 'configure verify', 'cluster health'],
+  lint: ['check', 'verify', 'configure verify', 'cluster health'],
   'password, credentials': ['resource secret'],
   'notify, notification, email, mail': ['configure alert'],
 };

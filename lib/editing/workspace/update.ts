@@ -65,6 +65,8 @@ interface Options {
   readonly warn?: Remark | undefined;
   /** Receives the errors of single statements, which then do not fail the update. */
   readonly refuse?: Refuse;
+  /** Called for a refused statement whose object is missing as a result, before those that may refer to it. */
+  readonly onOmitted?: (draft: PlacedDraft) => void;
 }
 
 /** Enter a typed statement. It may be called inside `Workspace.editInPlace`. */
@@ -76,7 +78,7 @@ export function updateThrough(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  { method = 'replace', isFresh = false, warn, refuse }: Options,
+  { method = 'replace', isFresh = false, warn, refuse, onOmitted }: Options,
 ): Outcome {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
@@ -94,7 +96,7 @@ export function updateThrough(
   const expected = new Map((gone.length > 0 ? editor.objects : []).map((object) => [keyOf(object), object]));
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
-  const changed = putAll(editor, { stated, gone, retyped, remark, method, refuse, errors });
+  const changed = putAll(editor, { stated, gone, retyped, remark, method, refuse, onOmitted, errors });
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
@@ -136,13 +138,14 @@ interface Update {
   readonly remark: Remark;
   readonly method: Method;
   readonly refuse: Refuse;
+  readonly onOmitted: Options['onOmitted'];
   /** The refusals that fail the update. */
   readonly errors: readonly CibError[];
 }
 
 /** @returns the ids of the drafts; `editor.changed` gets those of the objects that changed as a consequence */
 function putAll(editor: ConfigurationEditor, update: Update): string[] {
-  const { stated, gone, retyped, remark, refuse, errors } = update;
+  const { stated, gone, retyped, remark, refuse, onOmitted, errors } = update;
   const drafts = [...stated.values()];
   // Remove containers and constraints first, to free their resources. Other objects are removed last.
   const isRemovedFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
@@ -161,7 +164,10 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     .sort((a, b) => positionOf(a.element) - positionOf(b.element));
   const changed: string[] = [];
   for (const draft of drafts.toSorted((a, b) => a.kind.rank - b.kind.rank)) {
-    if (!isInPlace(editor, draft)) attempt(draft, refuse, () => changed.push(putOne(editor, draft, update)));
+    if (isInPlace(editor, draft)) continue;
+    const id = attempt(draft, refuse, () => putOne(editor, draft, update));
+    if (id === undefined) onOmitted?.(draft);
+    else changed.push(id);
   }
   throwAll(errors);
   for (const kind of OPTION_KINDS.filter((each) => drafts.some((draft) => draft.kind === each))) {

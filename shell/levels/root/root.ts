@@ -2,6 +2,7 @@ import type { Sublevel } from '../../level.js';
 import { level } from '../define.js';
 import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { AUDIT } from './audit.js';
+import { CHECK } from './check.js';
 import { EXPECT } from './expect.js';
 import { FMT } from './fmt.js';
 import { GET } from './get.js';
@@ -82,5 +83,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, FMT, SNAPSHOT, REPORT, SCHEMA, WEB],
+  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, CHECK, FMT, SNAPSHOT, REPORT, SCHEMA, WEB],
 });

@@ -21,7 +21,7 @@ export const EXCLUDED: readonly (readonly [command: RegExp, reason: string])[] =
     'starts another program',
   ],
   [
-    /^crm (?:test|fmt|configure (?:load|apply|save|xml)|cibstatus (?:load|save))|^pcs cluster cib-push|^crm_diff/,
+    /^crm (?:test|check|fmt|configure (?:load|apply|save|xml)|cibstatus (?:load|save))|^pcs cluster cib-push|^crm_diff/,
     'takes a file',
   ],
   [/^crm configure (?:fencing_topology|user)|^pcs status status/, 'needs another cluster'],

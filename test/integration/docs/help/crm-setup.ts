@@ -133,6 +133,8 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^configure acl_target/, 'configure role operator read status'],
   [/edit\.py/, files({ 'edit.py': '#!/bin/sh\nsed s/10s/20s/\n' })],
   [/^configure (load|apply)|^fmt/, 'configure save cluster.crm', files({ 'extra.crm': LOCATION, 'web.crm': LOCATION })],
+  [/^check /, 'configure save cluster.crm'],
+  [/^check .*--snapshot/, 'snapshot cluster.xml configured'],
   [/^configure template/, ...['virtual-ip', 'apache', 'filesystem'].map(template)],
   [/^configure template apply/, 'configure template new vip virtual-ip'],
 

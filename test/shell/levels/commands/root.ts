@@ -7,6 +7,10 @@ export const ROOT_ROWS: LevelRows = {
     status: [{ run: 'status', prints: /vip\t\(ocf:heartbeat:Thing\):\t Started alpha/ }],
     verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
+    check: [
+      { run: 'check DIR/none', fails: true, prints: /DIR\/none: No such file/ },
+      { run: 'check DIR/cib.xml', prints: /cib.xml:\d+:1: note: .* not checked/ },
+    ],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
     // With a snapshot as its source, it runs no agent of this machine.
     fmt: [

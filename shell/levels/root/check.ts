@@ -1,0 +1,71 @@
+import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { FILE } from '../../grammar/expectation.js';
+import { type GivenOptions, withOptions } from '../../grammar/options.js';
+import { command } from '../../level.js';
+
+export const SNAPSHOT_OPTION = {
+  flags: ['--snapshot'],
+  value: 'FILE',
+  nonEmpty: true,
+  summary: "Take the agents' metadata, the nodes and the schema from this snapshot",
+} as const;
+
+const OPTIONS = {
+  strict: { flags: ['--strict'], summary: 'Fail for warnings too' },
+  snapshot: SNAPSHOT_OPTION,
+} as const;
+const WORDS = withOptions(OPTIONS, FILE);
+
+const GRAMMAR: Grammar<GivenOptions<typeof OPTIONS>> = {
+  usage: '[--strict] [--snapshot <file>] <path> [<path> ...]',
+  options: OPTIONS,
+  read(reader, session) {
+    const given = WORDS.read(reader, session);
+    return given.words.length > 0 ? given : reader.fail('Expected a file or a directory');
+  },
+};
+
+export const CHECK = command({
+  name: 'check',
+  later: true,
+  summary: 'Check configuration files, without a cluster',
+  help:
+    'Reports everything that a commit of the files would, as FILE:LINE:COLUMN: error: message. The files make one ' +
+    'configuration, as for `configure apply`. A directory stands for its *.crm files, and - for standard input. Of a ' +
+    'file named *.test, the syntax of its failover tests is checked. The exit status is 1 if there is an error.\n\n' +
+    "It needs no cluster and no root, and runs nothing but agents' meta-data action. An agent that is not installed " +
+    'is named as not checked. With --snapshot, or with CIB_file set, the agents, the nodes and the schema are those of ' +
+    'a `snapshot`. The names of nodes are checked only if the snapshot or the files define nodes.\n\n' +
+    'For a running cluster, see `verify`, `configure verify` and `cluster health`.',
+  examples: [
+    'check cluster.crm',
+    'check cluster.crm failover.test',
+    'check --strict --snapshot cluster.xml cluster.crm',
+  ],
+  grammar: GRAMMAR,
+  output: list(
+    'finding',
+    object({
+      file: text(),
+      line: number(),
+      column: number('From 1, in UTF-16 code units'),
+      endLine: number(),
+      endColumn: number('The column after the word at fault'),
+      severity: oneOf(['error', 'warning', 'note']),
+      message: text(),
+      replacement: maybe(text('What was probably meant in that place')),
+      source: maybe(text('The line of the file')),
+    }),
+  ),
+  async run({ options, words }, session) {
+    const { checkFiles, findingsText } = await import('../../source/check.js');
+    const offline = session.fork();
+    if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
+    const findings = await checkFiles(offline, words);
+    const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
+    if (session.options.format !== 'text') return { value: findings, failed };
+    session.console.out(findingsText(findings, session));
+    return { failed };
+  },
+});

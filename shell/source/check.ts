@@ -1,0 +1,88 @@
+/** Checks files, and prints the findings as a compiler does. */
+import { HIDDEN, secretsOf } from '../../cib/options/secrets.js';
+import { CibError, fromFileError, tryOrUndefined } from '../../cib/result/error.js';
+import { maskedLine } from '../../lib/editing/objects.js';
+import { readText } from '../../lib/os/fs/text.js';
+import { physicalLines, scanWords } from '../grammar/words.js';
+import { secretNames } from '../levels/secrets.js';
+import type { Session } from '../session.js';
+import { width } from '../terminal/editor/width.js';
+import { diagnose, isTestFile } from './diagnose.js';
+import { byPlace, type Diagnostic, diagnosticOf } from './diagnostic.js';
+import { type Entries, isXml, type Source } from './entries.js';
+import { sourceFiles } from './paths.js';
+import { spansOf } from './places.js';
+import { emptySurroundings } from './surroundings.js';
+
+export interface Finding extends Diagnostic {
+  /** The line of the file, as far as it holds no secret. */
+  readonly source?: string;
+}
+
+const STDIN = '<stdin>';
+
+/** @throws CibError if a file cannot be read, since the others would get errors for its objects */
+export async function checkFiles(session: Session, paths: readonly string[]): Promise<Finding[]> {
+  const sources = await Promise.all(sourceFiles(paths).map(readSource));
+  const { diagnostics, entries } = await diagnose(sources, await emptySurroundings(session));
+  const first = sources.find(({ file }) => !isTestFile(file));
+  const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;
+  const empty = isEmpty ? [diagnosticOf(new CibError('EINVAL', 'no statements', { file: first.file }))] : [];
+  const secret = await secretNames(session);
+  const texts = new Map(sources.filter((source) => !isXml(source)).map(({ file, text }) => [file, text]));
+  const lines = new Map<string, readonly string[]>();
+  return [...empty, ...diagnostics].sort(byPlace).map((diagnostic) => {
+    const { file, line, endColumn, endLine } = diagnostic;
+    if (!lines.has(file)) lines.set(file, tryOrUndefined(() => physicalLines(texts.get(file) ?? '')) ?? []);
+    const whole = lines.get(file)?.[line - 1] ?? '';
+    const source = maskedLine(whole, secret);
+    const isShown = whole.startsWith(source.slice(0, endLine === line ? endColumn - 1 : undefined)) && source !== '';
+    const message = secret ? maskedMessage(diagnostic, entries, secret) : diagnostic.message;
+    return { ...diagnostic, message, ...(isShown && { source }) };
+  });
+}
+
+async function readSource(file: string): Promise<Source> {
+  try {
+    return { file: file === '-' ? STDIN : file, text: await readText(file) };
+  } catch (error) {
+    throw fromFileError(error, file);
+  }
+}
+
+/** A message may quote its statement, and the output of a check ends up in the logs of CI jobs. */
+function maskedMessage({ file, line, message }: Diagnostic, entries: Entries, secret: RegExp): string {
+  const text = entries.at(file, line)?.statement?.line.text ?? '';
+  if (/^xml\s/i.test(text)) return maskedLine(message, secret);
+  const secrets = scanWords(text).flatMap((word) => {
+    const [, name = '', value = word.text] = /^([^=]*)=(.*)$/s.exec(word.text) ?? [];
+    return secretsOf(name, value, secret);
+  });
+  let masked = message;
+  for (const part of secrets) {
+    for (const { start, end } of spansOf(masked, part.text).reverse())
+      masked = masked.slice(0, start) + HIDDEN + masked.slice(end);
+  }
+  return masked;
+}
+
+export function findingsText(findings: readonly Finding[], { isOnTerminal, console }: Session): string {
+  const { error, warn, info } = console.paint.state;
+  const colours = { error, warning: warn, note: info };
+  return findings
+    .map((finding) => {
+      const { file, line, column, severity, message } = finding;
+      const headline = `${file}:${line}:${column}: ${colours[severity](severity)}: ${message}\n`;
+      return isOnTerminal ? headline + excerpt(finding, colours[severity]) : headline;
+    })
+    .join('');
+}
+
+function excerpt({ source, line, column, endLine, endColumn }: Finding, colour: (text: string) => string): string {
+  if (source === undefined) return '';
+  const shown = (from: number, to?: number): string => source.slice(from, to).replaceAll('\t', '    ');
+  const marked = width(shown(column - 1, endLine === line ? endColumn - 1 : undefined));
+  const caret = ' '.repeat(width(shown(0, column - 1))) + colour('^'.padEnd(marked, '~'));
+  const number = String(line).padStart(5);
+  return `${number} | ${shown(0)}\n${' '.repeat(number.length)} | ${caret}\n`;
+}

@@ -1,0 +1,111 @@
+/** All that a commit of source files would report, each finding at its place. `check` and `lsp` share this. */
+import { CibError, errorsIn } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { nearest } from '../../lib/command/suggest.js';
+import { blocks, type CheckFinding, defaultChecks, verifyChange } from '../../lib/editing/checks.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
+import { Blame } from './blame.js';
+import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
+import type { Entries, Source } from './entries.js';
+import { keyOf, type Loaded, load } from './load.js';
+import { pointAt } from './places.js';
+import type { Surroundings } from './surroundings.js';
+import { uncheckedAgents } from './unchecked.js';
+
+export interface Diagnosis {
+  /** Sorted by place. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly entries: Entries;
+  /** The configuration that the statements give, with stand-ins for the unusable ones. */
+  readonly workspace: Workspace;
+}
+
+/** The validator may report a violation only once those that it can explain are gone. */
+const MAX_PASSES = 4;
+/** Each suggestion costs a pass over all ids. */
+const MAX_SUGGESTIONS = 20;
+
+const unavailable = (): Promise<never> => Promise.reject(new CibError('ENOTCONN'));
+
+/** Verification asks its client only for the state of a cluster. */
+const NO_CLUSTER: CibClient = {
+  backend: 'file',
+  location: '',
+  call: unavailable,
+  queryText: unavailable,
+  close: async () => {},
+};
+
+export const isTestFile = (file: string): boolean => file.endsWith('.test');
+
+/** The files make one configuration, except those with failover tests, of which only the syntax is checked. */
+export async function diagnose(sources: readonly Source[], surroundings: Surroundings): Promise<Diagnosis> {
+  const configuration = sources.filter(({ file }) => !isTestFile(file));
+  const loaded = await load(configuration, surroundings);
+  const { entries, workspace } = loaded;
+  const found = [loadErrors(loaded), await uncheckedAgents(entries, workspace, surroundings.env)];
+  // The scheduler needs a valid configuration, so the statements that violate the schema are left out next time.
+  const skipped = new Set<string>();
+  for (let pass = 0, known = -1; pass < MAX_PASSES && skipped.size > known; pass++) {
+    known = skipped.size;
+    const current = pass === 0 ? loaded : await load(configuration, surroundings, skipped);
+    found.push(await verify(current, surroundings, skipped, configuration[0]?.file ?? ''));
+  }
+  for (const source of sources.filter(({ file }) => isTestFile(file)))
+    found.push(await testErrors(source, surroundings.now()));
+  const unique = new Map(
+    found.flat().map((each) => [`${each.line}:${each.column} ${each.file} ${each.message}`, each]),
+  );
+  return { diagnostics: [...unique.values()].sort(byPlace), entries, workspace };
+}
+
+function loadErrors({ errors, entries, workspace }: Loaded): Diagnostic[] {
+  const ids = errors.length > 0 ? workspace.objects.map(({ id }) => id) : [];
+  let suggestions = 0;
+  return errors.map((error) => {
+    const { word, file, line = 0 } = error.place;
+    if (error.code !== 'ENXIO' || !word || suggestions++ >= MAX_SUGGESTIONS) return diagnosticOf(error, entries);
+    const own = entries.at(file, line)?.ids[0];
+    const others = ids.filter((id) => id !== own);
+    return diagnosticOf(error, entries, nearest(word, others));
+  });
+}
+
+/** @param invalid receives the statements that violate the schema */
+async function verify(
+  { entries, workspace, standIns, knowsNodes, errors }: Loaded,
+  { env, now }: Surroundings,
+  invalid: Set<string>,
+  firstFile: string,
+): Promise<Diagnostic[]> {
+  const isRepeated = invalid.size > 0;
+  const checks = { ...defaultChecks(env), ignoreMissing: true, keepsRepeats: true };
+  const settings = isRepeated ? { ...checks, frequency: 'never' as const } : checks;
+  const { violations = [], findings } = await verifyChange(workspace, NO_CLUSTER, settings, now());
+  const blame = new Blame(entries, workspace.cib);
+  const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
+  const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {
+    if (finding.isUnknownNode && !knowsNodes) return [];
+    const blamed = blame.of(finding);
+    if (blamed && isViolation) invalid.add(keyOf(blamed.entry));
+    if (standIns.mayCause(finding) || blame.objectsOf(finding).some((id) => standIns.ids.has(id))) return [];
+    if (blamed && isViolation && refused.has(blamed.entry)) return [];
+    const problem = { severity: blocks(finding, settings) ? 'error' : 'warning', message: finding.text } as const;
+    const entry = blamed?.entry ?? entries.all[0];
+    return [
+      entry ? diagnosticAt(entry, blamed?.span, problem, finding.replacement) : { ...pointAt(firstFile), ...problem },
+    ];
+  };
+  return [...violations.flatMap((each) => place(each, true)), ...findings.flatMap((each) => place(each, false))];
+}
+
+async function testErrors({ text, file }: Source, now: Date): Promise<Diagnostic[]> {
+  const { readTestFile } = await import('../scenarios/read.js');
+  try {
+    readTestFile(text, file, now);
+    return [];
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return errorsIn(error).map((each) => diagnosticOf(each));
+  }
+}

@@ -1,0 +1,43 @@
+import type { CibError } from '../../cib/result/error.js';
+import { scanWords } from '../grammar/words.js';
+import type { Entries, Entry } from './entries.js';
+import { culpritSpan, headSpan, offsetOf, type Place, placeOf, pointAt, type Span } from './places.js';
+
+export interface Diagnostic extends Place {
+  /** A commit would be refused for an error. A note is no problem of the files. */
+  readonly severity: 'error' | 'warning' | 'note';
+  readonly message: string;
+  /** The text that was probably meant in this place. */
+  readonly replacement?: string;
+}
+
+/** @param span the word at fault; without it, the statement's id is marked and nothing can be replaced */
+export const diagnosticAt = (
+  entry: Entry,
+  span: Span | undefined,
+  { severity, message }: Pick<Diagnostic, 'severity' | 'message'>,
+  replacement?: string,
+): Diagnostic => ({
+  ...placeOf(entry, span ?? headSpan(entry)),
+  severity,
+  message,
+  ...(span && replacement !== undefined && { replacement }),
+});
+
+/** For an error that has a file, and usually a line. @param meant a near miss of its word */
+export function diagnosticOf(error: CibError, entries?: Entries, meant?: string): Diagnostic {
+  const { file = '', line, column, word } = error.place;
+  const hint = meant === undefined ? '' : ` (did you mean ${meant}?)`;
+  const problem = { severity: 'error', message: [error.message + hint, ...error.details].join('; ') } as const;
+  const entry = line === undefined ? undefined : entries?.at(file, line);
+  const logical = entry?.statement?.line;
+  if (!entry || !logical || line === undefined) return { ...pointAt(file, line, column), ...problem };
+  if (word !== undefined || column === undefined)
+    return diagnosticAt(entry, culpritSpan(entry, { word }), problem, meant);
+  const start = offsetOf(logical, line, column);
+  const end = scanWords(logical.text).find((each) => each.end > start)?.end ?? start;
+  return diagnosticAt(entry, { start, end }, problem);
+}
+
+export const byPlace = (a: Diagnostic, b: Diagnostic): number =>
+  a.file === b.file ? a.line - b.line || a.column - b.column : a.file < b.file ? -1 : 1;

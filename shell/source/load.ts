@@ -1,0 +1,70 @@
+/** Enters statements into a configuration as `apply` does, but goes on after an error. */
+import { CibError, errorsIn } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/view.js';
+import { findAgent } from '../../lib/agents/read.js';
+import { agentOf } from '../../lib/editing/checks.js';
+import { updateThrough } from '../../lib/editing/edits.js';
+import { idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objects.js';
+import { Workspace } from '../../lib/editing/workspace.js';
+import { adviseIntervals } from '../agents/complete.js';
+import { Entries, type Entry, type Source } from './entries.js';
+import { StandIns } from './stand-ins.js';
+import type { Surroundings } from './surroundings.js';
+
+export interface Loaded {
+  readonly entries: Entries;
+  readonly workspace: Workspace;
+  readonly standIns: StandIns;
+  /** Syntax errors, and the statements that the configuration refuses. */
+  readonly errors: readonly CibError[];
+  /** The files or the surroundings define nodes, so any other name of a node is a mistake. */
+  readonly knowsNodes: boolean;
+}
+
+/** Identifies a statement across loads of the same text. */
+export const keyOf = ({ file, line }: Entry | PlacedDraft): string => `${line} ${file}`;
+
+/** A fencing topology for all nodes needs one. */
+const SOME_NODE = ['node'];
+
+/** @param skipped the statements to replace by stand-ins, by `keyOf` */
+export async function load(
+  sources: readonly Source[],
+  { base, covered, context, env }: Surroundings,
+  skipped: ReadonlySet<string> = new Set(),
+): Promise<Loaded> {
+  const declaresNodes = sources.some(({ text }) => /^\s*(?:node\s|(?:xml\s+)?<node\s)/im.test(text));
+  const mayKnowNodes = declaresNodes || context.nodes().length > 0;
+  const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
+  const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
+  for (const { element } of drafts) {
+    await adviseIntervals(element, async (resource) => {
+      const agent = agentOf(resourceView(resource));
+      return agent && findAgent(agent, env);
+    });
+  }
+  const [workspace, standIns, errors] = [new Workspace(base), new StandIns(), [...entries.errors]];
+  const isUnusable = (entry: Entry): boolean => entry.isBroken || skipped.has(keyOf(entry));
+  const isStated = (id: string): boolean => entries.of(id).some((entry) => entry.kind && !isUnusable(entry));
+  const isKept = (id: string): boolean => entries.of(id).some(isUnusable);
+  const part = workspace.objects.filter((object) => covered.has(objectKey(object)) && !isKept(object.id));
+  workspace.edit((editor) => {
+    for (const entry of entries.all.filter(isUnusable))
+      standIns.add(editor, { ...entry, ids: entry.ids.filter((id) => !isStated(id)) });
+    const refuse = (error: CibError): void => void errors.push(error);
+    const onOmitted = ({ kind, element, file, line }: PlacedDraft): void => {
+      const entry = entries.at(file, line);
+      if (entry) standIns.add(editor, { ...entry, kind, ids: [idOf(kind, element)] });
+    };
+    try {
+      return updateThrough(editor, drafts, part, { refuse, onOmitted }).changed;
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      errors.push(...errorsIn(error));
+      return [];
+    }
+  });
+  const isFollowUp = ({ code, place }: CibError): boolean => code === 'ENXIO' && standIns.ids.has(place.word ?? '');
+  const knowsNodes = context.nodes().length > 0 || entries.all.some(({ kind }) => kind === NODE);
+  return { entries, workspace, standIns, knowsNodes, errors: errors.filter((error) => !isFollowUp(error)) };
+}

@@ -1,0 +1,86 @@
+/** Finds words in statements. */
+import type { Culprit } from '../../lib/editing/checks.js';
+import { type LogicalLine, scanWords } from '../grammar/words.js';
+import type { Entry } from './entries.js';
+
+/** A part of a statement's text, by offsets. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Lines and columns count from 1, and columns count UTF-16 code units. The end is exclusive. */
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  readonly endLine: number;
+  readonly endColumn: number;
+}
+
+export const NAME = /[\p{L}\p{N}_.-]+/gu;
+const NAME_CHARACTER = /[\p{L}\p{N}_.-]/u;
+
+export const pointAt = (file: string, line = 1, column = 1): Place => ({
+  file,
+  line,
+  column,
+  endLine: line,
+  endColumn: column,
+});
+
+export function placeOf({ file, line, statement }: Entry, { start, end }: Span): Place {
+  if (!statement) return pointAt(file, line);
+  const [first, last] = [statement.line.place(start), statement.line.place(Math.max(start, end - 1))];
+  return { file, ...first, endLine: last.line, endColumn: last.column + (end > start ? 1 : 0) };
+}
+
+/** The inverse of `place`: the offset of the first character at or after a position. */
+export function offsetOf(logical: LogicalLine, line: number, column: number): number {
+  let [low, high] = [0, logical.text.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const place = logical.place(middle);
+    if (place.line < line || (place.line === line && place.column < column)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The places where a text has a name, other than as a part of a longer one. */
+export function spansOf(text: string, name: string, from = 0): Span[] {
+  const spans: Span[] = [];
+  for (let start = name === '' ? -1 : text.indexOf(name, from); start >= 0; start = text.indexOf(name, start + 1)) {
+    const end = start + name.length;
+    if (!NAME_CHARACTER.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`)) spans.push({ start, end });
+  }
+  return spans;
+}
+
+/** The statement's id, or its keyword if it has none. */
+export function headSpan({ statement, ids: [id = ''] }: Entry): Span {
+  const text = statement?.line.text ?? '';
+  const [keyword = { start: 0, end: 0 }] = scanWords(text);
+  return spansOf(text, id, keyword.end)[0] ?? keyword;
+}
+
+/** Where a statement has the word at fault, if it does. */
+export function culpritSpan(entry: Entry, { word, after = [] }: Culprit): Span | undefined {
+  const text = entry.statement?.line.text;
+  if (text === undefined || !word) return undefined;
+  const head = headSpan(entry);
+  const next = (name: string, from: number): Span | undefined => {
+    const spans = spansOf(text, name, from);
+    // A description or a path may contain the word by chance.
+    return spans.find((span) => standsAlone(text, span)) ?? spans[0];
+  };
+  const from = after.reduce((at: number, name) => next(name ?? '', at)?.end ?? at, head.end);
+  return next(word, from) ?? next(word, head.end) ?? next(word, head.start);
+}
+
+/** Whether the span is a word, a name or a value, as opposed to a part of a value. */
+function standsAlone(text: string, { start, end }: Span): boolean {
+  const word = scanWords(text).find((each) => each.start <= start && end <= each.end);
+  const [before, behind] = [text.slice(word?.start, start), text.slice(end, word?.end)];
+  return /^(?:[^=]*|[^=]*=["']?)$/.test(before) && (!before.includes('=') || /^["']?$/.test(behind));
+}

@@ -1,0 +1,46 @@
+/** The configuration that source files are checked in. */
+import { emptyCib } from '../../cib/document/empty.js';
+import { sectionIn } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import { openCib } from '../../lib/clients/cib/open.js';
+import { readCurrent, Workspace } from '../../lib/editing/workspace.js';
+import type { Environment } from '../../lib/os/environment.js';
+import type { Session } from '../session.js';
+import type { ParseContext } from '../syntax/kind.js';
+
+export interface Surroundings {
+  /** The statements are entered into a copy of this CIB. */
+  readonly base: Element;
+  /** The objects of `base` that the files replace, by `objectKey`. */
+  readonly covered: ReadonlySet<string>;
+  readonly context: ParseContext;
+  /** Selects the installed agents, or those of a snapshot. */
+  readonly env: Environment;
+  now(): Date;
+}
+
+export async function surroundingsIn(
+  session: Session,
+  base: Element,
+  covered: Iterable<string> = [],
+): Promise<Surroundings> {
+  const { currentTexts: _, ...context } = await session.parseContextOf(new Workspace(base));
+  return { base, covered: new Set(covered), context, env: session.env, now: session.now };
+}
+
+/**
+ * An empty configuration, with the nodes and the schema of the file that `CIB_file` names, if any.
+ * @throws CibError if that file cannot be read
+ */
+export async function emptySurroundings(session: Session): Promise<Surroundings> {
+  const file = session.env['CIB_file'];
+  if (!file) return surroundingsIn(session, emptyCib());
+  const client = await openCib({ CIB_file: file }, 'crm', undefined, { unchecked: true });
+  const { cib } = await readCurrent(client).finally(() => client.close());
+  const base = emptyCib(cib.get('validate-with'));
+  for (const node of sectionIn(cib, 'nodes')?.elements('node') ?? []) {
+    // Its attributes may refer to objects that the files lack.
+    sectionIn(base, 'nodes')?.append(node.cloneShallow());
+  }
+  return surroundingsIn(session, base);
+}
