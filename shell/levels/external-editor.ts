@@ -7,8 +7,10 @@ import { decodeText } from '../../cib/xml/decode.js';
 import { readWhole } from '../../lib/os/fs/read.js';
 import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
 import type { Session } from '../session.js';
+import { writeExcerptContext } from '../source/excerpt-context.js';
 import { openEditor, wantsToEditAgain } from '../terminal/edit.js';
 import type { Excerpt } from './configure/excerpt.js';
+import { secretNames } from './secrets.js';
 
 /** The prefix of a hint in the edited file. Hints are removed afterwards, because a comment would be stored. */
 const HINT = '#>> ';
@@ -24,9 +26,11 @@ export async function editExcerpt(
   preface: readonly string[] = [],
 ): Promise<boolean> {
   const name = excerpt.xml ? 'edit.xml' : 'edit.crm';
-  return withTemporaryDirectory('crm-', (directory) =>
-    editUntilValid(session, excerpt, join(directory, name), preface),
-  );
+  return withTemporaryDirectory('crm-', async (directory) => {
+    const file = join(directory, name);
+    if (!excerpt.xml) writeExcerptContext(file, excerpt.context, await secretNames(session));
+    return editUntilValid(session, excerpt, file, preface);
+  });
 }
 
 const asHints = (texts: readonly string[]): string[] =>

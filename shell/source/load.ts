@@ -33,7 +33,7 @@ export async function load(
   { base, covered, context, env }: Surroundings,
   skipped: ReadonlySet<string> = new Set(),
 ): Promise<Loaded> {
-  const declaresNodes = sources.some(({ text }) => /^\s*(?:node\s|(?:xml\s+)?<node\s)/im.test(text));
+  const declaresNodes = sources.some(({ text }) => /^[^\S\r\n]*(?:node\s|(?:xml\s+)?<node\s)/im.test(text));
   const mayKnowNodes = declaresNodes || context.nodes().length > 0;
   const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));

@@ -1,6 +1,6 @@
 /** The files that a list of paths stands for. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { CibError, onFile } from '../../cib/result/error.js';
 
 export const isDirectory = (path: string): boolean => {
@@ -11,10 +11,13 @@ export const isDirectory = (path: string): boolean => {
   }
 };
 
-/** The `*.crm` files of a directory, without hidden ones, which editors leave, and without its subdirectories. */
+/** Editors leave hidden files. */
+export const isSourceName = (path: string): boolean => path.endsWith('.crm') && !basename(path).startsWith('.');
+
+/** The `*.crm` files of a directory, without those of its subdirectories. */
 export const sourcesIn = (directory: string): string[] =>
   onFile(directory, () => readdirSync(directory))
-    .filter((name) => name.endsWith('.crm') && !name.startsWith('.'))
+    .filter(isSourceName)
     .map((name) => join(directory, name))
     .filter((file) => !isDirectory(file))
     .sort();

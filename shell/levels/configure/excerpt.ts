@@ -1,7 +1,9 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { revise } from '../../../lib/editing/edits.js';
+import { objectKey } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
+import type { ExcerptContext } from '../../source/excerpt-context.js';
 import { selectShown } from './selection.js';
 import { shownText } from './show.js';
 import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
@@ -11,6 +13,7 @@ import { xmlOf } from './xml.js';
 export interface Excerpt {
   readonly text: string;
   readonly xml: boolean;
+  readonly context: ExcerptContext;
   /** Stage the edited text. @throws CibError with line and column */
   take(changed: string): Promise<void>;
 }
@@ -24,6 +27,9 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
   return {
     text,
     xml,
+    get context() {
+      return { cib: workspace.cib, shown: selectShown(workspace, selectors).map(objectKey) };
+    },
     async take(changed) {
       const drafts = await draftsOf(changed);
       if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');

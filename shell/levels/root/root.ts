@@ -6,6 +6,7 @@ import { CHECK } from './check.js';
 import { EXPECT } from './expect.js';
 import { FMT } from './fmt.js';
 import { GET } from './get.js';
+import { LSP } from './lsp.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
 import { SNAPSHOT } from './snapshot.js';
@@ -83,5 +84,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, CHECK, FMT, SNAPSHOT, REPORT, SCHEMA, WEB],
+  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, CHECK, FMT, LSP, SNAPSHOT, REPORT, SCHEMA, WEB],
 });

@@ -17,7 +17,7 @@ export const EXCLUDED: readonly (readonly [command: RegExp, reason: string])[] =
   [/^crm (?:history|configure blame|cib (?!new))|^pcs config checkpoint|^crm_shadow/, 'needs earlier changes'],
   [/^crm configure (?:undo|redo|diff|commit|rebase|refresh|resume|impact)$/, 'needs earlier changes'],
   [
-    /^crm (?:watch|web|configure (?:edit|filter|template|graph))|^pcs cluster edit|^crm configure xpath/,
+    /^crm (?:watch|web|lsp|configure (?:edit|filter|template|graph))|^pcs cluster edit|^crm configure xpath/,
     'starts another program',
   ],
   [

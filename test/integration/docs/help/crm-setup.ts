@@ -11,6 +11,7 @@ import { CIB, HOSTS, put, type Site } from './site.js';
 /** These examples are only parsed. Other tests run their commands on real processes or hosts. */
 export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string])[] = [
   [/^(watch|web)\b/, 'runs until it is interrupted'],
+  [/^lsp\b/, 'needs an editor'],
   [/^configure load push -$/, 'reads standard input'],
   [/^(lab|test --lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
   [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],

@@ -11,6 +11,7 @@ export const ROOT_ROWS: LevelRows = {
       { run: 'check DIR/none', fails: true, prints: /DIR\/none: No such file/ },
       { run: 'check DIR/cib.xml', prints: /cib.xml:\d+:1: note: .* not checked/ },
     ],
+    lsp: [{ run: 'lsp --snapshot DIR/none', fails: true, prints: /^ERROR: lsp: / }],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
     // With a snapshot as its source, it runs no agent of this machine.
     fmt: [

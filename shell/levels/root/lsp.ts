@@ -1,0 +1,39 @@
+import { CibError } from '../../../cib/result/error.js';
+import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
+import { withOptions } from '../../grammar/options.js';
+import { command } from '../../level.js';
+import { SNAPSHOT_OPTION } from './check.js';
+
+export const LSP = command({
+  name: 'lsp',
+  later: true,
+  summary: 'Run a language server for configuration files',
+  help:
+    'An editor starts this command, and speaks the Language Server Protocol on its standard input and output. It ' +
+    'gives the findings of `check` while you type, completion, descriptions, corrections, definitions, references, ' +
+    'renaming, an outline, the layout of `fmt`, and colours. The *.crm files of a directory make one configuration. ' +
+    'A file named *.test gets the syntax errors of its failover tests.\n\n' +
+    'It needs no cluster. --snapshot and CIB_file work as for `check`.',
+  examples: ['lsp', 'lsp --snapshot cluster.xml'],
+  grammar: withOptions({
+    snapshot: SNAPSHOT_OPTION,
+    // Some editors always pass it.
+    stdio: { flags: ['--stdio'], summary: 'Use standard input and output, as by default' },
+  }),
+  async run({ options }, session) {
+    if (session.line > 0 || session.options.format !== 'text' || isTerminal(0))
+      throw new CibError('EINVAL', 'this command is for an editor to start; to check files, use `check`');
+    const [{ serve }, { Writable }] = await Promise.all([import('../../lsp/server.js'), import('node:stream')]);
+    const offline = session.fork();
+    if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
+    const output = new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        writeAll(1, chunk);
+        done();
+      },
+    });
+    const isShutDown = await serve(offline, process.stdin, output);
+    process.stdin.destroy();
+    return { failed: !isShutDown };
+  },
+});

@@ -1,0 +1,89 @@
+/** Publishes the findings of `crm check` while the user types, and offers their corrections. */
+import {
+  type Diagnostic as ClientDiagnostic,
+  type CodeAction,
+  CodeActionKind,
+  type Connection,
+  DiagnosticSeverity,
+  type Range,
+} from 'vscode-languageserver';
+import { groupBy } from '../../cib/order/lists.js';
+import type { Sleep } from '../../lib/clients/cib/changes.js';
+import type { Diagnostic } from '../source/diagnostic.js';
+import { rangeOf } from './positions.js';
+import { type Project, type Projects, projectKey } from './projects.js';
+
+/** Lets the changes that have queued up during a diagnosis arrive, so that only the last one is diagnosed. */
+const DELAY_MS = 10;
+
+const SEVERITIES = {
+  error: DiagnosticSeverity.Error,
+  warning: DiagnosticSeverity.Warning,
+  note: DiagnosticSeverity.Information,
+};
+
+const forClient = (diagnostic: Diagnostic): ClientDiagnostic => ({
+  range: rangeOf(diagnostic),
+  severity: SEVERITIES[diagnostic.severity],
+  source: 'crm',
+  message: diagnostic.message,
+});
+
+export class Publisher {
+  /** A changed file of each project that awaits its diagnosis. */
+  private readonly waiting = new Map<string, string>();
+  /** The documents of each project that have diagnostics. */
+  private readonly marked = new Map<string, readonly string[]>();
+  private isRunning = false;
+
+  constructor(
+    private readonly connection: Connection,
+    private readonly projects: Projects,
+    private readonly sleep: Sleep,
+    private readonly onError: (error: unknown) => void,
+  ) {}
+
+  changed(file: string): void {
+    this.waiting.set(projectKey(file), file);
+    if (!this.isRunning) void this.run();
+  }
+
+  private async run(): Promise<void> {
+    this.isRunning = true;
+    // The iteration includes the entries that are added meanwhile.
+    for (const [key, file] of this.waiting) {
+      await this.sleep(DELAY_MS);
+      this.waiting.delete(key);
+      await this.publish(key, file).catch(this.onError);
+    }
+    this.isRunning = false;
+  }
+
+  private async publish(key: string, file: string): Promise<void> {
+    const { projects } = this;
+    const open = projects.openIn(key);
+    const { diagnostics } = open.length > 0 ? await projects.current(file) : { diagnostics: [] };
+    const byUri = groupBy(diagnostics, (each) => projects.uriOf(each.file));
+    const uris = new Set([
+      ...open.map((each) => projects.uriOf(each)),
+      ...byUri.keys(),
+      ...(this.marked.get(key) ?? []),
+    ]);
+    this.marked.set(key, [...byUri.keys()]);
+    for (const uri of uris)
+      await this.connection.sendDiagnostics({ uri, diagnostics: (byUri.get(uri) ?? []).map(forClient) });
+  }
+}
+
+/** The corrections on the lines of a range. */
+export const quickFixes = ({ diagnostics }: Project, file: string, uri: string, { start, end }: Range): CodeAction[] =>
+  diagnostics.flatMap((diagnostic) => {
+    const { replacement: newText, line, endLine } = diagnostic;
+    if (newText === undefined || diagnostic.file !== file || endLine <= start.line || line > end.line + 1) return [];
+    return {
+      title: `Change to ${newText}`,
+      kind: CodeActionKind.QuickFix,
+      diagnostics: [forClient(diagnostic)],
+      edit: { changes: { [uri]: [{ range: rangeOf(diagnostic), newText }] } },
+    };
+  });

@@ -1,0 +1,102 @@
+/** The open documents, and the configuration that each belongs to. */
+import { dirname } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { tryOrUndefined } from '../../cib/result/error.js';
+import { readText } from '../../lib/os/fs/text.js';
+import type { Session } from '../session.js';
+import { type Diagnosis, diagnose } from '../source/diagnose.js';
+import type { Source } from '../source/entries.js';
+import { readExcerptContext } from '../source/excerpt-context.js';
+import { isSourceName, sourcesIn } from '../source/paths.js';
+import { type Surroundings, surroundingsIn } from '../source/surroundings.js';
+import { SourceSession } from './session.js';
+
+export interface Project extends Diagnosis {
+  readonly sources: readonly Source[];
+  readonly surroundings: Surroundings;
+  readonly session: SourceSession;
+}
+
+/** The path of a document, or else its URI. */
+export function fileOf(uri: string): string {
+  try {
+    return fileURLToPath(uri);
+  } catch {
+    return uri;
+  }
+}
+
+const isInDirectory = (file: string): boolean => file.startsWith('/') && isSourceName(file);
+
+/** The `*.crm` files of a directory make one configuration. Any other document stands alone. */
+export const projectKey = (file: string): string => (isInDirectory(file) ? dirname(file) : file);
+
+export class Projects {
+  private readonly open = new Map<string, { readonly uri: string; readonly text: string }>();
+  private readonly latest = new Map<string, { readonly sources: Source[]; readonly project: Promise<Project> }>();
+
+  constructor(
+    private readonly session: Session,
+    private readonly surroundings: Surroundings,
+  ) {}
+
+  set(uri: string, text: string): void {
+    this.open.set(fileOf(uri), { uri, text });
+  }
+
+  close(uri: string): void {
+    this.open.delete(fileOf(uri));
+    this.expire(fileOf(uri));
+  }
+
+  /** The installed agents may have changed. */
+  expire(file: string): void {
+    this.latest.delete(projectKey(file));
+  }
+
+  /** The client's own spelling, if the document is open. */
+  uriOf(file: string): string {
+    return this.open.get(file)?.uri ?? pathToFileURL(file).href;
+  }
+
+  textOf(file: string): string {
+    return this.open.get(file)?.text ?? '';
+  }
+
+  openIn(key: string): string[] {
+    return [...this.open.keys()].filter((file) => projectKey(file) === key);
+  }
+
+  /** Diagnoses the files again only if one of them has changed. */
+  async current(file: string): Promise<Project> {
+    const key = projectKey(file);
+    const sources = await this.sourcesOf(file);
+    const known = this.latest.get(key);
+    const isSame = ({ file, text }: Source, at: number): boolean =>
+      known?.sources[at]?.file === file && known.sources[at].text === text;
+    if (known?.sources.length === sources.length && sources.every(isSame)) return known.project;
+    const project = this.analyse(file, sources);
+    this.latest.set(key, { sources, project });
+    return project;
+  }
+
+  /** For answers that need only the names of other objects, and should not wait for a diagnosis. */
+  recent(file: string): Promise<Project> {
+    return this.latest.get(projectKey(file))?.project ?? this.current(file);
+  }
+
+  private async sourcesOf(file: string): Promise<Source[]> {
+    const saved = isInDirectory(file) ? (tryOrUndefined(() => sourcesIn(dirname(file))) ?? []) : [];
+    const files = [...new Set([...saved, ...this.openIn(projectKey(file))])].sort();
+    const texts = files.map((each) => this.open.get(each)?.text ?? readText(each).catch(() => ''));
+    return (await Promise.all(texts)).map((text, at) => ({ file: files[at] as string, text }));
+  }
+
+  private async analyse(file: string, sources: readonly Source[]): Promise<Project> {
+    const edited = isInDirectory(file) ? readExcerptContext(file) : undefined;
+    const surroundings = edited ? await surroundingsIn(this.session, edited.cib, edited.shown) : this.surroundings;
+    const diagnosis = await diagnose(sources, surroundings);
+    const session = new SourceSession(this.session, diagnosis.workspace, surroundings.context);
+    return { ...diagnosis, sources, surroundings, session };
+  }
+}

@@ -1,0 +1,176 @@
+/** The language server: its connection, and which module answers each request. */
+import {
+  CodeActionKind,
+  type Connection,
+  createConnection,
+  type Location,
+  LSPErrorCodes,
+  ResponseError,
+  type ServerCapabilities,
+  type TextDocumentIdentifier,
+  type TextDocumentPositionParams,
+  TextDocumentSyncKind,
+  type TextEdit,
+} from 'vscode-languageserver';
+import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
+import { CibError } from '../../cib/result/error.js';
+import type { Session } from '../session.js';
+import { isTestFile } from '../source/diagnose.js';
+import { formatText } from '../source/format.js';
+import { placeOf } from '../source/places.js';
+import { emptySurroundings } from '../source/surroundings.js';
+import { completionsAt, hoverAt } from './completion.js';
+import { Publisher, quickFixes } from './diagnostics.js';
+import { type Name, nameAt, type Occurrence, occurrencesOf } from './names.js';
+import { checkNewId, outlineOf, renamedPlaces } from './navigation.js';
+import { cursorAt, linesIn, rangeOf } from './positions.js';
+import { fileOf, type Project, Projects } from './projects.js';
+import { TOKEN_TYPES, Tokenizer } from './tokens.js';
+
+const CAPABILITIES: ServerCapabilities = {
+  textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Full, save: true },
+  completionProvider: { triggerCharacters: [':', '=', '@'] },
+  hoverProvider: true,
+  codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
+  definitionProvider: true,
+  referencesProvider: true,
+  renameProvider: { prepareProvider: true },
+  documentSymbolProvider: true,
+  documentFormattingProvider: true,
+  semanticTokensProvider: { legend: { tokenTypes: TOKEN_TYPES, tokenModifiers: [] }, full: true },
+};
+
+/**
+ * Serves one client until it exits or closes the input. The library answers a request that throws with an error.
+ * @returns whether the client shut the server down first
+ * @throws CibError if `CIB_file` cannot be read
+ */
+export async function serve(
+  session: Session,
+  input: NodeJS.ReadableStream,
+  output: NodeJS.WritableStream,
+): Promise<boolean> {
+  const projects = new Projects(session, await emptySurroundings(session));
+  return new Promise((resolve) => {
+    // The library's own watchdog would end the process.
+    const watchdog = { shutdownReceived: false, initialize: () => {}, exit: () => resolve(watchdog.shutdownReceived) };
+    const [reader, writer] = [new StreamMessageReader(input), new StreamMessageWriter(output)];
+    // Its timer for incomplete messages would keep the process alive.
+    reader.partialMessageTimeout = 0;
+    const connection = createConnection((log) => createProtocolConnection(reader, writer, log), watchdog);
+    input.on('end', watchdog.exit).on('error', watchdog.exit);
+    connection.onInitialize(() => ({ capabilities: CAPABILITIES, serverInfo: { name: 'crm' } }));
+    const tokenizer = new Tokenizer();
+    followDocuments(connection, projects, tokenizer, session);
+    answerOnText(connection, projects, tokenizer);
+    answerOnNames(connection, projects);
+    connection.listen();
+  });
+}
+
+function followDocuments(connection: Connection, projects: Projects, tokenizer: Tokenizer, session: Session): void {
+  const logError = (error: unknown): void =>
+    session.console.err(`crm lsp: ${error instanceof Error ? error.stack : error}\n`);
+  const publisher = new Publisher(connection, projects, (ms) => session.sleep(ms), logError);
+  const update = (uri: string, text: unknown): void => {
+    if (typeof uri !== 'string' || typeof text !== 'string') return;
+    projects.set(uri, text);
+    publisher.changed(fileOf(uri));
+  };
+  connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => update(uri, text));
+  connection.onDidChangeTextDocument(({ textDocument: { uri }, contentChanges }) =>
+    update(uri, contentChanges.at(-1)?.text),
+  );
+  connection.onDidSaveTextDocument(({ textDocument: { uri } }) => {
+    projects.expire(fileOf(uri));
+    publisher.changed(fileOf(uri));
+  });
+  connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
+    projects.close(uri);
+    tokenizer.forget(fileOf(uri));
+    publisher.changed(fileOf(uri));
+  });
+}
+
+/** A handler for a request on a file of crm syntax. An expected failure reaches the user as its message. */
+const handler =
+  <Params extends { textDocument: TextDocumentIdentifier }, Result>(
+    answer: (file: string, params: Params) => Promise<Result>,
+  ) =>
+  async (params: Params): Promise<Result | null> => {
+    const file = fileOf(params.textDocument.uri);
+    try {
+      return isTestFile(file) ? null : await answer(file, params);
+    } catch (error) {
+      throw error instanceof CibError ? new ResponseError(LSPErrorCodes.RequestFailed, error.located) : error;
+    }
+  };
+
+function answerOnText(connection: Connection, projects: Projects, tokenizer: Tokenizer): void {
+  connection.onCompletion(
+    handler(async (file, { position }) => {
+      const text = projects.textOf(file);
+      return completionsAt(await projects.recent(file), text, position);
+    }),
+  );
+  connection.onHover(handler(async (file, { position }) => hoverAt(await projects.current(file), file, position)));
+  connection.onCodeAction(
+    handler(async (file, { textDocument, range }) =>
+      quickFixes(await projects.current(file), file, textDocument.uri, range),
+    ),
+  );
+  connection.onDocumentSymbol(handler(async (file) => outlineOf(await projects.current(file), file)));
+  connection.onDocumentFormatting(handler(async (file) => formatEdits(projects.textOf(file), file)));
+  connection.languages.semanticTokens.on(
+    handler(async (file) => tokenizer.tokensOf(await projects.current(file), file)),
+  );
+}
+
+/** @throws CibError for a syntax error */
+function formatEdits(text: string, file: string): TextEdit[] {
+  const [newText, lines] = [formatText(text, file), linesIn(text)];
+  const end = { line: lines.length - 1, character: lines.at(-1)?.length ?? 0 };
+  return newText === text ? [] : [{ range: { start: { line: 0, character: 0 }, end }, newText }];
+}
+
+function answerOnNames(connection: Connection, projects: Projects): void {
+  const locationOf = ({ entry, span }: Occurrence): Location => ({
+    uri: projects.uriOf(entry.file),
+    range: rangeOf(placeOf(entry, span)),
+  });
+  const onName = <Params extends TextDocumentPositionParams, Result>(
+    answer: (project: Project, name: Name, params: Params) => Result,
+  ) =>
+    handler(async (file, params: Params) => {
+      const project = await projects.current(file);
+      const cursor = cursorAt(project.entries, file, params.position);
+      const name = cursor && nameAt(project, cursor);
+      return name ? answer(project, name, params) : null;
+    });
+  connection.onDefinition(
+    onName((project, name) =>
+      occurrencesOf(project, name)
+        .filter(({ defines }) => defines)
+        .map(locationOf),
+    ),
+  );
+  connection.onReferences(
+    onName((project, name, { context }) =>
+      occurrencesOf(project, name)
+        .filter(({ defines }) => context.includeDeclaration || !defines)
+        .map(locationOf),
+    ),
+  );
+  connection.onPrepareRename(
+    onName((project, name) => (renamedPlaces(project, name).length > 0 ? locationOf(name).range : null)),
+  );
+  connection.onRenameRequest(
+    onName((project, name, { newName }) => {
+      const changes: Record<string, TextEdit[]> = {};
+      const places = renamedPlaces(project, name);
+      checkNewId(project, name, newName);
+      for (const { uri, range } of places.map(locationOf)) (changes[uri] ??= []).push({ range, newText: newName });
+      return { changes };
+    }),
+  );
+}
