@@ -16,11 +16,15 @@ export interface Blamed {
 export class Blame {
   /** The object that each id belongs to, including the ids of sets and operations. */
   private owners: Map<string, string> | undefined;
+  /** The statements without an id of their own, such as `property`. */
+  private readonly options: readonly Entry[];
 
   constructor(
     private readonly entries: Entries,
     private readonly cib: Element,
-  ) {}
+  ) {
+    this.options = entries.all.filter(({ kind }) => kind?.defaultId !== undefined);
+  }
 
   /** The scheduler's log lines and the validator's own errors name their objects only in their text. */
   objectsOf({ object, resources, text }: CheckFinding): readonly string[] {
@@ -39,7 +43,7 @@ export class Blame {
     if (cycle) return { entry: cycle, span: undefined };
     const own = this.objectsOf(finding).flatMap((id) => this.entries.of(id));
     const named = own.toSorted((a, b) => rankOf(a) - rankOf(b));
-    const options = this.optionSets();
+    const { options } = this;
     const words = word !== undefined ? [word] : object === undefined ? quotedIn(text) : [];
     const likely = object === undefined ? [...named.slice(0, 1), ...options] : named;
     for (const each of words) {
@@ -50,13 +54,6 @@ export class Blame {
     }
     const [entry] = named.length > 0 || object !== undefined ? named : options.filter(({ kind }) => kind === PROPERTY);
     return entry && { entry, span: undefined };
-  }
-
-  private options: Entry[] | undefined;
-
-  private optionSets(): Entry[] {
-    this.options ??= this.entries.all.filter(({ kind }) => kind?.defaultId !== undefined);
-    return this.options;
   }
 
   /** The last order constraint between the resources of a cycle. */

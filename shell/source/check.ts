@@ -1,17 +1,14 @@
 /** Checks files, and prints the findings as a compiler does. */
-import { HIDDEN, secretsOf } from '../../cib/options/secrets.js';
-import { CibError, fromFileError, tryOrUndefined } from '../../cib/result/error.js';
-import { maskedLine } from '../../lib/editing/objects.js';
+import { CibError, fromFileError } from '../../cib/result/error.js';
 import { readText } from '../../lib/os/fs/text.js';
-import { physicalLines, scanWords } from '../grammar/words.js';
 import { secretNames } from '../levels/secrets.js';
 import type { Session } from '../session.js';
 import { width } from '../terminal/editor/width.js';
 import { diagnose, isTestFile } from './diagnose.js';
 import { byPlace, type Diagnostic, diagnosticOf } from './diagnostic.js';
-import { type Entries, isXml, type Source } from './entries.js';
+import type { Source } from './entries.js';
+import { Masking } from './masking.js';
 import { sourceFiles } from './paths.js';
-import { spansOf } from './places.js';
 import { emptySurroundings } from './surroundings.js';
 
 export interface Finding extends Diagnostic {
@@ -28,17 +25,10 @@ export async function checkFiles(session: Session, paths: readonly string[]): Pr
   const first = sources.find(({ file }) => !isTestFile(file));
   const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;
   const empty = isEmpty ? [diagnosticOf(new CibError('EINVAL', 'no statements', { file: first.file }))] : [];
-  const secret = await secretNames(session);
-  const texts = new Map(sources.filter((source) => !isXml(source)).map(({ file, text }) => [file, text]));
-  const lines = new Map<string, readonly string[]>();
+  const masking = new Masking(sources, entries, await secretNames(session));
   return [...empty, ...diagnostics].sort(byPlace).map((diagnostic) => {
-    const { file, line, endColumn, endLine } = diagnostic;
-    if (!lines.has(file)) lines.set(file, tryOrUndefined(() => physicalLines(texts.get(file) ?? '')) ?? []);
-    const whole = lines.get(file)?.[line - 1] ?? '';
-    const source = maskedLine(whole, secret);
-    const isShown = whole.startsWith(source.slice(0, endLine === line ? endColumn - 1 : undefined)) && source !== '';
-    const message = secret ? maskedMessage(diagnostic, entries, secret) : diagnostic.message;
-    return { ...diagnostic, message, ...(isShown && { source }) };
+    const source = masking.sourceOf(diagnostic);
+    return { ...diagnostic, message: masking.messageOf(diagnostic), ...(source !== undefined && { source }) };
   });
 }
 
@@ -48,22 +38,6 @@ async function readSource(file: string): Promise<Source> {
   } catch (error) {
     throw fromFileError(error, file);
   }
-}
-
-/** A message may quote its statement, and the output of a check ends up in the logs of CI jobs. */
-function maskedMessage({ file, line, message }: Diagnostic, entries: Entries, secret: RegExp): string {
-  const text = entries.at(file, line)?.statement?.line.text ?? '';
-  if (/^xml\s/i.test(text)) return maskedLine(message, secret);
-  const secrets = scanWords(text).flatMap((word) => {
-    const [, name = '', value = word.text] = /^([^=]*)=(.*)$/s.exec(word.text) ?? [];
-    return secretsOf(name, value, secret);
-  });
-  let masked = message;
-  for (const part of secrets) {
-    for (const { start, end } of spansOf(masked, part.text).reverse())
-      masked = masked.slice(0, start) + HIDDEN + masked.slice(end);
-  }
-  return masked;
 }
 
 export function findingsText(findings: readonly Finding[], { isOnTerminal, console }: Session): string {

@@ -88,7 +88,9 @@ async function verify(
     if (finding.isUnknownNode && !knowsNodes) return [];
     const blamed = blame.of(finding);
     if (blamed && isViolation) invalid.add(keyOf(blamed.entry));
-    if (standIns.mayCause(finding) || blame.objectsOf(finding).some((id) => standIns.ids.has(id))) return [];
+    // A stand-in adds no ordering, so a cycle through it is real.
+    const isOnStandIn = !finding.resources && blame.objectsOf(finding).some((id) => standIns.ids.has(id));
+    if (isOnStandIn || standIns.mayCause(finding)) return [];
     if (blamed && isViolation && refused.has(blamed.entry)) return [];
     const problem = { severity: blocks(finding, settings) ? 'error' : 'warning', message: finding.text } as const;
     const entry = blamed?.entry ?? entries.all[0];

@@ -1,7 +1,6 @@
 import type { CibError } from '../../cib/result/error.js';
-import { scanWords } from '../grammar/words.js';
 import type { Entries, Entry } from './entries.js';
-import { culpritSpan, headSpan, offsetOf, type Place, placeOf, pointAt, type Span } from './places.js';
+import { culpritSpan, headSpan, offsetOf, type Place, placeOf, pointAt, type Span, wordsIn } from './places.js';
 
 export interface Diagnostic extends Place {
   /** A commit would be refused for an error. A note is no problem of the files. */
@@ -35,7 +34,7 @@ export function diagnosticOf(error: CibError, entries?: Entries, meant?: string)
   if (word !== undefined || column === undefined)
     return diagnosticAt(entry, culpritSpan(entry, { word }), problem, meant);
   const start = offsetOf(logical, line, column);
-  const end = scanWords(logical.text).find((each) => each.end > start)?.end ?? start;
+  const end = wordsIn(entry).find((each) => each.end > start)?.end ?? start;
   return diagnosticAt(entry, { start, end }, problem);
 }
 

@@ -1,6 +1,6 @@
 /** Finds words in statements. */
 import type { Culprit } from '../../lib/editing/checks.js';
-import { type LogicalLine, scanWords } from '../grammar/words.js';
+import { type LogicalLine, scanWords, type Word } from '../grammar/words.js';
 import type { Entry } from './entries.js';
 
 /** A part of a statement's text, by offsets. */
@@ -57,11 +57,19 @@ export function spansOf(text: string, name: string, from = 0): Span[] {
   return spans;
 }
 
+const scanned = new WeakMap<LogicalLine, readonly Word[]>();
+
+/** Cached, because a long statement can have a finding for each of its words. */
+export function wordsIn({ statement }: Entry): readonly Word[] {
+  if (!statement) return [];
+  if (!scanned.has(statement.line)) scanned.set(statement.line, scanWords(statement.line.text));
+  return scanned.get(statement.line) as readonly Word[];
+}
+
 /** The statement's id, or its keyword if it has none. */
-export function headSpan({ statement, ids: [id = ''] }: Entry): Span {
-  const text = statement?.line.text ?? '';
-  const [keyword = { start: 0, end: 0 }] = scanWords(text);
-  return spansOf(text, id, keyword.end)[0] ?? keyword;
+export function headSpan(entry: Entry): Span {
+  const [keyword = { start: 0, end: 0 }] = wordsIn(entry);
+  return spansOf(entry.statement?.line.text ?? '', entry.ids[0] ?? '', keyword.end)[0] ?? keyword;
 }
 
 /** Where a statement has the word at fault, if it does. */
@@ -72,15 +80,15 @@ export function culpritSpan(entry: Entry, { word, after = [] }: Culprit): Span |
   const next = (name: string, from: number): Span | undefined => {
     const spans = spansOf(text, name, from);
     // A description or a path may contain the word by chance.
-    return spans.find((span) => standsAlone(text, span)) ?? spans[0];
+    return spans.find((span) => standsAlone(text, wordsIn(entry), span)) ?? spans[0];
   };
   const from = after.reduce((at: number, name) => next(name ?? '', at)?.end ?? at, head.end);
   return next(word, from) ?? next(word, head.end) ?? next(word, head.start);
 }
 
 /** Whether the span is a word, a name or a value, as opposed to a part of a value. */
-function standsAlone(text: string, { start, end }: Span): boolean {
-  const word = scanWords(text).find((each) => each.start <= start && end <= each.end);
+function standsAlone(text: string, words: readonly Word[], { start, end }: Span): boolean {
+  const word = words.find((each) => each.start <= start && end <= each.end);
   const [before, behind] = [text.slice(word?.start, start), text.slice(end, word?.end)];
   return /^(?:[^=]*|[^=]*=["']?)$/.test(before) && (!before.includes('=') || /^["']?$/.test(behind));
 }

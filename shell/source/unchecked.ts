@@ -7,9 +7,9 @@ import { agentOf, nearestAgent } from '../../lib/editing/checks.js';
 import { PRIMITIVE, TEMPLATE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { scanWords } from '../grammar/words.js';
 import { type Diagnostic, diagnosticAt } from './diagnostic.js';
 import type { Entries } from './entries.js';
+import { wordsIn } from './places.js';
 import { STAND_IN_TYPE } from './stand-ins.js';
 
 /** Names each agent without metadata at its first use. That is a warning only if an agent has a similar name. */
@@ -28,7 +28,7 @@ export async function uncheckedAgents(entries: Entries, workspace: Workspace, en
       const meant = near === name ? undefined : near;
       const hint = meant ? `did you mean ${meant}?` : 'install the agent, or use a snapshot';
       const message = `${name}: not checked, because its metadata is not available (${hint})`;
-      const word = scanWords(entry.statement?.line.text ?? '')[2];
+      const word = wordsIn(entry)[2];
       const span = word?.text.endsWith(agent.type) ? word : undefined;
       diagnostics.push(diagnosticAt(entry, span, { severity: meant ? 'warning' : 'note', message }, meant));
     }

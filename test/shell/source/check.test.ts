@@ -48,6 +48,11 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
     'E ordering cycle',
     'E missing object',
   ],
+  [
+    'primitive a Web «"»\nprimitive b Web\norder o1 Mandatory: a b\norder «o2» Mandatory: b a',
+    'E No closing',
+    'E cycle',
+  ],
   ['primitive a Web\nlocation l a 1: n1\nfencing_topology n2: «a»', 'W not a stonith'],
   ['node n1\nprimitive a Web\nlocation l a 1: «n2»', 'W referenced node>n1'],
   ['primitive a «systemd:no-such-unit»\nprimitive b systemd:no-such-unit', 'N not checked'],

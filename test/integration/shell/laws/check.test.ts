@@ -1,0 +1,35 @@
+/** `crm check` against `apply` to an empty CIB, on the text of generated configurations, less one statement. */
+import assert from 'node:assert/strict';
+import t from 'tap';
+import { emptyCib } from '../../../../cib/document/empty.js';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { bench } from '../../../shell/harness.js';
+import { law } from './law.js';
+
+const directory = t.testdir();
+const SUMMARY = /Do you still want|verification failed|nothing was changed|Update does not conform/;
+/** `check` lists a warning for each object, and leaves out the errors that follow from another. */
+const REWORDED = /^[^\s:]+, |references a resource|refers to missing object/;
+
+law('check fails exactly if apply is refused, and reports each of its messages', 100, async ({ cib, open, random }) => {
+  const editor = await open(cib);
+  const statements = (await editor.save()).split(/(?<!\\)\n/);
+  const omitted = random.pick([...statements, ...statements.map(() => '')]);
+  const text = statements.filter((each) => each !== omitted).join('\n');
+  // Without nodes, `check` does not judge their names.
+  if (!/^node /m.test(text)) return false;
+  const file = editor.write(text);
+  const empty = serialize(emptyCib(cib.get('validate-with')));
+  const { run, output } = bench(directory, { cib: empty, options: { format: 'json' } });
+  const isValid = await run(`check ${file}`);
+  const found: { message: string }[] = JSON.parse(output()).result;
+  const isApplied = await run(`configure apply ${file}`);
+  const { messages = [], status } = JSON.parse(output());
+  const missing = [...messages.map(({ text }: { text: string }) => text), ...(status.errors ?? [])]
+    .map((each: string) => each.replace(/^(?:configure.apply: )?(?:\S+\/input(?::\d+)*: )?/, ''))
+    .filter(
+      (each) => !SUMMARY.test(each) && !REWORDED.test(each) && !found.some(({ message }) => message.startsWith(each)),
+    );
+  assert.deepEqual({ isValid, missing }, { isValid: isApplied, missing: [] });
+  return true;
+});
