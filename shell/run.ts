@@ -119,6 +119,8 @@ async function executeLine(session: Session, text: string): Promise<LineResult> 
     result = { failed: true };
   }
   session.mayBeStale = false;
+  if (result?.failed && /:\d+(\s|$)/.test(text))
+    await (await import('./complete/correct.js')).explainInstance(session, text);
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
   const staged = session.openWorkspace?.checkpoint(text);

@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { parseSpan } from '../../cib/time/span.js';
 import { stampText } from './timeline/time.js';
 
 /** Parses the time arguments of `crm report` and `crm history`. */
@@ -8,17 +9,6 @@ const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 /** `m` is a month, `M` a minute. */
 const UNITS: Readonly<Record<string, number>> = { Y: 365 * DAY, m: 30 * DAY, d: DAY, H: HOUR, M: MINUTE, S: 1000 };
-/** The units of `2 hours ago`. Any beginning of a name will do. */
-const AGO_UNITS = Object.entries({
-  seconds: 1000,
-  secs: 1000,
-  minutes: MINUTE,
-  mins: MINUTE,
-  hours: HOUR,
-  hrs: HOUR,
-  days: DAY,
-  weeks: 7 * DAY,
-});
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 
@@ -41,9 +31,7 @@ export function parseMoment(text: string, now: Date): number {
 /** @returns milliseconds */
 function parseAge(text: string): number | undefined {
   if (text === 'yesterday') return DAY;
-  const [, count, name = '?'] = /^(\d+(?:\.\d+)?|an?(?= ))\s*([a-z]+)\s+ago$/.exec(text) ?? [];
-  const [, size] = AGO_UNITS.find(([unit]) => unit.startsWith(name)) ?? [];
-  return size && (count?.startsWith('a') ? 1 : Number(count)) * size;
+  return text.endsWith(' ago') ? parseSpan(text.replace(/^an? /, '1 ').replace(/ +ago$/, '')) : undefined;
 }
 
 function parseAbsoluteTime(text: string, now: Date): number | undefined {

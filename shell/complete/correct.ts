@@ -1,4 +1,6 @@
 /** "Did you mean" suggestions for the arguments of any command, based on its completions. */
+import { ignoreCibError } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/view.js';
 import { nearestQualified } from '../../lib/command/suggest.js';
 import type { Level } from '../level.js';
 import type { Session } from '../session.js';
@@ -6,6 +8,16 @@ import { offerAfter, wordsOf } from './complete.js';
 
 /** Each word costs a pass over the configuration. */
 const MAX_WORDS = 40;
+
+/** After a line has failed: plans and the status name instances such as `db:0`, but these have no configuration. */
+export async function explainInstance(session: Session, line: string): Promise<void> {
+  const [instance = '', id = ''] = /(?<=\s)([^\s:=]+):\d+(?=\s|$)/.exec(line) ?? [];
+  if (!session.errors.some((text) => text.includes(instance))) return;
+  const found = (await session.workspace().catch(ignoreCibError))?.findResource(id);
+  if (!found || !resourceView(found.element).top.isClone) return;
+  const advice = `name ${id} for all instances, or use \`crm resource ban ${id} NODE\` to stop one`;
+  session.say('info', `${instance} is an instance of a clone: ${advice}`);
+}
 
 /** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
 export async function correct(session: Session, level: Level, line: string): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
+import { parseSpan } from '../../cib/time/span.js';
 import { whyMissing } from '../../lib/clients/cib/capabilities.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
@@ -43,9 +44,9 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
     else if (word === 'test') words.test = reader.any(FILE);
     else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
     else {
-      const minutes = Number(reader.take(/\d+(\.\d+)?/, free('<minutes>'))?.[0] ?? '10');
-      if (minutes === 0) reader.fail('Expected a number of minutes', reader.at - 1);
-      words.confirmWithin = minutes * MINUTE_MS;
+      const time = reader.take(/\d.*/, free('<minutes>'))?.[0] ?? '10';
+      words.confirmWithin =
+        (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail('Expected a number of minutes', reader.at - 1);
     }
   }
 }

@@ -12,6 +12,8 @@ export interface PlannedChange {
   readonly change: 'create' | 'update' | 'delete';
   readonly kind: string;
   readonly id: string;
+  /** A node's name, since its id is usually a number. */
+  readonly name?: string | undefined;
   /** Its former id. */
   readonly renamedFrom?: string;
   /** In crm syntax, or in XML if crm syntax cannot express it. */
@@ -25,6 +27,7 @@ export const PLANNED_CHANGE: Shape = object({
   change: oneOf(['create', 'update', 'delete']),
   kind: text('Object type'),
   id: text(),
+  name: maybe(text('Name of a node')),
   renamedFrom: maybe(text('Former ID')),
   before: maybe(text('Definition before the change')),
   after: maybe(text('Definition after the change')),
@@ -69,13 +72,14 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const renamed = new Set(renames.values());
   const deleted = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
   const planned = (
-    { kind, id }: ConfiguredObject,
+    { kind, id, element }: ConfiguredObject,
     previous: string | undefined,
     next: string | undefined,
   ): PlannedChange => ({
     change: previous === undefined ? 'create' : next === undefined ? 'delete' : 'update',
     kind: kind.name,
     id,
+    ...(element.name === 'node' && { name: element.get('uname') ?? id }),
     ...(previous === undefined ? {} : { before: previous }),
     ...(next === undefined ? {} : { after: next }),
     lines: changedLines(linesOf(previous), linesOf(next)),
@@ -147,9 +151,9 @@ const linesOf = (text: string | undefined): string[] => text?.split(/ \\\n|\n/) 
 export function planText(changes: readonly PlannedChange[], { state, id: heading }: Paint = PLAIN): string {
   const colored = (line: string): string => (line.trimStart().startsWith('+') ? state.ok(line) : state.error(line));
   return changes
-    .flatMap(({ change, kind, id, renamedFrom, lines }) => {
+    .flatMap(({ change, kind, id, name = id, renamedFrom, lines }) => {
       if (change !== 'update') return lines.map((line) => colored(line.replace('\t', '    ')));
-      const title = `~ ${kind} ${id}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`;
+      const title = `~ ${kind} ${name}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`;
       const ids = new Set([id, renamedFrom]);
       return [heading(title), ...withoutNames(lines, kind, ids).map((line) => colored(`    ${line}`))];
     })

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { parseSpan } from '../../../cib/time/span.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { COMPONENTS } from '../../../lib/corosync/stack.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
@@ -79,9 +80,9 @@ export const WAIT_FOR_STARTUP = command({
   examples: ['wait_for_startup', 'wait_for_startup 60'],
   grammar: optional(word(oneOf('<seconds>', ['10', '60', '600']))),
   async run(given = String(DEFAULT_TIMEOUT_SECONDS), session) {
-    if (!/^\d+(\.\d+)?$/.test(given))
-      throw new CibError('EINVAL', `Invalid timeout '${given}': expected a number of seconds`);
-    const deadline = session.now().getTime() + Number(given) * 1000;
+    const timeout = parseSpan(given) ?? parseSpan(`${given}s`);
+    if (timeout === undefined) throw new CibError('EINVAL', `Invalid timeout '${given}': expected a number of seconds`);
+    const deadline = session.now().getTime() + timeout;
     while (!(await isUp(session))) {
       if (session.now().getTime() >= deadline) throw new CibError('ETIME', 'Timed out waiting for cluster');
       await session.sleep(1000);

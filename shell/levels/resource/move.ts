@@ -1,15 +1,17 @@
 import { CibError } from '../../../cib/result/error.js';
+import { parseSpan } from '../../../cib/time/span.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import { banLines, type Relocated, type Relocation, relocate } from '../../../lib/editing/locations.js';
-import type { Grammar } from '../../grammar/argument.js';
+import { type Grammar, optional, sequence } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { resource } from '../arguments.js';
+import { node as nodeArgument, resource } from '../arguments.js';
 
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
+const isLifetime = (word: string): boolean => LIFETIME.test(word) || parseSpan(word) !== undefined;
 const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 
 /** Completes the next argument: first a node, then a lifetime. */
@@ -51,15 +53,15 @@ async function constrain(
   if (rest.length > 2) throw new CibError('EINVAL', `usage: ${action} ${GRAMMAR.usage}`);
   const [first, second] = rest;
   const node = first === undefined ? undefined : (await session.workspace()).nodeName(first);
-  if (first !== undefined && node === undefined && (second !== undefined || !LIFETIME.test(first))) {
+  if (first !== undefined && node === undefined && (second !== undefined || !isLifetime(first))) {
     throw new CibError('ENXIO', `Not our node: ${first}`);
   }
   const given = node === undefined ? first : second;
   const lifetime = given === 'forever' ? undefined : given;
-  if (lifetime !== undefined && !lifetime.startsWith('P')) {
+  if (lifetime !== undefined && !lifetime.startsWith('P') && parseSpan(lifetime) === undefined) {
     throw new CibError(
       'EINVAL',
-      `invalid lifetime '${lifetime}': expected an ISO 8601 duration such as PT2H or P1D, or forever`,
+      `invalid lifetime '${lifetime}': expected a duration such as 30min, 2h or P1D, or forever`,
     );
   }
   if (action === 'move' && node === undefined && !force) {
@@ -90,8 +92,8 @@ export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
   summary: 'Move a resource to another node',
-  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
-  examples: ['move vip alpha', 'move vip alpha PT2H', 'move vip force'],
+  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D.',
+  examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
   grammar: GRAMMAR,
   skill: 'administrator',
   waits: true,
@@ -103,7 +105,7 @@ export const BAN = command({
   summary: 'Ban a resource from a node',
   help:
     'Creates a location constraint that bans the resource from the node (default: its current node). It lasts ' +
-    'until `clear`, or for a lifetime given as an ISO 8601 period.',
+    'until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D.',
   examples: ['ban vip alpha', 'ban vip alpha P1D'],
   grammar: GRAMMAR,
   skill: 'administrator',
@@ -115,13 +117,16 @@ export const CLEAR = command({
   name: 'clear',
   aliases: ['unmove', 'unban', 'unmigrate'],
   summary: 'Clear the constraints that move and ban created',
-  grammar: resource,
+  help: 'With a node, clears only those that name it.',
+  grammar: sequence({ id: resource, node: optional(nodeArgument) }),
   skill: 'administrator',
   waits: true,
-  async run(id, session) {
-    const { removed } = await relocateNow(session, { action: 'clear', id });
+  async run({ id, node }, session) {
+    const { removed } = await relocateNow(session, { action: 'clear', id, node });
     return remarks(
-      removed.length > 0 ? `Removed migration constraints for ${id}` : `${id} has no migration constraints`,
+      removed.length > 0
+        ? `Removed migration constraints for ${id}`
+        : `${id} has no migration constraints${node ? ` on ${node}` : ''}`,
     );
   },
 });

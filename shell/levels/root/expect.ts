@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { tryInterval } from '../../../cib/time/interval.js';
+import { parseSpan } from '../../../cib/time/span.js';
 import { type PlacementExpectation, referencesIn, type ScenarioExpectation } from '../../../lib/scenarios/scenario.js';
 import { flag, maybe, object, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -67,7 +68,7 @@ function requirePresent(expectation: ScenarioExpectation): PlacementExpectation 
 }
 
 function timeoutMsOf(timeout: string): number {
-  const milliseconds = /^(?:\d|P)/.test(timeout) ? tryInterval(timeout) : undefined;
+  const milliseconds = parseSpan(timeout) ?? (/^(?:\d|P)/.test(timeout) ? tryInterval(timeout) : undefined);
   if (milliseconds !== undefined) return milliseconds;
   throw new CibError('EINVAL', `invalid timeout '${timeout}': expected a time such as 30s, 5min or 1h`);
 }

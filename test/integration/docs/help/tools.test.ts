@@ -14,6 +14,8 @@ import { CIB, installAgents, openSite, put } from './site.js';
 const NOT_SIMULATED = /^crm_mon .*--(interval|daemonize)|^cibsecret /;
 /** As with diff(1), a difference is exit status 1. */
 const FINDS_DIFFERENCE = /^crm_(diff (?!.*--patch)|shadow --diff)/;
+/** A plan with changes exits with 2. */
+const PLANS = /--dry-run/;
 
 const SETUP: readonly (readonly [example: RegExp, ...lines: string[]])[] = [
   [/<resources\/>/, 'cibadmin --replace --scope constraints --xml-text <constraints/>'],
@@ -48,7 +50,7 @@ for (const tool of tools) {
       const [, ...setup] = SETUP.find(([pattern]) => pattern.test(command)) ?? [];
       for (const line of [...setup, command]) {
         const { code, stderr } = await runCommandLine(line.replace(/ \| less.*/, '').replace('/tmp/', ''), { env });
-        t.equal(code, FINDS_DIFFERENCE.test(line) ? 1 : 0, line, { stderr });
+        t.equal(code, FINDS_DIFFERENCE.test(line) ? 1 : PLANS.test(line) ? 2 : 0, line, { stderr });
       }
     }
   });

@@ -46,7 +46,7 @@ scenario('a commit keeps the changes of others, however often it is repeated', a
   await copy('configure primitive mine Dummy');
   await crm('configure primitive theirs Dummy');
   await crm('node standby alpha');
-  t.match(await crm('cib status s'), /copy:\n\+ primitive mine.*cluster:\n~ node 1.*\+ primitive theirs/s);
+  t.match(await crm('cib status s'), /copy:\n\+ primitive mine.*cluster:\n~ node \w+.*\+ primitive theirs/s);
   await crm('cib commit s');
   t.match(await show(), /standby=on.*primitive mine.*primitive theirs/s);
   await crm('configure delete mine');
