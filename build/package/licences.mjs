@@ -20,7 +20,7 @@ const NESTED_NOTICES = [
 
 /** Needed only to build, but their code ships. */
 const BUNDLED_DEV_PACKAGES = ['@dagrejs/dagre', '@dagrejs/graphlib', 'koffi', 'preact'];
-const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|copyrightnotice)/i;
+const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|copyrightnotice|thirdpartynotices)/i;
 
 /** For packages that name a standard licence but do not include its text: the credit that their projects state. */
 const CREDITS = new Map([
