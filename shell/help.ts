@@ -1,3 +1,4 @@
+import type { Option } from '../cib/options/option.js';
 import type { Environment } from '../lib/os/environment.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
 import { allEntries, entryOf, isNamed, visibleIn } from './lookup.js';
@@ -59,16 +60,23 @@ export async function helpAbout(
   if (topic) return { kind: 'topic', ...topic };
   const found = await resolve(stack, subject);
   if (found) return 'level' in found ? levelHelp(found.level) : commandHelp(found.command);
-  const isProperty = /^(configure )?property \S+$/.test(subject.join(' '));
-  return (
-    (isProperty ? await propertyHelp(subject.at(-1) as string) : undefined) ?? search(stack[0] as Level, subject, env)
-  );
+  const name = /^(?:configure )?(?:(?:property|meta|op) )?(\S+)$/.exec(subject.join(' '))?.[1] ?? '';
+  // A plain word such as `timeout` may also be meant as a keyword to search for.
+  const isSetting = subject.length > 1 || name.includes('-');
+  return (isSetting ? await settingHelp(name) : undefined) ?? search(stack[0] as Level, subject, env);
+}
+
+async function settingHelp(name: string): Promise<Help | undefined> {
+  const { RESOURCE_OPTIONS } = await import('./complete/options.js');
+  return (await propertyHelp(name)) ?? optionHelp(RESOURCE_OPTIONS, name);
 }
 
 /** Undefined if no cluster property has that name. */
-export async function propertyHelp(name: string): Promise<Help | undefined> {
-  const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');
-  const option = CLUSTER_OPTIONS.options.find((each) => each.name === name || each.alias === name);
+export const propertyHelp = async (name: string): Promise<Help | undefined> =>
+  optionHelp((await import('../cib/options/cluster.js')).CLUSTER_OPTIONS.options, name);
+
+function optionHelp(options: readonly Option[], name: string): Help | undefined {
+  const option = options.find((each) => each.name === name || each.alias === name);
   if (!option) return undefined;
   const { type, short, long, values, alias } = option;
   const lines = [

@@ -38,6 +38,9 @@ const CLONE: readonly Option[] = [
   option('promoted-max', 'maximum number of promoted instances'),
   option('promoted-node-max', 'maximum promoted instances per node'),
 ];
+/** The meta attributes of resources and fence devices, and the options of operations. */
+export const RESOURCE_OPTIONS = [...PRIMITIVE_META.options, ...CLONE, ...OPERATION, ...FENCING_PARAMETERS.options];
+
 const ALERT: readonly Option[] = [
   option('enabled', 'whether the alert is sent', ['true', 'false']),
   option('timeout', 'timeout of the alert agent'),

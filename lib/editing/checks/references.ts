@@ -1,3 +1,4 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf, targetsOf } from '../../../cib/references/names.js';
@@ -15,6 +16,7 @@ export function checkReferences(workspace: Workspace, { id, element }: Configure
   if (!isConstraint(element)) return [];
   return [
     ...(element.name === 'rsc_location' ? checkLocation(workspace, id, element) : []),
+    ...(element.name === 'rsc_order' ? checkPromotion(workspace, id, element) : []),
     ...resourcesOf(element).flatMap((resource) => checkSubject(workspace, id, element, resource)),
   ];
 }
@@ -33,6 +35,16 @@ export function checkGroupedRemotes({ id, element }: ConfiguredObject): CheckFin
 }
 
 const warningOn = (word: string, text: string): CheckFinding => ({ ...warning(text), word });
+
+/** What waits for a promotion that cannot happen never starts. */
+function checkPromotion(workspace: Workspace, id: string, order: Element): CheckFinding[] {
+  const first = order.get('first-action') === 'promote' ? workspace.findResource(order.get('first') ?? '') : undefined;
+  if (!first || !RESOURCES.has(first.element.name)) return [];
+  const { top } = resourceView(first.element);
+  if (top.isPromotable || top.kind === 'bundle') return [];
+  const text = `${id}: ${first.id} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
+  return [{ ...warning(text), isIncomplete: true }];
+}
 
 const missing = (subject: string, name: string, known: readonly string[]): CheckFinding => ({
   ...warningOn(name, `${subject} does not exist`),

@@ -135,6 +135,8 @@ async function selectChanges(session: Session, client: CibClient, { id, count }:
     if (changes.length === count) break;
   }
   if (id !== undefined && !isConfigured && changes.length === 0) {
+    const value = await (await import('../configure/paths/stored.js')).storedAt(session, id);
+    if (value && value.id !== id) return selectChanges(session, client, { id: value.id, count });
     throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`, { object: id });
   }
   return changes;
@@ -143,7 +145,7 @@ async function selectChanges(session: Session, client: CibClient, { id, count }:
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, and of failed rollbacks.`,
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, and of failed rollbacks.`,
   examples: ['log', 'log 100', 'log website'],
   grammar: SELECTION,
   async run(selection, session) {

@@ -61,7 +61,7 @@ export const DIFF = command({
     `With one revision, shows the changes since then: in crm syntax, or as a patchset after \`xml\`. ${TIME_HELP}\n\n` +
     'With none, a terminal shows what committing the shadow copy in use would change, in crm syntax. A pipe gets ' +
     'the differences between the two configurations as a patchset, and `xml` adds those of the status. `plan` also ' +
-    'shows the actions.',
+    'shows the actions. To compare a file with the cluster, use `configure apply --plan FILE`.',
   examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0', 'diff "1 hour ago"'],
   grammar: sequence({ xml: XML, from: optional(word(REVISION_OR_TIME)), to: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, from, to }, session) {

@@ -4,7 +4,7 @@ import { noSuchObject } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { loadTables, table } from '../../terminal/table.js';
 import { journalOf } from '../cib/log.js';
@@ -13,18 +13,21 @@ import { secretNames } from '../secrets.js';
 export const BLAME = command({
   name: 'blame',
   summary: 'Show the last change to each part of an object, with user and time',
-  help: 'Shows the committed object, and follows it across renames. Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
+  help: 'Takes an ID, or the path of one value as for `set`. Shows the committed object, and follows it across renames. Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
   examples: ['blame vip'],
-  grammar: word(fromSources('<id>', (sources) => sources.ids())),
+  grammar: word(orAnyName(fromSources('<id>|<path>', (sources) => sources.ids()))),
   async run(id, session) {
     const secret = await secretNames(session);
     const journal = await readJournal(await journalOf(session), {}, secret);
-    const found = new Configuration(journal.cib).find(id);
+    const configuration = new Configuration(journal.cib);
+    const value = configuration.find(id) ? undefined : await (await import('./paths/stored.js')).storedAt(session, id);
+    const found = configuration.find(value?.id ?? id);
     if (!found) throw noSuchObject(id);
     await loadTables(session);
     const masked = (part: Blamed): Blamed =>
       part.value === undefined ? part : { ...part, value: maskedValue(part.name ?? '', part.value, secret) };
-    return { value: blame(found.element, journal).map(masked) };
+    const parts = blame(found.element, journal).filter((part) => !value || part.id === value.element.id);
+    return { value: parts.map(masked) };
   },
   output: list(
     'part',

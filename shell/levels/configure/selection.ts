@@ -1,5 +1,8 @@
-import { resourcesOf } from '../../../cib/references/constraints.js';
+import { CONTAINERS } from '../../../cib/document/elements.js';
+import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
+import { namesOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { glob } from '../../../lib/command/glob.js';
 import { type ConfiguredObject, NODE, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
@@ -29,13 +32,25 @@ export const select = (workspace: Workspace, selectors: readonly string[]): read
   selectBy(workspace, selectors, usesAgent);
 
 /**
- * As `select`, but `related:` also matches a substring of an agent's name. Only for commands that display the
+ * As `select`, but `related:` also matches a substring of an agent's name, and what `bearsOn` finds. Only for commands that display the
  * selection: other commands could change an accidental match unnoticed.
  */
 export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
   selectBy(workspace, selectors, (element, name) =>
-    (workspace.find(name) ? usesAgent : agentNameContains)(element, name),
+    workspace.find(name)
+      ? usesAgent(element, name) || bearsOn(workspace, element, name)
+      : agentNameContains(element, name),
   );
+
+/** Whether an object names a node, or is a constraint on a container of a resource. */
+function bearsOn(workspace: Workspace, object: Element, name: string): boolean {
+  if (workspace.isNode(name))
+    return !CONTAINERS.has(object.name) && object.some((part) => namesOf(part, 'node').includes(name));
+  const resource = workspace.findResource(name)?.element;
+  if (!resource || !isConstraint(object)) return false;
+  const { parent, top } = resourceView(resource);
+  return resourcesOf(object).some((id) => id === parent?.id || id === top.id);
+}
 
 /** As `select`, but an id or pattern may match nothing. */
 export const selectExisting = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>

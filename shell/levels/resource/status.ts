@@ -35,6 +35,7 @@ export const STATUS = command({
 
 export const LOCATE = command({
   name: 'locate',
+  readsStatus: true,
   summary: 'Show where resources run',
   grammar: many(resource, 1),
   output: PLACES_OUTPUT,
@@ -43,6 +44,7 @@ export const LOCATE = command({
 
 export const OPERATIONS = command({
   name: 'operations',
+  readsStatus: true,
   summary: 'Show the operation history',
   help: 'Optionally filtered by resource and node.',
   grammar: sequence({ id: optional(resource), node: optional(node) }),
@@ -61,6 +63,7 @@ export const CONSTRAINTS = command({
 
 export const SCORES = command({
   name: 'scores',
+  readsStatus: true,
   summary: 'Show the allocation scores',
   grammar: nothing,
   output: SIMULATION_OUTPUT,

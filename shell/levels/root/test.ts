@@ -60,6 +60,7 @@ A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`al
 
 export const TEST = command({
   name: 'test',
+  readsStatus: true,
   previews: false,
   summary: 'Test failover scenarios from a file, by simulation or in a lab',
   help: HELP,

@@ -8,6 +8,7 @@ import {
   isOptions,
   OPTION_KINDS,
   objectAt,
+  operationsIn,
   PROPERTY,
   type Scope,
   settingsIn,
@@ -64,6 +65,27 @@ export async function resolvePath(resolution: Resolution, path: string): Promise
 }
 
 export async function resolveAmong(resolution: Resolution, heads: readonly Head[]): Promise<ValuePlace> {
+  const { head, places } = await firstReading(resolution, heads);
+  if (places.length > 1) throw ambiguous(resolution, head, places);
+  return places[0] as ValuePlace;
+}
+
+/** For one of many objects, a path stands for all operations that it fits, and adds none beside one of that name. */
+export async function resolveInBulk(resolution: Resolution, selected: Head): Promise<ValuePlace[]> {
+  const { head, places } = await firstReading(resolution, [selected]);
+  if (places.length > 1 && !places.every(({ scope }) => scope.operation)) throw ambiguous(resolution, head, places);
+  const isSecond = ({ object, scope: { operation } }: ValuePlace): boolean =>
+    operation?.parent === null && operationsIn(object).some((op) => op.get('name') === operation.get('name'));
+  return places.filter((place) => !isSecond(place));
+}
+
+const ambiguous = (resolution: Resolution, head: Head, places: readonly ValuePlace[]): CibError =>
+  new CibError('EINVAL', `${textOf(resolution, head)} is ambiguous: use ${commands(resolution, places)}`);
+
+async function firstReading(
+  resolution: Resolution,
+  heads: readonly Head[],
+): Promise<{ head: Head; places: ValuePlace[] }> {
   const readings: ((head: Head) => ValuePlace[] | Promise<ValuePlace[]>)[] = [
     ({ object, scopes, rest }) =>
       valuesOf(
@@ -79,9 +101,7 @@ export async function resolveAmong(resolution: Resolution, heads: readonly Head[
   for (const reading of readings) {
     for (const head of heads) {
       const places = await reading(head);
-      if (places.length === 1) return places[0] as ValuePlace;
-      if (places.length > 1)
-        throw new CibError('EINVAL', `${textOf(resolution, head)} is ambiguous: use ${commands(resolution, places)}`);
+      if (places.length > 0) return { head, places };
     }
   }
   throw await notFound(resolution, heads[0] as Head);

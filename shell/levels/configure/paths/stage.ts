@@ -22,7 +22,7 @@ import { canonical, roleName, vocabularyOf } from '../../../syntax/vocabulary.js
 import { secretNames } from '../../secrets.js';
 import { headOf } from './heads.js';
 import { schemaOf } from './known.js';
-import { resolveAmong, resolvePath } from './resolve.js';
+import { resolveInBulk, resolvePath } from './resolve.js';
 import { isXpath, subjectsOf } from './subjects.js';
 import { asWord, masked, onOneLine, pathOf, relativePath } from './text.js';
 
@@ -60,13 +60,15 @@ export async function stage(session: Session, workspace: Workspace, request: Req
         return [value === undefined ? 'unset' : 'set', ...words, ...shown].join(' ');
       };
       const resolution = { session, workspace, commandFor };
-      const place = subject
-        ? await resolveAmong(resolution, [headOf(subject.object, subject.prefix + path)])
-        : await resolvePath(resolution, path);
-      const change = value === undefined ? removal(workspace, place) : assignment(workspace, place, value);
-      if (change) changes.push(change);
-      else if (value === undefined && !subjects) session.say('warning', notSet(workspace, place));
-      if (change && !subjects) announceMember(session, workspace, path, place);
+      const places = subject
+        ? await resolveInBulk(resolution, headOf(subject.object, subject.prefix + path))
+        : [await resolvePath(resolution, path)];
+      for (const place of places) {
+        const change = value === undefined ? removal(workspace, place) : assignment(workspace, place, value);
+        if (change) changes.push(change);
+        else if (value === undefined && !subjects) session.say('warning', notSet(workspace, place));
+        if (change && !subjects) announceMember(session, workspace, path, place);
+      }
     }
   }
   const said = new Set<string>();

@@ -28,6 +28,13 @@ async function flat({ run, stdout }: Bench): Promise<string[]> {
 const CHANGES: [setup: readonly string[], line: string, changes: string[], printed?: string][] = [
   [[], 'set vip.params.ip 2', ['-vip.params.ip 10.0.0.1', '+vip.params.ip 2']],
   [[], 'set vip.ip=a=b', ['-vip.params.ip 10.0.0.1', '+vip.params.ip "a=b"']],
+  [
+    MONITORS,
+    'set e vip monitor.timeout 5',
+    ['-vip.monitor.timeout 20s', '+e.monitor.10s.timeout 5', '+e.monitor.9s.timeout 5', '+vip.monitor.timeout 5'],
+    '2 of 2 objects changed\n',
+  ],
+  [MONITORS, 'set e vip monitor.9s.timeout 5', ['+e.monitor.9s.timeout 5'], '1 of 2 objects changed\n'],
   [[], 'set vip.speed a=b', ['+vip.params.speed "a=b"']],
   [[], 'set vip speed ""', ['+vip.params.speed ""'], '1 of 1 object changed\n'],
   [[], 'set vip.params.a.b 1', ['+vip.params.a.b 1']],

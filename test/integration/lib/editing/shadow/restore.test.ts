@@ -53,6 +53,12 @@ t.test('a revision is accepted as the CIB shows it, or as its epoch', async (t) 
   t.match(await refused('cib restore soon'), /neither a revision/);
 });
 
+t.test('blame and log take the path of a value', async (t) => {
+  t.match(await crm('configure blame b.password'), /^password=\*{6} +0\.\d+\.0 .*\n$/);
+  t.match(await crm('configure blame stonith-enabled'), /^stonith-enabled=false .*\n$/);
+  t.equal(await crm('cib log c.monitor.interval'), await crm('cib log c'));
+});
+
 t.test('a time stands for the revision that was current', async (t) => {
   const at = async (now: number, line: string, answers?: boolean[]) => {
     const { run, output, session } = bench(home, { env, now, ...(answers && { answers }) });
