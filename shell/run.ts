@@ -129,7 +129,7 @@ async function executeLine(session: Session, text: string): Promise<LineResult> 
     const { acceptStaged } = await import('./levels/configure/mistakes.js');
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
   }
-  if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitFailed = true;
+  if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitWithheld = 'failed';
   if (!result) return DONE;
   const { status, changedLevel, quits, acceptsInterruption } = result;
   let ok = result.failed !== true;

@@ -98,8 +98,8 @@ export class Session implements SetupContext {
   editor: Editor | undefined;
   /** The errors reported for the line being run. */
   errors: string[] = [];
-  /** A `commit` of the staged edits has failed, so only another `commit` or the user's answer may write them. */
-  commitFailed = false;
+  /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
+  commitWithheld: 'failed' | 'was a dry run' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
   /** The current line was given inside `configure`, as opposed to entering it. */
@@ -345,7 +345,7 @@ export class Session implements SetupContext {
   dropWorkspace(): void {
     this.onCommit.clear();
     this.space = undefined;
-    this.commitFailed = false;
+    this.commitWithheld = undefined;
   }
 
   /**
@@ -356,7 +356,7 @@ export class Session implements SetupContext {
     const before = this.env['CIB_shadow'];
     await this.pendingRebase;
     const edits = this.space?.isChanged ? this.space : undefined;
-    const { commitFailed } = this;
+    const { commitWithheld } = this;
     await this.switchTo(name);
     if (!edits) return;
     try {
@@ -367,7 +367,7 @@ export class Session implements SetupContext {
       this.space = edits;
       throw error;
     } finally {
-      this.commitFailed = commitFailed;
+      this.commitWithheld = commitWithheld;
     }
   }
 

@@ -38,7 +38,7 @@ export function isReadOnly(target: Target): boolean {
   const { command } = target;
   const args = argumentsIn(target);
   if (command?.name === 'verify') return true;
-  if (!command?.output || args.includes('--fix')) return false;
+  if (!command?.output || (command.name === 'health' && args.some((word) => /^(--fix|-\w*f)/.test(word)))) return false;
   if (command.name === 'xpath') return args[0] === 'show';
   return READ_ONLY_COMMANDS.has(command.name) || (command.grammar.usage.includes('show') && args[1] === 'show');
 }

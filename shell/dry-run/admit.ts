@@ -5,10 +5,11 @@ import { COMMON, UP } from '../levels/common.js';
 import { isReadOnly } from '../target.js';
 import type { Previews } from './previews.js';
 
-/** Whether all that a command changes is a CIB, and it does so through the session. */
-export const canPreview = (command: Command, level: Level): boolean => command.previews ?? level.previews === true;
-
 const NAVIGATION = [...COMMON, UP].map(({ run }) => run);
+
+/** Whether all that a command changes is a CIB, and it does so through the session. */
+export const canPreview = (command: Command, level: Level): boolean =>
+  !NAVIGATION.includes(command.run) && (command.previews ?? level.previews === true);
 
 /**
  * Let a command start in a dry run.

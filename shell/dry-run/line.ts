@@ -24,6 +24,7 @@ export async function dryRunOf(session: Session, run: (other: Session) => Promis
       await other.resume({ base, cib: cib.clone(), changed: [...changed], renames });
     }
     let { ok } = await run(other);
+    if (other.command === 'configure.commit' && staged?.isChanged) session.commitWithheld = 'was a dry run';
     // Leaving `configure` commits the edits to the copy.
     while (ok && other.stack.length > 1) ok = await goUp(other, true);
     return await reportDryRun(other, { ok, status: ok ? 0 : 1 });

@@ -1,12 +1,14 @@
 /** The result of a dry run: what its commands did to the copies, and what the cluster would do about it. */
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
+import { diff } from '../../cib/patch/diff.js';
+import { writePatchset } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { mayBeOutdated } from '../../lib/clients/cib/retry.js';
 import { type Impact, predictEdits } from '../../lib/editing/impact.js';
 import { readCurrent, writeOver } from '../../lib/editing/workspace.js';
 import { impactOfCopy } from '../levels/cib/present.js';
-import { exposureFinder } from '../levels/schedule.js';
+import { exposureFinder, warnIfRestricted } from '../levels/schedule.js';
 import { secretNames } from '../levels/secrets.js';
 import { planOf } from '../plan/plan.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
@@ -36,13 +38,15 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
 
 async function previewOf(session: Session, copy: PreviewClient, shadow: string): Promise<Preview> {
   const { base, cib } = copy;
-  const status = statusChanges(base, cib);
+  const secret = await secretNames(session);
+  const status = statusChanges(base, cib, secret);
+  await warnIfRestricted(session, copy);
   const schema = cib.get('validate-with');
   const impact: Impact =
     (shadow === '' ? undefined : await impactOfCopy(session, { cib }, shadow)) ??
     (await predictEdits({ base, cib }, copy, session.now().getTime(), exposureFinder(session)));
   return {
-    changes: await planOf(base, cib, await secretNames(session)),
+    changes: await planOf(base, cib, secret),
     ...(status.length > 0 && { status }),
     ...(schema !== undefined && schema !== base.get('validate-with') && { schema }),
     ...(shadow !== '' && { shadow }),
@@ -52,11 +56,15 @@ async function previewOf(session: Session, copy: PreviewClient, shadow: string):
 
 /** Only the original knows the user's rights, and whether its partition has quorum. */
 async function refusalOf({ original, base, cib, wasForced }: PreviewClient): Promise<CibError | undefined> {
-  if (isSameConfiguration(base, cib)) return undefined;
+  const options = { dryRun: true, withoutQuorum: wasForced };
   try {
     const current = await readCurrent(original);
     if (isSameConfiguration(base, current.cib))
-      await writeOver(original, current, { cib, renames: [] }, { call: { dryRun: true, withoutQuorum: wasForced } });
+      await writeOver(original, current, { cib, renames: [] }, { call: options });
+    const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) =>
+      path.startsWith('/cib/status'),
+    );
+    if (changes.length > 0) await original.call({ operation: 'patch', input: writePatchset({ changes }), options });
     return undefined;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

@@ -1,29 +1,40 @@
+import { maskedValue } from '../../cib/options/secrets.js';
 import { transientAttributes } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 
 /** The changes that commands make to the status section, as removed (`-`) and added (`+`) lines. */
-export function statusChanges(before: Element, after: Element): string[] {
+export function statusChanges(before: Element, after: Element, secret?: RegExp): string[] {
   const [previous, next] = [factsOf(before), factsOf(after)];
-  const only = (some: ReadonlySet<string>, others: ReadonlySet<string>) =>
-    [...some].filter((fact) => !others.has(fact));
-  return [...only(previous, next).map((fact) => `- ${fact}`), ...only(next, previous).map((fact) => `+ ${fact}`)];
+  const only = (some: Facts, others: Facts, mark: string): string[] =>
+    [...some].flatMap(([fact, [label, name, value]]) =>
+      others.has(fact)
+        ? []
+        : `${mark} ${label}${name === undefined ? '' : `: ${name}=${maskedValue(name, value ?? '', secret)}`}`,
+    );
+  return [...only(previous, next, '-'), ...only(next, previous, '+')];
 }
 
-function factsOf(cib: Element): Set<string> {
+type Fact = readonly [label: string, name?: string, value?: string | undefined];
+type Facts = ReadonlyMap<string, Fact>;
+
+function factsOf(cib: Element): Facts {
   const status = cib.child('status');
   const tickets = status?.child('tickets')?.elements('ticket_state') ?? [];
-  return new Set([...(status?.elements('node_state') ?? []).flatMap(nodeFacts), ...tickets.flatMap(ticketFacts)]);
+  const facts = [...(status?.elements('node_state') ?? []).flatMap(nodeFacts), ...tickets.flatMap(ticketFacts)];
+  return new Map(facts.map((fact) => [JSON.stringify(fact), fact]));
 }
 
-function nodeFacts(state: Element): string[] {
+function nodeFacts(state: Element): Fact[] {
   const node = state.get('uname') ?? state.id;
   const attributes = transientAttributes(state);
   const histories = state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
   return [
-    ...attributes.names().map((name) => `transient attribute of ${node}: ${name}=${attributes.usual(name)}`),
-    ...histories.map(({ id }) => `operation history of ${id} on ${node}`),
+    ...attributes.names().map((name): Fact => [`transient attribute of ${node}`, name, attributes.usual(name)]),
+    ...histories.map(({ id }): Fact => [`operation history of ${id} on ${node}`]),
   ];
 }
 
-const ticketFacts = (ticket: Element): string[] =>
-  [...ticket.attributes()].flatMap(([name, value]) => (name === 'id' ? [] : `ticket ${ticket.id}: ${name}=${value}`));
+const ticketFacts = (ticket: Element): Fact[] =>
+  [...ticket.attributes()]
+    .filter(([name]) => name !== 'id')
+    .map(([name, value]) => [`ticket ${ticket.id}`, name, value]);

@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
+import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
 import type { ExposureFinder } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
@@ -43,7 +43,11 @@ export async function warnIfUnreliable(session: Session, client: CibClient): Pro
   const { schedulerWarning } = await import('../../lib/prediction/start.js');
   const warning = await schedulerWarning(client, session.now().getTime());
   if (warning !== undefined) session.say('warning', warning);
+  await warnIfRestricted(session, client);
+}
+
+export async function warnIfRestricted(session: Session, client: CibClient): Promise<void> {
   const { isRestricted } = await import('../../lib/clients/cib/restricted.js');
-  if (client.backend === 'live' && (await isRestricted(session.env)))
+  if (liveSource(client) && (await isRestricted(session.env)))
     session.say('warning', 'the prediction may be wrong: ACLs restrict this user, so it covers only the readable CIB');
 }

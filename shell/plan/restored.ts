@@ -1,6 +1,7 @@
 /** An earlier configuration, with the state that the cluster and its agents have written since. */
 import { withoutStaleHolds } from '../../cib/merge/holds.js';
-import { sectionIn } from '../../cib/view/view.js';
+import type { Renames } from '../../cib/merge/recorded.js';
+import { sectionEntries, sectionIn } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { NODE, PRIMITIVE, PROPERTY } from '../../lib/editing/objects.js';
 import { Configuration, editable } from '../../lib/editing/workspace.js';
@@ -20,8 +21,16 @@ export interface Restored {
   readonly kept: readonly string[];
 }
 
-/** @param isByTool whether `crm_attribute`, which agents use, has written this attribute since */
-export function restored(current: Element, past: Element, isByTool: (pair: Element) => boolean): Restored {
+/**
+ * @param renames from the current ids to the past ones
+ * @param isByTool whether `crm_attribute`, which agents use, has written this attribute since
+ */
+export function restored(
+  current: Element,
+  past: Element,
+  renames: Renames,
+  isByTool: (pair: Element) => boolean,
+): Restored {
   const root = current.cloneShallow();
   root.children.push(...withoutStaleHolds(past, current).elements('configuration'));
   const cib = editable(current, root);
@@ -29,7 +38,11 @@ export function restored(current: Element, past: Element, isByTool: (pair: Eleme
   const [known, possible] = [knownState(now), possibleState(now)];
   const ownerOf: Ownership = (pair) =>
     known(pair) || clusterState(pair) || (possible(pair) && isByTool(pair)) ? 'agent' : undefined;
-  const kept = [...keepMembers(now, cib), ...keepAgentConstraints(now, cib), ...keepAttributes(now, cib, ownerOf)];
+  const kept = [
+    ...keepMembers(now, cib),
+    ...keepAgentConstraints(now, cib, renames),
+    ...keepAttributes(now, cib, ownerOf),
+  ];
   return { cib, kept: [...new Set(kept)] };
 }
 
@@ -54,13 +67,19 @@ function keepMembers(now: Configuration, cib: Element): string[] {
 }
 
 /** A resource that comes back has no newer state, so it gets its earlier constraints. */
-function keepAgentConstraints(now: Configuration, cib: Element): string[] {
+function keepAgentConstraints(now: Configuration, cib: Element, renames: Renames): string[] {
   const [section, then] = [sectionIn(cib, 'constraints'), new Configuration(cib)];
-  const agentConstraints = (parent: Element | undefined, of: Configuration): Element[] =>
-    (parent?.elements() ?? []).filter((each) => isAgentConstraint(each) && of.find(each.get('rsc') ?? ''));
-  const [past, present] = [agentConstraints(section, now), agentConstraints(sectionIn(now.cib, 'constraints'), then)];
+  const pastIds = new Map(now.objects.map(({ id }) => [id, renames.find(([from]) => from === id)?.[1] ?? id]));
+  const surviving = new Set(pastIds.values());
+  const past = (section?.elements() ?? []).filter(
+    (each) => isAgentConstraint(each) && surviving.has(each.get('rsc') ?? ''),
+  );
+  const present = sectionEntries(now.cib, 'constraints')
+    .filter(isAgentConstraint)
+    .map((each) => each.clone().set('rsc', pastIds.get(each.get('rsc') ?? '') ?? ''))
+    .filter((each) => then.find(each.get('rsc') ?? ''));
   for (const constraint of past) constraint.remove();
-  for (const constraint of present) section?.append(constraint.clone());
+  for (const constraint of present) section?.append(constraint);
   const idsOnlyIn = (some: Element[], others: Element[]) =>
     some.flatMap(({ id = '' }) => (others.some((other) => other.id === id) ? [] : id));
   return [...idsOnlyIn(past, present), ...idsOnlyIn(present, past)];
@@ -71,14 +90,14 @@ function keepAttributes(now: Configuration, cib: Element, ownerOf: Ownership): s
   const pastSets = then.ofKind(PROPERTY.name).filter(({ id }) => !now.find(id));
   const kept = pastSets.flatMap(({ element }) => keepMaintained(element.cloneShallow(), element, ownerOf));
   for (const { kind, id, element } of [NODE, PROPERTY, PRIMITIVE].flatMap(({ name }) => now.ofKind(name))) {
-    const isNeeded = kind === PROPERTY && hasMaintained(element, ownerOf);
     const past = kind === NODE ? then.findNode(id) : then.find(id);
-    const target =
-      past?.kind === kind
-        ? past.element
-        : isNeeded
-          ? sectionIn(cib, 'crm_config')?.append(element.cloneShallow())
-          : undefined;
+    // A remote node has no element until it gets an attribute.
+    const mayBeAdded = kind === PROPERTY || (kind === NODE && then.isNode(element.get('uname') ?? ''));
+    const added = () =>
+      mayBeAdded && hasMaintained(element, ownerOf)
+        ? sectionIn(cib, kind.section)?.append(element.cloneShallow())
+        : undefined;
+    const target = past?.kind === kind ? past.element : added();
     if (target) kept.push(...keepMaintained(element, target, ownerOf));
   }
   return kept;

@@ -7,7 +7,7 @@ import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import type { CommitWords } from '../commit-words.js';
 import { conflictPolicy, reviewerFor } from '../review.js';
-import { exposureFinder } from '../schedule.js';
+import { exposureFinder, warnIfRestricted } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { commitShadow, nameAndOptions } from './commit.js';
 import { readShadow, withCluster } from './shadow.js';
@@ -49,6 +49,7 @@ async function planFor(session: Session, words: CommitWords & { name: string | u
   const call = { dryRun: true, withoutQuorum: words.force };
   return withCluster(session, (client) =>
     planCommit(settings, async (reviewer) => {
+      await warnIfRestricted(session, client);
       const request = { ...policy, chooser: undefined, call, reviewer };
       const result = await commitShadow(session, shadow, words.force ? forced(client) : client, words, request);
       for (const text of result?.warnings ?? []) session.say('warning', text);

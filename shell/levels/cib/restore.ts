@@ -64,7 +64,12 @@ async function restoredAt(journal: Journal, revision: string): Promise<Restored>
   const byTool = later.filter(({ client }) => client === 'crm_attribute').map(({ patch, undo }) => patch + undo);
   const isByTool = ({ id }: Element): boolean =>
     byTool.some((text) => text.includes(`"${id}"`) || text.includes(`'${id}'`));
-  return restored(journal.cib, await inSchemaOf(journal.cib, configurationAt(journal, revision)), isByTool);
+  return restored(
+    journal.cib,
+    await inSchemaOf(journal.cib, configurationAt(journal, revision)),
+    renamesSince(journal, revision),
+    isByTool,
+  );
 }
 
 /** The schema is not restored, so upgrade a configuration from before it was raised. */

@@ -126,9 +126,10 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
   let ok = true;
   if (session.openWorkspace?.isChanged) {
     const shouldAsk = !isSingleCommand && session.canAsk;
-    if (session.commitFailed && (!shouldAsk || session.options.force)) {
-      session.say('error', 'the staged edits were not committed, because `commit` failed');
-      ok = false;
+    if (session.commitWithheld && (!shouldAsk || session.options.force)) {
+      ok = session.commitWithheld !== 'failed';
+      const problem = `the staged edits were not committed, because \`commit\` ${session.commitWithheld}`;
+      session.say(ok ? 'warning' : 'error', problem);
     } else if (!shouldAsk || (await askToCommit(session))) {
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
       if (!isSingleCommand) session.command = 'configure.commit';

@@ -31,6 +31,7 @@ const PAGES = [
   'docs/health.md',
   'docs/labs.md',
   'docs/node.md',
+  'docs/configuration-in-git.md',
   'docs/operations.md',
   'docs/patching.md',
   'docs/remote-nodes.md',
@@ -87,6 +88,8 @@ t.test('docs/labs.md', async (t) => {
 });
 
 t.test('docs/failover-tests.md', (t) => follow(t, examplesOf('docs/failover-tests.md')));
+
+t.test('docs/configuration-in-git.md', (t) => follow(t, examplesOf('docs/configuration-in-git.md')));
 
 t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
 

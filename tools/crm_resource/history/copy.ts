@@ -9,6 +9,16 @@ import { historyName } from './route.js';
 
 const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/;
 
+const remove = (element: Element): void => element.remove();
+
+/** A probe would find a resource as its last operation left it, unless that failed. */
+function reprobe(history: Element): void {
+  const operations = history.elements('lrm_rsc_op');
+  const failure = operations.find(({ id = '' }) => id.endsWith('_last_failure_0'));
+  const callOf = (operation: Element): number => Number(operation.get('call-id'));
+  if (failure) (operations.some((each) => callOf(each) > callOf(failure)) ? failure : history).remove();
+}
+
 /** @param failures undefined for a refresh, which clears the whole history */
 export async function cleanCopy(job: ClusterJob, failures: FailureFilter | undefined): Promise<void> {
   const { resource, node, request, cluster, cib, client, report, context } = job;
@@ -27,11 +37,12 @@ export async function cleanCopy(job: ClusterJob, failures: FailureFilter | undef
       const { name, id = '' } = element;
       const isCleared =
         name === 'lrm_resource' ? isChosen(id) && (failed?.includes(id) ?? true) : isChosenFailure(element);
-      if (isCleared) element.remove();
+      if (isCleared) (client.backend === 'preview' && name === 'lrm_resource' ? reprobe : remove)(element);
     }
   }
   if (status) await client.call({ operation: 'replace', section: 'status', input: status });
-  if (client.backend === 'preview') return;
+  if (client.backend === 'preview')
+    return report.error('The resources would be probed again; this assumes that the probes find no change');
   const subject = `${request.resource ?? 'all resources'} on ${node?.name ?? 'all nodes'}`;
   report.error(`Cleaned up ${subject} in shadow copy ${context.env['CIB_shadow']} only; the cluster is unchanged`);
 }

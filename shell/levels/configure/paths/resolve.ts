@@ -72,7 +72,7 @@ export async function resolveAmong(resolution: Resolution, heads: readonly Head[
 
 /** For one of many objects, a path stands for all operations that it fits, and adds none beside one of that name. */
 export async function resolveInBulk(resolution: Resolution, selected: Head): Promise<ValuePlace[]> {
-  const { head, places } = await firstReading(resolution, [selected]);
+  const { head, places } = await firstReading(resolution, [selected], true);
   if (places.length > 1 && !places.every(({ scope }) => scope.operation)) throw ambiguous(resolution, head, places);
   const isSecond = ({ object, scope: { operation } }: ValuePlace): boolean =>
     operation?.parent === null && operationsIn(object).some((op) => op.get('name') === operation.get('name'));
@@ -85,6 +85,7 @@ const ambiguous = (resolution: Resolution, head: Head, places: readonly ValuePla
 async function firstReading(
   resolution: Resolution,
   heads: readonly Head[],
+  isSelected = false,
 ): Promise<{ head: Head; places: ValuePlace[] }> {
   const readings: ((head: Head) => ValuePlace[] | Promise<ValuePlace[]>)[] = [
     ({ object, scopes, rest }) =>
@@ -95,7 +96,8 @@ async function firstReading(
     definedPlaces,
     (head) => explicitPlaces(resolution, head),
     (head) => operationPlaces(resolution.session, head),
-    memberPlaces,
+    // A selected container is meant itself.
+    ...(isSelected ? [] : [memberPlaces]),
     (head) => shortPlaces(resolution, head),
   ];
   for (const reading of readings) {

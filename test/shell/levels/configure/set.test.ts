@@ -35,6 +35,12 @@ const CHANGES: [setup: readonly string[], line: string, changes: string[], print
     '2 of 2 objects changed\n',
   ],
   [MONITORS, 'set e vip monitor.9s.timeout 5', ['+e.monitor.9s.timeout 5'], '1 of 2 objects changed\n'],
+  [
+    [],
+    'set type:group target-role Started',
+    ['+g.meta.target-role Started'],
+    'WARNING: target-role of b is overridden by target-role=Stopped in set b-meta\n1 of 1 object changed\n',
+  ],
   [[], 'set vip.speed a=b', ['+vip.params.speed "a=b"']],
   [[], 'set vip speed ""', ['+vip.params.speed ""'], '1 of 1 object changed\n'],
   [[], 'set vip.params.a.b 1', ['+vip.params.a.b 1']],

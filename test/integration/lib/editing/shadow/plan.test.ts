@@ -4,7 +4,7 @@ import t from 'tap';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmShadow } from '../../../../../tools/crm_shadow.js';
 import { invoke } from '../../../../harness/invoke.js';
-import { bench } from '../../../../shell/harness.js';
+import { bench, SMALL } from '../../../../shell/harness.js';
 import { startSite } from './site.js';
 
 const { home, env, crm, copy, refused } = await startSite(t);
@@ -58,7 +58,11 @@ t.test('the plan of a copy is for the present status, and changes nothing', asyn
   const tool = await invoke(crmShadow, ['--commit', 's', '--merge', '--dry-run'], { env });
   t.match(tool, { code: 2, stdout: /rsc_location id="away"[\s\S]*Move +web from n2 to n1/ });
   for (const line of ['status', 'resource why web', 'configure ptest', 'audit'])
-    t.match(await copy(line), /WARNING: this uses the status in shadow copy 's', not the cluster's/, line);
+    t.match(
+      (await shell(line, { env: { CIB_shadow: 's' } })).output,
+      /WARNING: this uses the status in shadow copy 's', not the cluster's/,
+      line,
+    );
   t.notMatch(await copy('cib diff'), /lrm/);
   t.equal(await whole(), before);
   t.match(await crm('cib commit s'), move);
@@ -84,7 +88,9 @@ t.test('a dry run of a command reaches no daemon', async (t) => {
     ['resource stop web', /\+ meta target-role=Stopped[\s\S]*Stop +web on n2/],
     ['configure delete web', /web is running on n2[\s\S]*- primitive web/],
     ['node standby n1 reboot', /\+ transient attribute of n1: standby=on/],
-    ['resource refresh web', /- operation history of web on n2/],
+    ['resource refresh web', /probed again.*\nNothing to change/],
+    ['node status-attr n1 set api_password hidden', /api_password=\*{6}\n/],
+    ['cluster health --local -f', /cannot be previewed/],
     ['cib undo', /- batch-limit=4/],
     ['resource restart web', /cannot be previewed/],
     ['cluster stop', /`crm cluster stop --dry-run` shows its steps; nothing was run/],
@@ -96,6 +102,27 @@ t.test('a dry run of a command reaches no daemon', async (t) => {
     impact: { interrupts: true },
   });
   t.equal(await whole(), before);
+});
+
+t.test('a script does not commit edits that it only previewed', async (t) => {
+  const before = await whole();
+  const { run, session, output } = bench(home, { env });
+  t.ok(await run('configure', 'set web.priority 7', 'commit --dry-run', 'quit'));
+  await session.close();
+  t.match(output(), /\+ meta priority=7[\s\S]*not committed, because `commit` was a dry run/);
+  t.equal(await whole(), before);
+});
+
+t.test('a dry run fails without the right to change the status', async (t) => {
+  const acls =
+    '<acls><acl_role id="r"><acl_permission id="p" kind="read" xpath="/cib"/></acl_role><acl_target id="nobody"><role id="r"/></acl_target></acls>';
+  const cib = SMALL.replace('</configuration>', `${acls}</configuration>`).replace(
+    'stonith-enabled" value="false"',
+    'enable-acl" value="true"',
+  );
+  const { run, output } = bench(t.testdir(), { cib, env: { CIB_user: 'nobody' } });
+  t.notOk(await run('node standby alpha reboot --dry-run'));
+  t.match(output(), /would be refused: Permission denied/);
 });
 
 t.test('--no cancels if only the input is a terminal', async (t) => {

@@ -80,7 +80,11 @@ t.test("nodes and agents' state stay", async (t) => {
   const attribute = (...args: string[]) => invoke(crmAttribute, args, { env });
   await crm('configure node 2: n2');
   await attribute('--node', 'n1', '--name', 'master-b', '--update', '5');
+  await crm('configure primitive far ocf:pacemaker:remote');
   const revision = await last();
+  await attribute('--node', 'far', '--name', 'pgsql-data-status', '--update', 'DISCONNECT');
+  await crm('configure rename c d');
+  await crm('configure location drbd-fence-by-handler-r1-d d -inf: n1');
   await attribute('--node', 'n1', '--name', 'master-b', '--update', '-1');
   await attribute('--node', 'n1', '--name', 'b-generation', '--update', '7');
   await attribute('--name', 'b_REPL_INFO', '--set-name', 'mysql_replication', '--update', 'n1|log|4');
@@ -90,6 +94,7 @@ t.test("nodes and agents' state stay", async (t) => {
   await crm('configure node 3: n3');
   t.match(await crm(`cib restore ${revision}`), /not restored.*: the list of nodes, drbd-fence-by.*master-b/);
   const text = await show();
-  for (const kept of ['master-b=-1', 'b-generation=7', 'b_REPL_INFO', 'drbd-fence-by', 'n3']) t.match(text, kept);
+  for (const kept of ['master-b=-1', 'b-generation=7', 'b_REPL_INFO', 'r0-b b', 'r1-d c', 'n3', 'DISCONNECT'])
+    t.match(text, kept);
   t.notMatch(text, /site=east|n2/);
 });
