@@ -43,7 +43,7 @@ const compiledLibxml = {
   setup(build) {
     build.onLoad({ filter: /\/libxml2-wasm\/lib\/libxml2raw\.mjs$/ }, ({ path }) => {
       const source = readFileSync(path, 'utf8');
-      const [call, literal = "''"] = EMBEDDED_MODULE.exec(source) ?? [];
+      const [call = '', literal = "''"] = EMBEDDED_MODULE.exec(source) ?? [];
       const bytes = Buffer.from(new Function(`return ${literal}`)(), 'latin1');
       if (!WebAssembly.validate(bytes)) throw new Error(`No WebAssembly module found in ${path}`);
       return { contents: source.replace(call, `Buffer.from('${bytes.toString('base64')}', 'base64')`), loader: 'js' };

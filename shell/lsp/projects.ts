@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tryOrUndefined } from '../../cib/result/error.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
 import { readText } from '../../lib/os/fs/text.js';
 import type { Session } from '../session.js';
 import { type Diagnosis, diagnose } from '../source/diagnose.js';
@@ -88,7 +89,10 @@ export class Projects {
   private async sourcesOf(file: string): Promise<Source[]> {
     const saved = isInDirectory(file) ? (tryOrUndefined(() => sourcesIn(dirname(file))) ?? []) : [];
     const files = [...new Set([...saved, ...this.openIn(projectKey(file))])].sort();
-    const texts = files.map((each) => this.open.get(each)?.text ?? readText(each).catch(() => ''));
+    // A file with a byte that is not UTF-8 still has statements, which a rename must reach.
+    const texts = files.map(
+      (each) => this.open.get(each)?.text ?? readText(each).catch(() => readIfReadable(each) ?? ''),
+    );
     return (await Promise.all(texts)).map((text, at) => ({ file: files[at] as string, text }));
   }
 

@@ -104,6 +104,20 @@ export function possibleState(configuration: Configuration): Ownership {
   };
 }
 
+/** The node attributes that `possibleState` keeps although no known agent writes them, as `rack of node1`. */
+export function unstatedAttributes(configuration: Configuration, drafts: readonly { element: Element }[]): string[] {
+  const ownerOf = possibleState(configuration);
+  return drafts.flatMap(({ element }) => {
+    const name = element.get('uname');
+    const current = name === undefined ? undefined : configuration.findNode(name)?.element;
+    const stated = new Set(current && pairsIn(element).map(nameOf));
+    const unstated = (current ? pairsIn(current) : []).filter(
+      (pair) => ownerOf(pair) === 'shared' && !stated.has(nameOf(pair)),
+    );
+    return unstated.map((pair) => `${nameOf(pair)} of ${name}`);
+  });
+}
+
 export const hasMaintained = (object: Element, ownerOf: Ownership): boolean => pairsIn(object).some(ownerOf);
 
 /**

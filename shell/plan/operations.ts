@@ -1,7 +1,9 @@
 /** What operators do to a running cluster is stored in its configuration, but is not part of a file. */
 import { restoresDefault } from '../../cib/merge/equivalence.js';
 import { booleanValue } from '../../cib/options/boolean.js';
+import { namesOf } from '../../cib/references/names.js';
 import { isBan, isRelocation } from '../../cib/references/relocation.js';
+import { CibError } from '../../cib/result/error.js';
 import {
   clusterOptions,
   nodeAttributes,
@@ -97,6 +99,7 @@ function ownersIn(current: Element, desired: Element): Owner[] {
  * stop and a start.
  * @param keeps also leave what operators have stopped, moved, or put in standby or maintenance
  * @returns descriptions of those operations, which the desired configuration would otherwise end
+ * @throws CibError `EBUSY` if one of them cannot be kept
  */
 export function reconcileOperations(current: Element, desired: Element, keeps: boolean): string[] {
   const operations: string[] = [];
@@ -107,21 +110,58 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
       const [present, wanted] = [owner.current, owner.desired].map((element) =>
         describe(owner.settingsOf(element).usual(name) ?? '', owner.name),
       );
+      // An operator has started a member of a stopped group, or the like.
+      if (keeps && present === undefined && !isStored(owner.desired) && isInherited(owner, owner.current, name))
+        carry(owner, name);
       if (wanted !== undefined) continue;
       if (present !== undefined && isStored(owner.current)) operations.push(present);
       if (present === undefined ? isLeftover(owner, name) : keeps) carry(owner, name);
     }
     keepEmptySets(owner);
   }
-  return [...operations, ...reconcileMoves(current, desired, keeps)];
+  const lost = lostOperations(current, desired, keeps);
+  if (keeps && lost.length > 0) {
+    const advice = 'end that first; to rename a resource, use `crm configure rename` before the files are applied';
+    throw new CibError('EBUSY', `this change cannot keep ${lost.join(', ')}: ${advice}`);
+  }
+  return [...operations, ...lost, ...reconcileMoves(current, desired, keeps)];
 }
 
-/** Whether the owner's pairs of this name only repeat the default, as opposed to overriding an inherited value. */
-function isLeftover({ current, desired, kind, inheritedBy }: Owner, name: string): boolean {
-  const pairs = [current, desired].flatMap((element) => plainPairs(element, kind, name));
-  const inherited = inheritedBy?.(desired).flatMap((settings) => settings.get(name).definitions) ?? [];
-  return [...pairs, ...inherited.map(({ pair }) => pair)].every(restoresDefault);
+/**
+ * The operations that no pair can carry over: a resource leaves the container that has them, is deleted while the
+ * cluster must not touch it, or is deleted while another is created, which may be a rename.
+ */
+function lostOperations(current: Element, desired: Element, withSurvivors: boolean): string[] {
+  const byId = (cib: Element) => new Map(resourcesIn(cib).map((each) => [each.id, each]));
+  const [present, wanted] = [byId(current), byId(desired)];
+  const createdKinds = new Set([...wanted.values()].flatMap(({ id, kind }) => (present.has(id) ? [] : kind)));
+  const moves = sectionEntries(current, 'constraints', 'rsc_location').filter(isRelocation);
+  return [...present.values()].flatMap(({ id, kind, meta }) => {
+    const later = wanted.get(id);
+    if (later && !withSurvivors) return [];
+    const mayBeRenamed = !later && createdKinds.has(kind);
+    const switches = OF_RESOURCE.filter(({ name }) => later || mayBeRenamed || name !== 'target-role');
+    const ended = switches.flatMap(({ name, describe }) =>
+      describe(later?.meta.usual(name) ?? '', id) === undefined ? (describe(meta.usual(name) ?? '', id) ?? []) : [],
+    );
+    return [...ended, ...moves.filter((each) => mayBeRenamed && each.get('rsc') === id).map(moveText)];
+  });
 }
+
+const moveText = (constraint: Element): string =>
+  `the ${isBan(constraint) ? 'ban' : 'move'} of ${constraint.get('rsc')} (${constraint.id})`;
+
+/** Whether the owner's pairs of this name only repeat the default, as opposed to overriding an inherited value. */
+function isLeftover(owner: Owner, name: string): boolean {
+  const pairs = [owner.current, owner.desired].flatMap((element) => plainPairs(element, owner.kind, name));
+  return pairs.every(restoresDefault) && !isInherited(owner, owner.desired, name);
+}
+
+/** Whether a version of the owner inherits another value than the default. */
+const isInherited = ({ inheritedBy }: Owner, element: Element, name: string): boolean =>
+  (inheritedBy?.(element) ?? []).some((settings) =>
+    settings.get(name).definitions.some(({ pair }) => !restoresDefault(pair)),
+  );
 
 /** Replace the desired pairs of a name with the present ones. */
 function carry({ current, desired, kind }: Owner, name: string): void {
@@ -145,11 +185,18 @@ function keepEmptySets({ current, desired, kind }: Owner): void {
   }
 }
 
+const placeOf = (constraint: Element): string => [...constraint.walk()].flatMap((part) => namesOf(part, 'node')).join();
+
 function reconcileMoves(current: Element, desired: Element, keeps: boolean): string[] {
   const wanted = new Configuration(desired);
-  const ended = sectionEntries(current, 'constraints', 'rsc_location').filter(
-    (each) => isRelocation(each) && !wanted.find(each.id ?? '') && wanted.findResource(each.get('rsc') ?? ''),
-  );
-  for (const constraint of keeps ? ended : []) sectionIn(desired, 'constraints')?.append(constraint.clone());
-  return ended.map((each) => `the ${isBan(each) ? 'ban' : 'move'} of ${each.get('rsc')} (${each.id})`);
+  const statedAs = ({ id = '' }: Element): Element | undefined => wanted.find(id)?.element;
+  // A file that was saved during a move has an earlier version of it.
+  const ended = sectionEntries(current, 'constraints', 'rsc_location')
+    .filter((each) => isRelocation(each) && wanted.findResource(each.get('rsc') ?? ''))
+    .filter((each) => !statedAs(each) || placeOf(statedAs(each) as Element) !== placeOf(each));
+  for (const constraint of keeps ? ended : []) {
+    statedAs(constraint)?.remove();
+    sectionIn(desired, 'constraints')?.append(constraint.clone());
+  }
+  return ended.map(moveText);
 }

@@ -1,7 +1,8 @@
 /** The files that a list of paths stands for. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { CibError, onFile } from '../../cib/result/error.js';
+import { CibError, onFile, tryOrUndefined } from '../../cib/result/error.js';
+import { listDirectory } from '../../lib/os/fs/read.js';
 
 export const isDirectory = (path: string): boolean => {
   try {
@@ -22,13 +23,30 @@ export const sourcesIn = (directory: string): string[] =>
     .filter((file) => !isDirectory(file))
     .sort();
 
+const subdirectoriesOf = (directory: string): string[] =>
+  listDirectory(directory)
+    .filter((name) => !name.startsWith('.'))
+    .map((name) => join(directory, name))
+    .filter(isDirectory);
+
 /**
  * Each file once, and sorted, so that the order of the arguments has no effect.
- * @throws CibError `ENOENT` for a directory without such files
+ * @throws CibError for a directory without such files, or with a subdirectory whose files would be left out
  */
 export function sourceFiles(paths: readonly string[]): string[] {
+  const named = new Set(paths.map(identityOf));
   const files = paths.flatMap((path) => {
     const found = isDirectory(path) ? sourcesIn(path) : [path];
+    const skipped = isDirectory(path)
+      ? subdirectoriesOf(path).find(
+          (each) => !named.has(identityOf(each)) && tryOrUndefined(() => sourcesIn(each))?.length,
+        )
+      : undefined;
+    if (skipped !== undefined)
+      throw new CibError(
+        'EINVAL',
+        `${skipped} has *.crm files too: name it as well, or name only ${join(path, '*.crm')}`,
+      );
     if (found.length === 0) throw new CibError('ENOENT', `${path} has no *.crm files`);
     return found;
   });

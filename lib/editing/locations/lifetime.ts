@@ -4,7 +4,6 @@ import { parseDuration } from '../../../cib/time/duration.js';
 import { TimeError } from '../../../cib/time/error.js';
 import { formatDate } from '../../../cib/time/format.js';
 import { localTime } from '../../../cib/time/local.js';
-import { parseSpan } from '../../../cib/time/span.js';
 
 export class InvalidLifetime extends CibError {
   constructor(readonly lifetime: string) {
@@ -14,13 +13,11 @@ export class InvalidLifetime extends CibError {
   }
 }
 
-/** The date at which an ISO 8601 duration, or one such as `2h`, ends. @throws InvalidLifetime */
+/** The date at which a duration from now ends. @throws InvalidLifetime */
 export function endOf(lifetime: string | undefined, now: Date): string | undefined {
   if (lifetime === undefined) return undefined;
-  const span = parseSpan(lifetime);
-  const duration = span === undefined ? lifetime : `PT${Math.ceil(span / 1000)}S`;
   try {
-    return formatDate(add(localTime(now), parseDuration(duration)), { zone: true });
+    return formatDate(add(localTime(now), parseDuration(lifetime)), { zone: true });
   } catch (error) {
     throw error instanceof TimeError ? new InvalidLifetime(lifetime) : error;
   }

@@ -1,11 +1,13 @@
 /** The arguments of `apply`. */
 import { existsSync } from 'node:fs';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import { isValidId, OBJECT_KINDS } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { listDirectory } from '../../../lib/os/fs/read.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE, literal } from '../../grammar/expectation.js';
+import { isDirectory, sourcesIn } from '../../source/paths.js';
 import { SELECTOR } from './selection.js';
 
 export interface Apply {
@@ -40,12 +42,15 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
   },
 };
 
+const hasSources = (path: string): boolean =>
+  isDirectory(path) && (tryOrUndefined(() => sourcesIn(path)) ?? []).length > 0;
+
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
 const PATH = /\/|\.(?:crm|xml)$/;
 
 /**
- * An object takes precedence over a file of the same name: without its selector, a command would delete more.
- * @throws CibError for a word that is neither a file nor a selector
+ * A word must mean the same whether or not its object exists, or a second run would delete what the first one made.
+ * @throws CibError for a word that is neither a file nor a selector, or could be both
  */
 export function pathsAndSelectors(
   workspace: Workspace,
@@ -53,9 +58,11 @@ export function pathsAndSelectors(
 ): { paths: string[]; selectors: string[] } {
   const [paths, selectors] = [[first], [] as string[]];
   for (const word of words) {
-    const isSelector = PREFIXED.test(word) || workspace.named(word).length > 0;
-    if (!isSelector && (existsSync(word) || PATH.test(word))) paths.push(word);
-    else selectors.push(checkSelector(word, isSelector));
+    const isKnown = PREFIXED.test(word) || workspace.named(word).length > 0;
+    if ((PATH.test(word) && !isKnown) || (isDirectory(first) && hasSources(word))) paths.push(word);
+    else if (hasSources(word) || (!isKnown && existsSync(word) && !isDirectory(word)))
+      throw new CibError('EINVAL', `${word} could be a path or a selector: write ./${word} for the path`);
+    else selectors.push(checkSelector(word, isKnown));
   }
   return { paths, selectors };
 }
@@ -66,7 +73,13 @@ function checkSelector(word: string, isKnown: boolean): string {
   const isValid = word.startsWith('type:')
     ? kinds.includes(word)
     : isKnown || isValidId(word.replace(/[*?[\]!^]/g, 'x'));
-  if (isValid) return word;
-  const near = nearest(word, kinds);
+  const path = isKnown
+    ? undefined
+    : nearest(
+        word,
+        listDirectory('.').filter((name) => PATH.test(name) || hasSources(name)),
+      );
+  if (isValid && path === undefined) return word;
+  const near = path ?? nearest(word, kinds);
   throw new CibError('EINVAL', `${word} is neither a file nor a selector${near ? ` (did you mean ${near}?)` : ''}`);
 }

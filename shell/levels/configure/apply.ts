@@ -6,12 +6,13 @@ import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command, type Message } from '../../level.js';
+import { unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { EXIT_CHANGES } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
 import { impactNow, isAtPrompt } from '../edits.js';
-import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js';
+import { checkSettings, Declined, isInteractive, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, pathsAndSelectors } from './apply-words.js';
 import { IMPACT_OUTPUT } from './impact.js';
@@ -70,8 +71,10 @@ export const APPLY = command({
     applied: flag('The CIB was changed'),
   }),
   render: {
-    text({ changes, impact, ended, kept, applied }: Applied, { env, console }) {
-      const diff = changes.length === 0 ? 'Nothing to change.\n' : planText(changes, console.paint);
+    text({ changes, impact, ended, kept, applied }: Applied, session) {
+      const { env, console } = session;
+      const wasShown = applied && isInteractive(session, session.options);
+      const diff = changes.length === 0 ? 'Nothing to change.\n' : wasShown ? '' : planText(changes, console.paint);
       return [
         diff,
         impact ? impactText(impact, env['CIB_shadow'] !== undefined) : '',
@@ -89,13 +92,21 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
-  const drafts = await readSources(session, workspace, await Promise.all(files.map(sourceOf)));
+  const sources = await Promise.all(files.map(sourceOf));
+  for (const { file, text } of sources) if (text.trim() === '') refuseEmpty(session, [], file);
+  const drafts = await readSources(session, workspace, sources);
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, paths.join(', '));
   warnOfUnknown(session, workspace, selectors, drafts);
   await warnOfOrder(session, workspace, drafts);
   const { declare } = await import('../../plan/declare.js');
+  const unstated = unstatedAttributes(workspace, drafts);
   const operations = declare(workspace, drafts, selectExisting(workspace, selectors), keepsOperations);
+  if (unstated.length > 0)
+    session.say(
+      'warning',
+      `node attributes that the files lack stay, since an agent may have set them: ${unstated.join(', ')}`,
+    );
   const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   const gate = await testGateFor(session, test);
@@ -103,10 +114,10 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
     await gate?.(workspace.cib, await session.cib());
     return { value: { changes: [], ...listed, applied: false } };
   }
-  for (const file of files) {
-    const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
-    if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
-  }
+  // A saved file's record has the whole configuration, so it says nothing about one of several files.
+  const [file = ''] = files;
+  const found = files.length === 1 && (await (await import('../../drafts/saved.js')).findSaved(session, file));
+  if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, gate);
@@ -160,6 +171,8 @@ async function commitChanges(
   const isShadow = session.env['CIB_shadow'] !== undefined;
   const question = isAtPrompt(session) ? '`apply` is not staged. Do you want to commit the file now?' : undefined;
   const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow, question })), test };
+  // Before any question.
+  if (isInteractive(session, session.options)) session.narrate(planText(changes, session.console.paint));
   try {
     await commitReviewed(await session.cib(), workspace, { secret: await secretNames(session), reviewer });
   } catch (error) {

@@ -71,7 +71,9 @@ export const SH = command({
     const status = runInTerminal
       ? await runInTerminal(env, args)
       : spawnSync(env, args, { stdio: [input, 'inherit', 'inherit'] }).status;
-    return status === 0 ? undefined : failure(`lab: ${program.join(' ')} exited with status ${status}`);
+    return status === 0
+      ? undefined
+      : { ...failure(`lab: ${program.join(' ')} exited with status ${status}`), status: status ?? 1 };
   },
 });
 

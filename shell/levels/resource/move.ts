@@ -12,6 +12,13 @@ import { node as nodeArgument, resource } from '../arguments.js';
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
 const isLifetime = (word: string): boolean => LIFETIME.test(word) || parseSpan(word) !== undefined;
+
+/** To pcs, `1M` is a month, so that stays invalid here. */
+function isoLifetime(word: string): string {
+  const span = /M$/.test(word) ? undefined : parseSpan(word);
+  return span === undefined ? word : `PT${Math.ceil(span / 1000)}S`;
+}
+
 const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 
 /** Completes the next argument: first a node, then a lifetime. */
@@ -57,8 +64,8 @@ async function constrain(
     throw new CibError('ENXIO', `Not our node: ${first}`);
   }
   const given = node === undefined ? first : second;
-  const lifetime = given === 'forever' ? undefined : given;
-  if (lifetime !== undefined && !lifetime.startsWith('P') && parseSpan(lifetime) === undefined) {
+  const lifetime = given === 'forever' ? undefined : given && isoLifetime(given);
+  if (lifetime !== undefined && !lifetime.startsWith('P')) {
     throw new CibError(
       'EINVAL',
       `invalid lifetime '${lifetime}': expected a duration such as 30min, 2h or P1D, or forever`,

@@ -5,6 +5,7 @@ import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { report } from '../../report.js';
 import { linesText } from '../../result.js';
+import type { Session } from '../../session.js';
 
 interface Formatted {
   readonly file: string;
@@ -34,7 +35,7 @@ export const FMT = command({
       try {
         value.push(await formatFile(file, options.check));
       } catch (error) {
-        report(session, fromFileError(error, file));
+        report(session, await masked(session, fromFileError(error, file)));
       }
     }
     return { value, failed: value.length < files.length || (options.check && value.some(({ differs }) => differs)) };
@@ -52,6 +53,21 @@ export const FMT = command({
       files.map(({ file, differs, text }) => text ?? linesText(differs ? [file] : [])).join(''),
   },
 });
+
+/** A syntax error quotes its statement, and would put a password into the log of a CI job. */
+async function masked(session: Session, { code, message, place, details }: CibError): Promise<CibError> {
+  const [{ maskedLine }, { secretNames }] = await Promise.all([
+    import('../../../lib/editing/objects.js'),
+    import('../secrets.js'),
+  ]);
+  const secret = await secretNames(session);
+  return new CibError(
+    code,
+    maskedLine(message, secret),
+    place,
+    details.map((line) => maskedLine(line, secret)),
+  );
+}
 
 async function formatFile(file: string, isCheck: boolean): Promise<Formatted> {
   const [{ formatText }, { readWhole }, { writeDurably }] = await Promise.all([

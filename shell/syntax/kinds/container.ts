@@ -47,7 +47,14 @@ export const GROUP_SYNTAX: ObjectSyntax = {
     for (;;) {
       const { next } = reader;
       if (next === undefined) reader.expect(except(MEMBER, [...children]));
-      if (!next || next.includes('=') || next.toLowerCase() === 'params' || next.toLowerCase() === 'meta') break;
+      if (
+        !next ||
+        next === '#' ||
+        next.includes('=') ||
+        next.toLowerCase() === 'params' ||
+        next.toLowerCase() === 'meta'
+      )
+        break;
       reader.any(MEMBER);
       if (children.has(next)) reader.fail(`child ${next} listed more than once in group ${id}`);
       children.add(next);

@@ -44,10 +44,11 @@ t.test('only white space changes', async (t) => {
   for (const end of ['\r\n', '\r'])
     t.equal(formatText(`\ufeff${WRITTEN.replaceAll('\n', end)}`), `\ufeff${FORMATTED.replaceAll('\n', end)}`);
   t.equal(formatText(' \n\n'), '');
+  t.throws(() => formatText('group g a # both'), /A comment needs a line of its own/);
 });
 
 t.test('fmt rewrites the files that it can parse, and keeps their mode', async (t) => {
-  const broken = 'primitive  p Dummy\n\norder o\n';
+  const broken = 'primitive  p Dummy\n\nprimitive q Dummy password=hidden op\n';
   const directory = t.testdir({
     'a.crm': WRITTEN,
     'b.crm': broken,
@@ -61,7 +62,7 @@ t.test('fmt rewrites the files that it can parse, and keeps their mode', async (
   t.equal(output(), `${a}\n`);
   t.equal(readFileSync(a, 'utf8'), WRITTEN);
   t.notOk(await run(`fmt ${b} ${d}`));
-  t.match(output(), /b\.crm:3:1: syntax[\s\S]*d\.crm: not UTF-8/);
+  t.match(output(), /b\.crm:3:37: syntax.*password=\*{6}\n.*d\.crm: not UTF-8/);
   t.notOk(await run(`fmt ${directory}`));
   t.equal(stdout(), `${a}\n`);
   t.same([readFileSync(a, 'utf8'), statSync(a).mode & 0o777, readFileSync(b, 'utf8')], [FORMATTED, 0o604, broken]);

@@ -63,6 +63,8 @@ export async function stage(session: Session, workspace: Workspace, request: Req
       const places = subject
         ? await resolveInBulk(resolution, headOf(subject.object, subject.prefix + path))
         : [await resolvePath(resolution, path)];
+      if (subject && places.length === 0 && value !== undefined)
+        session.say('warning', `${subject.object.id} is left out: its operations of that name do not fit ${path}`);
       for (const place of places) {
         const change = value === undefined ? removal(workspace, place) : assignment(workspace, place, value);
         if (change) changes.push(change);

@@ -80,6 +80,64 @@ for (const [begin, end, name] of OPERATIONS) {
   });
 }
 
+for (const [operation, from, to, lost] of [
+  ['resource stop g', 'group g', 'group h', 'the stop of g, the stop of vip'],
+  ['resource stop db', 'primitive db', 'primitive data', 'the stop of db'],
+  ['resource ban db beta', 'primitive db', 'primitive data', 'the ban of db'],
+  ['resource maintenance db on', 'primitive db Dummy', '', 'the maintenance of db'],
+] as const) {
+  t.test(`--keep-operations refuses to lose ${lost}`, async (t) => {
+    const directory = t.testdir({ 'a.crm': WANTED, 'b.crm': WANTED.replace(from, to) });
+    const { run, output, saved } = bench(directory);
+    await run(`configure apply ${directory}/a.crm`, operation);
+    const before = saved();
+    t.notOk(await run(`configure apply ${directory}/b.crm --keep-operations`));
+    t.match(output(), `cannot keep ${lost}`);
+    t.equal(saved(), before);
+  });
+}
+
+t.test("--keep-operations keeps a member's start and a newer move", async (t) => {
+  const directory = t.testdir({ 'a.crm': `${WANTED}location cli-prefer-db db role=Started inf: alpha\n` });
+  const { run, output, saved } = bench(directory, { options: { force: true } });
+  const apply = `configure apply ${directory}/a.crm --keep-operations`;
+  t.ok(await run(apply, 'resource stop g', 'resource start vip', 'resource move db beta'), output());
+  const before = saved();
+  t.ok(await run(apply));
+  t.match(output(), /^Nothing to change.*\nLeft in place: .*the move of db/);
+  t.equal(saved(), before);
+});
+
+t.test('a word means the same in every run', async (t) => {
+  const [start, directory] = [
+    process.cwd(),
+    t.testdir({ base: { 'a.crm': WANTED }, more: { 'b.crm': 'primitive more Dummy\n' }, 'empty.crm': '' }),
+  ];
+  process.chdir(directory);
+  t.teardown(() => process.chdir(start));
+  const { run, output, saved } = bench(directory);
+  t.ok(await run('configure apply base more', 'configure apply base more'), output());
+  for (const [words, error] of [
+    ['base/a.crm more', /could be a path or a selector/],
+    ['base mroe', /did you mean more/],
+    ['base empty.crm', /empty.crm has no statements/],
+  ] as const) {
+    t.notOk(await run(`configure apply ${words}`));
+    t.match(output(), error);
+  }
+  t.match(saved(), 'id="more"');
+});
+
+t.test('nothing is left out in silence', async (t) => {
+  const directory = t.testdir({ conf: { 'a.crm': WANTED, more: { 'b.crm': 'primitive more Dummy\n' } } });
+  const { run, output } = bench(directory);
+  t.notOk(await run(`configure apply ${directory}/conf`));
+  t.match(output(), /more has \*.crm files too/);
+  const apply = `configure apply ${directory}/conf ${directory}/conf/more`;
+  t.ok(await run(apply, 'node attribute alpha set site east', apply));
+  t.match(output(), /attributes that the files lack stay.*: site of alpha\nNothing to change/);
+});
+
 t.test('a switch that overrides another one is no leftover', async (t) => {
   const directory = t.testdir({ 'wanted.crm': WANTED });
   const { run, output } = bench(directory);

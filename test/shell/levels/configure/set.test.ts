@@ -34,7 +34,12 @@ const CHANGES: [setup: readonly string[], line: string, changes: string[], print
     ['-vip.monitor.timeout 20s', '+e.monitor.10s.timeout 5', '+e.monitor.9s.timeout 5', '+vip.monitor.timeout 5'],
     '2 of 2 objects changed\n',
   ],
-  [MONITORS, 'set e vip monitor.9s.timeout 5', ['+e.monitor.9s.timeout 5'], '1 of 2 objects changed\n'],
+  [
+    MONITORS,
+    'set e vip monitor.9s.timeout 5',
+    ['+e.monitor.9s.timeout 5'],
+    'WARNING: vip is left out: its operations of that name do not fit monitor.9s.timeout\n1 of 2 objects changed\n',
+  ],
   [
     [],
     'set type:group target-role Started',
