@@ -16,7 +16,7 @@ import {
   sectionIn,
   settingsOf,
 } from '../../cib/view/view.js';
-import type { Element } from '../../cib/xml/element.js';
+import { type Element, equal } from '../../cib/xml/element.js';
 import { Configuration } from '../../lib/editing/workspace.js';
 
 /** A setting that a command of `resource`, `node` or `maintenance` switches. */
@@ -166,6 +166,7 @@ const isInherited = ({ inheritedBy }: Owner, element: Element, name: string): bo
 /** Replace the desired pairs of a name with the present ones. */
 function carry({ current, desired, kind }: Owner, name: string): void {
   const [present, stated] = [plainPairs(current, kind, name), plainPairs(desired, kind, name)];
+  if (present.length === stated.length && present.every((pair, at) => equal(pair, stated[at] as Element))) return;
   for (const pair of stated) {
     const set = pair.parent as Element;
     pair.remove();

@@ -41,7 +41,7 @@ function checkPromotion(workspace: Workspace, id: string, order: Element): Check
   const first = order.get('first-action') === 'promote' ? workspace.findResource(order.get('first') ?? '') : undefined;
   if (!first || !RESOURCES.has(first.element.name)) return [];
   const { top } = resourceView(first.element);
-  if (top.isPromotable) return [];
+  if (top.isPromotable || top.element.name === 'bundle') return [];
   const text = `${id}: ${first.id} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
   return [{ ...warning(text), isIncomplete: true }];
 }
