@@ -24,6 +24,7 @@ import { applyOrderings } from './orderings/apply.js';
 import { awaitOperationsInFlight } from './orderings/in-flight.js';
 import { orderParts } from './orderings/order.js';
 import { orderRemoteActions } from './orderings/remote.js';
+import { awaitOrphans } from './orderings/renamed.js';
 
 /**
  * Calculates a transition without modifying the CIB.
@@ -52,6 +53,7 @@ export function decide(cluster: Cluster): Cluster {
   orderRemoteActions(cluster);
   scheduleNodeActions(cluster);
   applyOrderings(cluster);
+  awaitOrphans(cluster);
   awaitOperationsInFlight(cluster);
   cluster.changes = listChanges(cluster);
   cluster.graph = makeGraph(cluster);

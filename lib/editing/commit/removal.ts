@@ -23,14 +23,6 @@ export interface RemovalPolicy {
   stopping?(ids: readonly string[]): void;
 }
 
-/** Warns about renamed resources: the CIB daemon rolls a commit back in one step, without stopping them first. */
-export function rollbackWarnings(edits: Edits): string[] {
-  const removed = new Set<string | undefined>(removedIds(edits));
-  return (edits.renames ?? [])
-    .filter(([from, to]) => to !== undefined && removed.has(from))
-    .map(([from, to]) => `a rollback may start ${from} before ${to} has stopped`);
-}
-
 interface StopPlan {
   /** The CIB, including the status section. */
   readonly cib: Element;

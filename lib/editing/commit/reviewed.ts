@@ -9,7 +9,7 @@ import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { type WriteOptions, writeOver } from '../workspace/write.js';
 import { type ConflictPolicy, discardWarnings, Reconciler } from './conflicts.js';
-import { OrderedRemoval, type RemovalPolicy, rollbackWarnings } from './removal.js';
+import { OrderedRemoval, type RemovalPolicy } from './removal.js';
 import { Review, type Reviewer } from './review.js';
 
 export interface CommitRequest extends ConflictPolicy, WriteOptions {
@@ -31,7 +31,6 @@ export function commitReviewed(client: CibClient, edits: Edits, request: CommitR
     const merged = await reconciler.merge(base);
     const warnings = discardWarnings(merged);
     if (warnings.length === 0 && isSameConfiguration(base, merged.cib)) return undefined;
-    if (request.confirmWithin) warnings.push(...rollbackWarnings({ ...merged, base }));
     const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
     await review.run({ base, cib: merged.cib, renames: merged.renames, revision }, warnings);
     return merged;

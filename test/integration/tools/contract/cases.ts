@@ -194,7 +194,6 @@ const REMOVALS: readonly Case[] = [
   {
     run: "printf 'rename a z\\ncommit confirm\\nconfirm\\n' | crm configure",
     status: 0,
-    output: /a rollback may start a before z has stopped/,
     actions: A_BECOMES_Z,
     has: /"z"/,
     isOursOnly: true,
