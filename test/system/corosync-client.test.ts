@@ -53,6 +53,20 @@ if (inNamespace(['corosync'])) {
     await nodes.signal(1, 'SIGCONT');
     t.equal((await listed).length, 3);
   });
+  t.test('thousands of messages wait for a frozen Corosync, and then arrive in order', async (t) => {
+    const nodes = await (shared as Promise<CorosyncNodes>);
+    const membership = await nodes.connect(1);
+    t.teardown(() => membership.close());
+    const sent = Array.from({ length: 20_000 }, (_, at) => `${at}`);
+    const received: string[] = [];
+    const group = await membership.join('flood', { received: (data) => void received.push(`${data}`), changed() {} });
+    await nodes.signal(1, 'SIGSTOP');
+    for (const text of sent) group.send(Buffer.from(text));
+    t.ok(group.backlog > 0);
+    await nodes.signal(1, 'SIGCONT');
+    await nodes.until('all have arrived', () => received.length === sent.length);
+    t.equal(received.join(), sent.join());
+  });
   t.test('a missing Corosync is reported', async (t) => {
     await t.rejects(openCorosync(systemClock), { code: 'ENOTCONN' });
   });

@@ -4,6 +4,7 @@ import type { Native } from './native.js';
 
 /** Constants from poll(2). */
 const POLLIN = 1;
+const POLLOUT = 4;
 /** POLLERR, POLLHUP and POLLNVAL. */
 const CLOSED = 0x38;
 
@@ -32,6 +33,10 @@ export const readable = ({ poll }: Polling, fd: number): Promise<void> =>
       error ? reject(error) : resolve(),
     );
   });
+
+/** Whether a write would succeed or fail at once. */
+export const isWritable = ({ poll }: Polling, fd: number): boolean =>
+  poll([{ fd, events: POLLOUT, revents: 0 }], 1, 0) > 0;
 
 /** Written to an eventfd to wake its reader. */
 const ONE = Buffer.from(new BigUint64Array([1n]).buffer);

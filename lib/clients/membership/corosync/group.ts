@@ -1,4 +1,5 @@
 import { CibError } from '../../../../cib/result/error.js';
+import { isWritable } from '../../../os/ffi/descriptor-watch.js';
 import type { Cancel, Clock } from '../../../os/time/clock.js';
 import type { GroupProcess } from '../administration.js';
 import type { Group, GroupListener, GroupMember } from '../membership.js';
@@ -8,6 +9,8 @@ const CPG_AGREED = 2;
 const DISPATCH_ALL = 2;
 /** The delay before a send is retried after `CS_TRY_AGAIN`. */
 const SEND_RETRY_MS = 2;
+/** A writable Unix socket has three quarters of its buffer free, which by default is room for about 200 writes. */
+const SENDS_PER_CHECK = 32;
 
 interface Address {
   readonly nodeid: number;
@@ -20,6 +23,8 @@ export class CorosyncGroup implements Group {
   private readonly sendQueue: Buffer[] = [];
   private retry: Cancel | undefined;
   private left = false;
+  /** How many messages can be sent before the socket is checked again. */
+  private sendsLeft = SENDS_PER_CHECK;
 
   private constructor(
     private readonly libraries: Libraries,
@@ -105,7 +110,7 @@ export class CorosyncGroup implements Group {
     this.retry = undefined;
     for (let message = this.sendQueue[0]; message !== undefined && !this.left; message = this.sendQueue[0]) {
       const part = { base: message, length: message.length };
-      const status = this.libraries.cpgSend(this.handle, CPG_AGREED, part, 1);
+      const status = this.hasRoom() ? this.libraries.cpgSend(this.handle, CPG_AGREED, part, 1) : CS_TRY_AGAIN;
       if (status === CS_TRY_AGAIN) {
         this.retry = this.clock.after(SEND_RETRY_MS, () => this.flush());
         return;
@@ -116,7 +121,14 @@ export class CorosyncGroup implements Group {
       }
       this.sendQueue.shift();
       this.backlog -= message.length;
+      this.sendsLeft--;
     }
+  }
+
+  /** libqb signals each message with a byte on the connection's socket, and spins while that socket is full. */
+  private hasRoom(): boolean {
+    if (this.sendsLeft === 0 && isWritable(this.libraries, this.descriptor)) this.sendsLeft = SENDS_PER_CHECK;
+    return this.sendsLeft > 0;
   }
 }
 
