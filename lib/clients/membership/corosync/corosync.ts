@@ -108,6 +108,8 @@ class CorosyncMembership implements Membership {
 
   vetoShutdown = async (): Promise<() => Promise<void>> => {
     this.veto = await vetoShutdown(this.libraries, this.watch);
+    // Only the launcher vetoes, and it outlives the node's other daemons.
+    await this.list.pin(this.self);
     return this.veto.shutDown;
   };
 
@@ -163,7 +165,7 @@ class CorosyncMembership implements Membership {
     await this.serialised(() => this.quorum.synchronise());
     await this.updateView();
     const { members, quorate } = this.view;
-    if (members.some(({ id }) => this.list.unannounced.has(id))) await this.nodes();
+    if (members.some(({ id }) => this.list.unannounced.has(id) || this.list.renamed.has(id))) await this.nodes();
     if (members.some(({ id, name }) => this.list.memberOf(id).name !== name))
       this.publish({ ids: members.map(({ id }) => id), quorate });
   }

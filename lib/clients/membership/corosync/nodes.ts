@@ -7,10 +7,10 @@ import { CIB_FILE } from '../../../../cib/store/disk.js';
 import { nodeDirectories } from '../../../os/fs/directories.js';
 import type { GroupProcess } from '../administration.js';
 import type { Member } from '../membership.js';
+import { MAX_NAME_BYTES } from './libraries.js';
 
 /**
- * A node without `name:` announces its name by joining a group with this prefix and that name. All nodes can list the
- * groups.
+ * A node announces its name by joining a group with this prefix and that name. All nodes can list the groups.
  */
 const NAME_GROUP = 'node-name:';
 
@@ -34,10 +34,14 @@ export interface NameSources {
 /**
  * Corosync's node list. A node's name is its `name:`, else its `ring0_addr` unless that is an IP address, else its
  * host name. Until a node has announced its host name, its name in the CIB is used, or failing that its address.
+ *
+ * A node keeps the name that it has announced, whatever a reload does, until the announcing process exits.
  */
 export class NodeList {
   /** Nodes that the configuration gives no name, and that have not announced one. */
   readonly unannounced = new Set<number>();
+  /** Nodes that still use the name that they had before a reload. */
+  readonly renamed = new Set<number>();
   private readonly announced = new Map<number, string>();
   /** The last known names. A reload, even a failed one, can drop a node from the list while it is still a member. */
   private readonly names = new Map<number, string>();
@@ -78,13 +82,19 @@ export class NodeList {
     return this.memberOf(id);
   }
 
+  /** Keep the local node's name for the life of the connection. */
+  async pin({ id, name }: Member): Promise<void> {
+    const group = NAME_GROUP + name;
+    if (!this.announced.has(id) && Buffer.byteLength(group) <= MAX_NAME_BYTES) await this.sources.announce(group);
+  }
+
   /**
    * @param members the IDs that need a name even if they are not listed
    * @returns the listed nodes, sorted by ID
    */
   async read(members: readonly number[] = []): Promise<readonly Member[]> {
     const entries = await this.readStableEntries();
-    const named = entries.filter(({ isNamed }) => isNamed).map(({ id, name }) => ({ id, name }));
+    const named = await this.keepAnnounced(entries.filter(({ isNamed }) => isNamed));
     const nodes = [...named, ...(await this.resolve(entries.filter(({ isNamed }) => !isNamed)))];
     for (const { id, name } of nodes) this.names.set(id, name);
     const unlisted = members.filter((id) => !this.names.has(id));
@@ -118,11 +128,23 @@ export class NodeList {
     }
   }
 
+  private async listAnnouncements(): Promise<Map<number, string>> {
+    const groups = (await this.sources.processes()).filter(({ group }) => group.startsWith(NAME_GROUP));
+    return new Map(groups.map(({ group, node }) => [node, group.slice(NAME_GROUP.length)]));
+  }
+
+  /** Lists the groups only for a name that is new to this process, or that has changed. */
+  private async keepAnnounced(named: readonly Member[]): Promise<readonly Member[]> {
+    const isUnchanged = named.every(({ id, name }) => this.names.get(id) === name);
+    const inUse = isUnchanged ? undefined : await this.listAnnouncements();
+    this.renamed.clear();
+    for (const { id, name } of named) if ((inUse?.get(id) ?? name) !== name) this.renamed.add(id);
+    return named.map(({ id, name }) => ({ id, name: inUse?.get(id) ?? name }));
+  }
+
   private async resolve(unnamed: readonly Member[]): Promise<readonly Member[]> {
     const { announced, unannounced, sources } = this;
-    const processes = unnamed.length > 0 ? await sources.processes() : [];
-    for (const { group, node } of processes)
-      if (group.startsWith(NAME_GROUP)) announced.set(node, group.slice(NAME_GROUP.length));
+    if (unnamed.length > 0) for (const [node, name] of await this.listAnnouncements()) announced.set(node, name);
     const missing = unnamed.filter(({ id }) => !announced.has(id));
     const stored = missing.length > 0 ? await sources.stored() : undefined;
     unannounced.clear();

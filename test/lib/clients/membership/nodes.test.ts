@@ -64,3 +64,17 @@ t.test('a member that a reload has dropped from the list keeps its name', async 
   t.same(await respawned.identify(), { id: 4, name: 'four' }, 'a new process finds it in the CIB');
   await t.rejects(listOn(4, [], [], () => nodes).identify(), /node ID 4 is missing/);
 });
+
+t.test('a running node keeps its name when a reload changes it, for old and new processes on all nodes', async (t) => {
+  let nodes = NODES;
+  const processes: GroupProcess[] = [];
+  const on = (node: number) => listOn(node, processes, [], () => nodes);
+  const [launcher, peer] = [on(4), on(3)];
+  await launcher.pin(await launcher.identify());
+  await peer.read();
+  nodes = NODES.with(3, { ...NODES[3], name: 'renamed' });
+  t.equal((await on(4).identify()).name, 'four');
+  for (const list of [launcher, peer, on(3)]) t.equal((await names(list))[3], 'four');
+  processes.length = 0;
+  t.equal((await names(peer))[3], 'renamed', 'until its launcher has stopped');
+});
