@@ -381,6 +381,10 @@ export class Session implements SetupContext {
   async close(): Promise<void> {
     await this.disconnect();
     await this.previews?.close();
+    const temporary = this.temporaryShadow && this.env['CIB_shadow'];
+    if (!temporary) return;
+    const { deleteTemporary } = await import('./levels/cib/shadow.js');
+    await deleteTemporary(this, temporary).catch(({ message }: Error) => this.say('warning', message));
   }
 
   async disconnect(): Promise<void> {

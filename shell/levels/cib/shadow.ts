@@ -43,7 +43,10 @@ export async function readShadow(session: Session, name = session.env['CIB_shado
 export async function switchCib(session: Session, target: string | undefined): Promise<void> {
   const name = session.env['CIB_shadow'];
   await session.useShadow(target);
-  if (!session.temporaryShadow || !name || name === target) return;
+  if (session.temporaryShadow && name && name !== target) await deleteTemporary(session, name);
+}
+
+export async function deleteTemporary(session: Session, name: string): Promise<void> {
   session.temporaryShadow = false;
   await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
 }

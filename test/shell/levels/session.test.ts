@@ -137,6 +137,20 @@ t.test('an unnamed shadow copy is deleted on leaving it', async (t) => {
   t.notOk(existsSync(join(directory, `shadow.${name}`)));
 });
 
+t.test('an unnamed shadow copy keeps its staged edits at a commit, and is deleted at the exit', async (t) => {
+  const directory = t.testdir();
+  const { run, session, saved } = bench(directory);
+  for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit'])
+    t.ok(await run(line), line);
+  t.ok(await run('commit'));
+  t.match(saved(), 'id="a"');
+  t.notMatch(saved(), 'id="b"');
+  const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
+  t.ok(existsSync(file));
+  await session.close();
+  t.notOk(existsSync(file));
+});
+
 t.test('a CIB in a file becomes a shadow copy', async (t) => {
   const directory = t.testdir({
     'other.xml': SMALL.replace('"web"', '"other"').replaceAll('rsc="web"', 'rsc="other"'),
