@@ -16,6 +16,8 @@ export interface DroppedChange {
   readonly user: string;
   /** The command name, without arguments. */
   readonly command: string;
+  /** Present if the node has kept its whole configuration, because its journal does not have each dropped change. */
+  readonly scope?: 'configuration';
 }
 
 export const droppedChangeId = (revision: string, time: number): string => `dropped-${revision}-${time}`;
@@ -34,21 +36,32 @@ export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] 
         node: text('node'),
         user: text('user'),
         command: text('command'),
+        ...(text('scope') === 'configuration' && { scope: 'configuration' as const }),
       };
     });
 }
 
-export const resolveRequest = (ids: readonly string[], resolved: 'redone' | 'dismissed'): Request =>
+export const resolveRequest = (ids: readonly string[], resolved: 'redone' | 'restored' | 'dismissed'): Request =>
   updateNotices(ids.map((id) => new Element(DROPPED_CHANGE, { id, resolved })));
 
+export const droppedText = ({ revision, command, user, node, time, scope }: DroppedChange): string =>
+  scope
+    ? `${revision}: the configuration of ${node} (replaced ${time})`
+    : `${revision}: ${command} (${user} on ${node}, ${time})`;
+
+/** The subcommand of `crm cib` that brings it back. */
+export const remedyOf = ({ scope }: DroppedChange): string => (scope ? 'restore' : 'redo');
+
 /** Lines for the status commands. */
-export function droppedWarnings(changes: readonly DroppedChange[]): string[] {
-  if (changes.length === 0) return [];
-  return [
-    'Configuration changes dropped when partitions merged:',
-    ...changes.map(
-      ({ revision, command, user, node, time }) => `  * ${revision}: ${command} (${user} on ${node}, ${time})`,
-    ),
-    "  Run 'crm cib redo REVISION' on that node, or 'crm cib dismiss REVISION|all'",
-  ];
+export function droppedWarnings(dropped: readonly DroppedChange[]): string[] {
+  const section = (title: string, changes: readonly DroppedChange[]): string[] =>
+    changes[0]
+      ? [
+          `${title} dropped when partitions merged:`,
+          ...changes.map((change) => `  * ${droppedText(change)}`),
+          `  Run 'crm cib ${remedyOf(changes[0])} REVISION' on that node, or 'crm cib dismiss REVISION|all'`,
+        ]
+      : [];
+  const [configurations, changes] = [dropped.filter(({ scope }) => scope), dropped.filter(({ scope }) => !scope)];
+  return [...section('Configurations', configurations), ...section('Configuration changes', changes)];
 }

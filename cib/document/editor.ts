@@ -239,6 +239,11 @@ export class Editor extends UndoLog {
     return { source, target, changes };
   }
 
+  /** The value that an attribute had before the edits. */
+  originalAttribute(element: Element, name: string): string | undefined {
+    return valueIn(this.attributes.get(element) ?? element.flat, name);
+  }
+
   /** Whether the element was in the tree before the edits, and still is. */
   private isPreexisting(element: Element): boolean {
     let at = element;

@@ -20,6 +20,9 @@ export function emptyCib(schema: string = LATEST_SCHEMA, epoch = 0): Element {
   );
 }
 
+export const hasResources = (cib: Element): boolean =>
+  (cib.child('configuration')?.child('resources')?.elements().length ?? 0) > 0;
+
 /**
  * Whether a feature set is newer than `than`, which defaults to ours. Parts are compared as numbers, a missing one
  * counting as 0.

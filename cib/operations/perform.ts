@@ -9,7 +9,7 @@ import type { QueryOperation, UpdateOperation } from './operation.js';
 import type { Request, Version } from './request.js';
 import { isChange, isForTransactions, keepsVersion, OPERATIONS } from './table.js';
 import { applyUpgraded } from './upgrade.js';
-import { advance, checkAdvance, setOrigin } from './version.js';
+import { advance, checkAdvance, checkRange, setOrigin } from './version.js';
 
 /** The result of a request. */
 export interface OperationOutput {
@@ -153,6 +153,7 @@ function finishChange(editor: Editor, from: Version, request: Request, env: Perf
   if (env.checkFeatureSet && features !== undefined && isNewerFeatureSet(features)) {
     throw new CibError('EPROTONOSUPPORT');
   }
+  if (env.semantics !== 'legacy') checkRange(editor);
   checkAdvance(from, cib.version);
   if (!keepsVersion(request.operation)) advance(editor);
   if (editor.changesConfiguration && !request.options?.noModificationTime) setOrigin(editor, env.now, request.origin);

@@ -21,6 +21,8 @@ type Performing = Extract<Entry, { kind: 'request' | 'install' }>;
 const CONFIRMED_LOCALLY =
   'Confirmed only in this partition, which has no quorum: confirm on a node with quorum, or the change may be rolled back';
 
+const NOT_CONFIRMED = 'This partition has no quorum: confirm on a node with quorum, or the change will be rolled back';
+
 const SLOT_RESERVATION_MS = 60_000;
 
 /** If the leader has not rolled a change back this long after its deadline, any node does. */
@@ -148,6 +150,10 @@ export class Core {
     return !this.performing && this.next === this.queue.length && !isAnswering && !this.checkpointing;
   }
 
+  get trial(): PendingConfirmation | undefined {
+    return this.pending;
+  }
+
   /** Why this replica cannot store the CIB; undefined if it can. */
   get storageFailure(): string | undefined {
     return this.failure;
@@ -165,6 +171,10 @@ export class Core {
         this.begin(entry.sequence, entry.term, effects);
         continue;
       }
+      if (entry.kind === 'confirmed') {
+        this.clearPending(effects);
+        continue;
+      }
       if (entry.kind === 'request' && this.answerDirectly(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
@@ -177,7 +187,9 @@ export class Core {
   private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
     this.begin(sequence - 1, term, effects);
     if (!this.pending && !document.pending) return;
-    this.pending = document.pending && { ...document.pending, sequence };
+    // A stored trial with a sequence number beyond the journal is deleted after a crash, as if it had been confirmed.
+    const known = this.pending?.deadline === document.pending?.deadline ? this.pending : undefined;
+    this.pending = document.pending && { ...document.pending, sequence: known?.sequence ?? sequence };
     this.reverting = false;
     effects.push({ kind: 'pending', pending: this.pending });
   }
@@ -190,9 +202,10 @@ export class Core {
   }
 
   /** Answer a request that does not need the document. @returns whether it was such a request */
-  private answerDirectly({ job, quorate }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
+  private answerDirectly(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
+    const { job } = entry;
     const { operation, confirmWithin } = job.request;
-    if (operation === 'confirm') this.confirm(job, quorate, effects);
+    if (operation === 'confirm') this.confirm(entry, effects);
     // A confirmation was ordered before this rollback.
     else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
     else if (confirmWithin !== undefined && this.pending) this.rejectSecondTrial(job, this.pending, effects);
@@ -343,19 +356,20 @@ export class Core {
     effects.push({ kind: 'pending', pending: this.pending });
   }
 
-  private confirm(job: Job, quorate: boolean, effects: Effect[]): void {
+  private confirm({ job, quorate, semantics }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
     const { pending } = this;
+    const lacksQuorum = !quorate && !job.request.options?.withoutQuorum;
     const user = job.request.origin?.user ?? 'root';
     if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
     // In a cluster only the leader knows that a rollback is in flight, so the message order decides which comes first.
     else if (this.reverting && !this.settings.replicated)
       fail(job, new CibError('ETIME', 'Cannot confirm: the change is already being rolled back'), effects);
     else if (user !== pending.user && !isPrivileged(user)) fail(job, new CibError('EACCES'), effects);
+    else if (lacksQuorum && semantics !== 'legacy') fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
     else {
       this.clearPending(effects);
       // Older releases apply a confirmation without quorum, so this replica must too. Only the reply may differ.
-      if (!quorate && !job.request.options?.withoutQuorum)
-        fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
+      if (lacksQuorum) fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
       else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
     }
   }

@@ -16,6 +16,7 @@ import { ownStrings } from '../../cib/xml/own-strings.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
+import type { Semantics } from '../../cib/xpath/select.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Lineage } from '../../lib/store/entry.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
@@ -25,6 +26,7 @@ import type { Snapshot } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
 import type { DocumentState, Entry, Job } from './ordering.js';
+import { provenanceOf, type Rank, rankAfter } from './rank.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
@@ -59,12 +61,6 @@ const LAST_WRITTEN = / cib-last-written="[^"]*"/;
 const NO_QUORUM =
   'This partition has no quorum: change the configuration in the partition that has quorum, or use --force';
 
-/** Together with the version, decides which CIB wins when partitions merge. */
-interface Rank {
-  readonly configurationTerm: number;
-  readonly lineage: Lineage;
-}
-
 const NO_LINEAGE: Lineage = { lastChanges: {} };
 
 type RequestEntry = Extract<Entry, { kind: 'request' }>;
@@ -76,7 +72,8 @@ const changesConfiguration = ({ edits, from, version }: OperationOutput): boolea
 /** The CIB in memory. It performs requests, and turns their edits into journal records. */
 export class LiveDocument {
   private term: number;
-  private rank: Rank;
+  /** Read-only. */
+  rank: Rank;
   private readonly serialized: SerializedCache;
   private readonly validation: Validation;
   /** An upper bound on the document's length: no change adds more characters than its patchset has. */
@@ -102,10 +99,6 @@ export class LiveDocument {
 
   options(now: number): ReadonlyMap<string, string> {
     return configuredOptions(this.cib.root, now);
-  }
-
-  get lineage(): Lineage {
-    return this.rank.lineage;
   }
 
   /** Read-only. */
@@ -161,6 +154,10 @@ export class LiveDocument {
       configurationTerm,
       quorateEpoch,
       hasTrial: pending !== undefined,
+      provenance: {
+        ...provenanceOf(this.cib.root, this.rank, quorateEpoch),
+        hasFinalTrial: pending !== undefined && pending.version.epoch <= quorateEpoch,
+      },
     };
   }
 
@@ -217,7 +214,8 @@ export class LiveDocument {
     const { quorate, established, isProvisional } = entry;
     const { request, now } = entry.job;
     const { edits } = outcome;
-    if (edits?.changesConfiguration && !quorate && !request.options?.withoutQuorum && !this.ignoresQuorum(now)) {
+    const needsQuorum = edits?.changesConfiguration && !request.options?.withoutQuorum;
+    if (needsQuorum && !quorate && !this.ignoresQuorum(now, entry.semantics)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
     }
@@ -225,7 +223,13 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'early' };
     }
-    const performed = this.buildResult(outcome, request, now, this.rankAfter(outcome, entry));
+    const step = {
+      entry,
+      term: this.term,
+      epoch: outcome.from.epoch,
+      changesConfiguration: changesConfiguration(outcome),
+    };
+    const performed = this.buildResult(outcome, request, now, rankAfter(this.rank, step));
     const change = performed.kind === 'ok' ? performed.change : undefined;
     if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.undo(change);
@@ -233,20 +237,6 @@ export class LiveDocument {
       kind: 'error',
       error: new CibError('EFBIG', 'CIB size limit reached: only root can make further changes'),
     };
-  }
-
-  /** The CIB's rank after a request; undefined if it is unchanged. */
-  private rankAfter(outcome: OperationOutput, { job, sequence = 0, established }: RequestEntry): Rank | undefined {
-    const { configurationTerm, lineage } = this.rank;
-    if (!changesConfiguration(outcome)) {
-      // Provisional changes become final with the first write, of any kind, that has quorum.
-      if (!established || lineage.quorateEpoch === undefined) return undefined;
-      return { configurationTerm: this.term, lineage: { lastChanges: lineage.lastChanges } };
-    }
-    const node = job.request.origin?.node;
-    const lastChanges = node === undefined ? lineage.lastChanges : { ...lineage.lastChanges, [node]: sequence };
-    if (established) return { configurationTerm: this.term, lineage: { lastChanges } };
-    return { configurationTerm, lineage: { lastChanges, quorateEpoch: lineage.quorateEpoch ?? outcome.from.epoch } };
   }
 
   /** Measures the document only if the upper bound exceeds the limit. All nodes get the same result. */
@@ -260,9 +250,10 @@ export class LiveDocument {
     return this.size > MAX_USER_CIB_LENGTH;
   }
 
-  /** Case-sensitive, as in older releases: all replicas must decide alike. */
-  ignoresQuorum(now: number): boolean {
-    return this.options(now).get('no-quorum-policy') === 'ignore';
+  /** Older releases know only the lower-case value, and all replicas must decide alike. */
+  ignoresQuorum(now: number, semantics: Semantics = 'current'): boolean {
+    const policy = this.options(now).get('no-quorum-policy');
+    return (semantics === 'legacy' ? policy : policy?.toLowerCase()) === 'ignore';
   }
 
   private buildResult(

@@ -9,12 +9,12 @@ import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
 import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
-import { type Lineage, verbOf } from '../../lib/store/entry.js';
-import { type PendingConfirmation, readPending } from '../../lib/store/pending-confirmation.js';
+import { verbOf } from '../../lib/store/entry.js';
+import { type PendingConfirmation, readPending, writePending } from '../../lib/store/pending-confirmation.js';
 import { recover } from '../../lib/store/recovery.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
-import { DROPPED_CHANGES, droppedFrom, droppedMessage, hasDiverged } from './dropped.js';
+import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
@@ -48,7 +48,7 @@ export class Driver {
   private readonly clientsToFlush = new Set<Client>();
   private readonly interests = new Interests();
   private readonly core: Core;
-  private readonly dropped: NoticeFile<JournalEntry>;
+  private readonly dropped: Losses;
   private readonly failedRollbacks: NoticeFile<FailedRollback>;
   private ordering!: Ordering;
   private writer!: Writer;
@@ -71,7 +71,7 @@ export class Driver {
     pending: PendingConfirmation | undefined,
   ) {
     this.core = new Core(host.settings, sequence, pending);
-    this.dropped = new NoticeFile(DROPPED_CHANGES, host);
+    this.dropped = new Losses(host);
     this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
     this.performed = sequence;
   }
@@ -154,7 +154,9 @@ export class Driver {
       else this.ordering.submit(job);
     }
     this.step({ kind: 'tick', now: this.host.now(), leads, isStalled });
-    this.publishNotices(this.dropped);
+    this.examineLosses();
+    this.publishNotices(this.dropped.changes);
+    this.publishNotices(this.dropped.configurations);
     this.publishNotices(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
@@ -167,21 +169,17 @@ export class Driver {
     if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
-  /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
-  private saveDroppedChanges(winner: Lineage | undefined): void {
-    if (!winner || !hasDiverged(this.document.lineage, winner)) return;
-    const run = async () => {
-      const history = await this.writer.history({ configuration: true, last: MAX_NOTICES });
-      for (const entry of this.dropped.add(droppedFrom(history, winner)))
-        this.host.log('warning', droppedMessage(entry));
-      await this.dropped.save();
-    };
-    this.writer.append({ run });
+  /** Runs before the journal records the winning CIB, and again at each tick if a disk failure discards that task. */
+  private examineLosses(): void {
+    const { dropped, writer } = this;
+    if (!dropped.needsExamination) return;
+    const history = () => writer.history({ configuration: true, last: MAX_NOTICES }).catch(() => []);
+    writer.append({ run: async () => dropped.examine(await history()) });
   }
 
   /** @throws CibError `EIO` if the journal lacks changes: an undo would then revert the wrong one */
   async history(range: HistoryRange): Promise<JournalEntry[]> {
-    if (range.dropped) return [...this.dropped.entries];
+    if (range.dropped) return this.dropped.entries;
     // A replica publishes changes before storing them, so wait for the journal to catch up.
     if (this.host.settings.replicated) await this.writer.catchUp();
     const failure = this.core.storageFailure;
@@ -196,14 +194,22 @@ export class Driver {
       this.onIdle = resolve;
       this.checkIdle();
     });
-    // After a storage failure, record the last performed sequence number. Otherwise recovery would replay old journal
-    // records onto a CIB file that already includes them.
-    const sequence = this.core.storageFailure === undefined ? this.writer.lastStored : this.performed;
-    await this.writer.save(this.document.snapshot(this.host.boot, sequence)).catch((error: Error) => {
+    await this.saveAtStop().catch((error: Error) => {
       if (!this.host.settings.replicated) throw error;
       this.host.log('error', `cannot write the CIB file: ${error.message}`);
     });
     await this.writer.close();
+  }
+
+  private async saveAtStop(): Promise<void> {
+    const { files, directory, boot } = this.host;
+    const hasFailed = this.core.storageFailure !== undefined;
+    // After a storage failure, record the last performed sequence number. Otherwise recovery would replay old journal
+    // records onto a CIB file that already includes them.
+    const snapshot = this.document.snapshot(boot, hasFailed ? this.performed : this.writer.lastStored);
+    // A CIB that is stored without its trial would count as confirmed.
+    if (hasFailed) await writePending(files, directory, this.core.trial);
+    await this.writer.save(snapshot);
   }
 
   /** Events caused by effects are queued, which keeps effects in order and avoids recursion. */
@@ -333,7 +339,8 @@ export class Driver {
       case 'install':
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
-        this.saveDroppedChanges(entry.document.lineage);
+        this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
+        this.examineLosses();
         report(this.document.install(entry.document, entry.term, this.host.now()));
         return;
       case 'request': {

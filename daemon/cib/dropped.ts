@@ -1,22 +1,94 @@
-/** The changes that this node lost in merges. */
+/** The changes and whole configurations that this node lost in merges. */
 import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/document/dropped.js';
+import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
+import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
 import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serialize } from '../../cib/xml/serialize.js';
 import { type JournalEntry, type Lineage, verbOf } from '../../lib/store/entry.js';
+import { areRelated, countMissing, lacksSequence } from '../../lib/store/lineage.js';
 import { versionText } from '../../lib/store/record.js';
-import type { NoticeKind } from './notice-file.js';
+import type { LiveDocument } from './document.js';
+import { NoticeFile, type NoticeKind } from './notice-file.js';
+import type { ReplicaDocument } from './replication/message.js';
+import type { WriterOptions } from './writer.js';
 
-/** Whether the local CIB has configuration changes that the winning CIB lacks. */
-export const hasDiverged = (own: Lineage, winner: Lineage): boolean =>
-  Object.entries(own.lastChanges).some(([node, sequence]) => sequence > (winner.lastChanges[node] ?? 0));
+/** A local configuration that has been replaced by one that may lack some of its changes. */
+interface Loss {
+  readonly own: Lineage;
+  readonly winner: Lineage;
+  /** It has resources, and does not descend from the same configuration as the winner. */
+  readonly isDisplaced: boolean;
+  /** Absent if the winner has the same configuration. */
+  readonly whole: JournalEntry | undefined;
+}
+
+export class Losses {
+  readonly changes: NoticeFile<JournalEntry>;
+  readonly configurations: NoticeFile<JournalEntry>;
+  private readonly unexamined: Loss[] = [];
+
+  constructor(private readonly host: Omit<WriterOptions, 'historyBytes'>) {
+    this.changes = new NoticeFile(noticeKind('dropped-changes'), host);
+    this.configurations = new NoticeFile(noticeKind('dropped-configurations'), host);
+  }
+
+  get entries(): JournalEntry[] {
+    return [...this.changes.entries, ...this.configurations.entries];
+  }
+
+  get needsExamination(): boolean {
+    return this.unexamined.length > 0;
+  }
+
+  async load(): Promise<void> {
+    await this.changes.load();
+    await this.configurations.load();
+  }
+
+  /** Call before the winning CIB replaces the local one. */
+  record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): void {
+    const { element, version, rank } = local;
+    const own = rank.lineage;
+    if (!winner) return;
+    const isDisplaced = rank.configurationTerm > 0 && !areRelated(own, winner) && hasResources(element);
+    if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return;
+    const author = { time: this.host.now(), user: 'root', client: 'cluster', node };
+    const configuration = serialize(configurationOf(element));
+    const whole = { ...author, from: version, to: { ...version, numUpdates: 0 }, patch: '', configuration };
+    const isSame = isSameConfiguration(element, parseXml(text));
+    this.unexamined.push({ own, winner, isDisplaced, whole: isSame ? undefined : whole });
+  }
+
+  /** Keep the lost changes one by one, and the whole configuration unless the journal has them all. */
+  async examine(history: readonly JournalEntry[]): Promise<void> {
+    for (const { own, winner, isDisplaced, whole } of this.unexamined.splice(0)) {
+      const changes = isDisplaced ? [] : droppedFrom(history, own, winner);
+      const isComplete = !isDisplaced && changes.length >= countMissing(own, winner);
+      const isKept = this.configurations.entries.some((entry) => entry.configuration === whole?.configuration);
+      const added = [
+        ...this.changes.add(changes),
+        ...this.configurations.add(whole && !isComplete && !isKept ? [whole] : []),
+      ];
+      for (const entry of added) this.host.log('warning', droppedMessage(entry));
+    }
+    await this.changes.save();
+    await this.configurations.save();
+  }
+}
 
 /** The journal entries that are still in effect locally but are missing from the winning CIB. */
-export function droppedFrom(history: readonly JournalEntry[], winner: Lineage): JournalEntry[] {
+function droppedFrom(history: readonly JournalEntry[], own: Lineage, winner: Lineage): JournalEntry[] {
   return history.filter(({ node, client, lineage }, at) => {
     // The daemons repeat their own changes as needed.
     if (node === undefined || !lineage || client.startsWith('pacemaker-')) return false;
-    const includesChange = (other?: Lineage) => (other?.lastChanges[node] ?? 0) >= (lineage.lastChanges[node] ?? 0);
-    return !includesChange(winner) && history.slice(at + 1).every((later) => includesChange(later.lineage));
+    const includesChange = (other?: Lineage) =>
+      other !== undefined &&
+      (other.lastChanges[node] ?? 0) >= (lineage.lastChanges[node] ?? 0) &&
+      countMissing(lineage, other) === 0;
+    const later = [...history.slice(at + 1).map((entry) => entry.lineage), own];
+    return !includesChange(winner) && later.every(includesChange);
   });
 }
 
@@ -27,15 +99,17 @@ const changeOf = (entry: JournalEntry): DroppedChange => ({
   node: entry.node ?? '',
   user: entry.user,
   command: verbOf(entry.command) || entry.client,
+  ...(entry.configuration !== undefined && { scope: 'configuration' }),
 });
 
-export function droppedMessage(entry: JournalEntry): string {
-  const { revision, command, user, node } = changeOf(entry);
+function droppedMessage(entry: JournalEntry): string {
+  const { revision, command, user, node, scope } = changeOf(entry);
+  if (scope) return `Merge dropped this node's configuration ${revision}; to get it back: crm cib restore ${revision}`;
   return `Merge dropped configuration change ${revision}: ${command} (${user} on ${node})`;
 }
 
-export const DROPPED_CHANGES: NoticeKind<JournalEntry> = {
-  file: 'dropped-changes',
+const noticeKind = (file: string): NoticeKind<JournalEntry> => ({
+  file,
   name: DROPPED_CHANGE,
   noticeOf: (entry) => new Element(DROPPED_CHANGE, { ...changeOf(entry) }),
-};
+});

@@ -56,7 +56,7 @@ export type Effect =
   /** Entries run one at a time. A request or an installation ends with a `performed` event. */
   | {
       readonly kind: 'perform';
-      readonly entry: Exclude<Entry, { kind: 'begin' }>;
+      readonly entry: Exclude<Entry, { kind: 'begin' | 'confirmed' }>;
       /** The unconfirmed change at this position in the message order. */
       readonly pending?: PendingConfirmation;
     }

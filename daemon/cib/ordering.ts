@@ -1,7 +1,7 @@
 import type { Request, Version } from '../../cib/operations/request.js';
 import type { Semantics } from '../../cib/xpath/select.js';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
-import type { ReplicaDocument } from './replication/message.js';
+import type { Provenance, ReplicaDocument } from './replication/message.js';
 
 export const TICK_MS = 1000;
 
@@ -49,6 +49,8 @@ export type Entry =
       readonly sequence: number;
       readonly term: number;
     }
+  /** A member of the round has seen the pending trial confirmed. */
+  | { readonly kind: 'confirmed' }
   /** Report the document's current version and digest. */
   | { readonly kind: 'describe' }
   /** Serialise the current document for peers. */
@@ -76,6 +78,7 @@ export interface DocumentState {
   readonly quorateEpoch: number;
   /** A change awaits confirmation. */
   readonly hasTrial: boolean;
+  readonly provenance: Provenance;
 }
 
 /** Names of nodes, as one daemon sees them. */

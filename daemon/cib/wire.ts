@@ -81,6 +81,7 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
           configurationTerm: 'number',
           quorateEpoch: maybe('number'),
           hasTrial: maybe('boolean'),
+          provenance: maybe({ history: 'string', isEmpty: 'boolean', isEdited: 'boolean', hasFinalTrial: 'boolean' }),
           establishedTerm: 'number',
           companions: 'number',
         },
@@ -90,7 +91,11 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
         document: {
           text: 'string',
           configurationTerm: 'number',
-          lineage: maybe({ lastChanges: { $values: 'number' }, quorateEpoch: maybe('number') }),
+          lineage: maybe({
+            lastChanges: { $values: 'number' },
+            quorateEpoch: maybe('number'),
+            isEdited: maybe('boolean'),
+          }),
           pending: maybe({
             sequence: 'number',
             version: VERSION,

@@ -52,6 +52,7 @@ export const CODES = {
   'name-differs': ['configuration', 'warning'],
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
+  'change-dropped': ['configuration', 'warning'],
   'permission-invalid': ['configuration', 'warning'],
 
   'primary-unmonitored': ['advice', 'warning'],

@@ -2,10 +2,15 @@ import type { Version } from '../../cib/operations/request.js';
 
 /** The ancestry of a cluster's configuration. It is replicated with the CIB and determines how partitions merge. */
 export interface Lineage {
-  /** For each node name, the sequence number of that node's last change included in this configuration. */
+  /**
+   * For each node name, the sequence number of that node's last change included in this configuration. Keys that begin
+   * with `#` are the marks of `lineage.ts`.
+   */
   readonly lastChanges: Readonly<Record<string, number>>;
   /** Present while the latest changes are provisional (made without quorum): the epoch before the first of them. */
   readonly quorateEpoch?: number;
+  /** One of the provisional changes is an edit of a stopped node's CIB file. */
+  readonly isEdited?: boolean;
 }
 
 export interface HistoryRange {
@@ -15,7 +20,7 @@ export interface HistoryRange {
   readonly configuration?: boolean;
   /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
   readonly since?: string;
-  /** Instead of the journal, the changes that merges have dropped on this node. */
+  /** Instead of the journal, the changes and configurations that merges have dropped on this node. */
   readonly dropped?: boolean;
 }
 
@@ -44,6 +49,10 @@ export interface JournalEntry {
   /** The configuration's term and lineage after this change, if it affects them. */
   readonly configurationTerm?: number;
   readonly lineage?: Lineage;
+  /** The journal lacks configuration changes after this one, and resumes at this version. It is set when reading. */
+  readonly resumesAt?: Version;
+  /** Instead of a patch, a whole CIB without status that a merge has dropped. */
+  readonly configuration?: string;
 }
 
 /** Only known options are skipped: the word after an unknown one may be a secret value. */

@@ -1,3 +1,4 @@
+import type { Version } from '../../cib/operations/request.js';
 import type { AppendFile, Files } from '../os/fs/files.js';
 import { checkStoreFormat } from '../os/versions.js';
 import type { HistoryRange, JournalEntry } from './entry.js';
@@ -60,10 +61,12 @@ export class Journal {
 
   /** Write records and return when they are on disk. `durable` is the last sequence number already synced. */
   async append(records: readonly Unwritten[], durable: number): Promise<void> {
-    if (!this.file) throw Object.assign(new Error('the journal is not open'), { code: 'EIO' });
+    // The daemon may close the journal during the write, if a peer's change arrives while it stops.
+    const segment = this.file;
+    if (!segment) throw Object.assign(new Error('the journal is not open'), { code: 'EIO' });
     const data = this.encoder.encode(records, durable);
-    await this.file.write(data);
-    await this.file.sync();
+    await segment.write(data);
+    await segment.sync();
     this.size += data.length;
   }
 
@@ -129,6 +132,9 @@ export async function readHistory(
   const names = (await files.list(directory)).filter(isSegmentName).sort().reverse();
   const found: JournalEntry[] = [];
   let limit = durable;
+  /** The version before the next entry, and before the gap that follows the next entry to be found. */
+  let next: Version | undefined;
+  let resumesAt: Version | undefined;
   for (const name of names) {
     const data = await files.read(`${directory}/${name}`).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT') throw error;
@@ -142,7 +148,12 @@ export async function readHistory(
       const entry = decodeEntry(change.payload);
       if (!entry) continue;
       if (range.since !== undefined && !isAfter(entry, range.since)) return found.reverse();
-      if (!range.configuration || entry.undo !== undefined) found.push(entry);
+      if (next && (next.epoch !== entry.to.epoch || next.adminEpoch !== entry.to.adminEpoch))
+        resumesAt ??= { ...next, numUpdates: 0 };
+      next = entry.from;
+      if (range.configuration && entry.undo === undefined) continue;
+      found.push(resumesAt ? { ...entry, resumesAt } : entry);
+      resumesAt = undefined;
     }
     if (header) limit = Math.min(limit, header.after);
   }

@@ -2,7 +2,7 @@ import { diskDigest } from '../../cib/digest/digest.js';
 import { FENCED_BOOT } from '../../cib/document/boots.js';
 import { emptyCib } from '../../cib/document/empty.js';
 import { applyPatch } from '../../cib/patch/apply.js';
-import { VERSION_ATTRIBUTES, type VersionTriple, versionOf } from '../../cib/patch/patchset.js';
+import { VERSION_ATTRIBUTES, type VersionTriple, versionIn, versionOf } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
 import { backupsNewestFirst, CIB_FILE, readSeries, SERIES_FILE, signatureOf } from '../../cib/store/disk.js';
 import { Element } from '../../cib/xml/element.js';
@@ -14,6 +14,7 @@ import { type CheckpointState, decodeState, type StateName, statesNewestFirst } 
 import { endMarksIn, markedEnd } from './end-mark.js';
 import type { JournalEntry, Lineage } from './entry.js';
 import { type ReadSegment, readSegments } from './journal.js';
+import { adoptFile, type Predecessor } from './offline-edit.js';
 import { decodeEntry, RECORD, readTerm } from './record.js';
 
 /** The CIB as it was when the daemon stopped or crashed. */
@@ -77,20 +78,23 @@ export async function recover(
   await tryWriting(store, () => reportTruncation(store, sequence));
   const current = await readCurrent(store);
   const candidate = current ?? (await readBackup(store));
-  if (!candidate) {
-    log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
-    return { root: emptyCib(), sequence, terms: NO_TERMS, digest: undefined, unsaved: true };
-  }
   const digest = current?.intact ? current.digest : undefined;
-  const result = await catchUp(store, candidate, segments);
+  const result = candidate && (await catchUp(store, candidate, segments));
   if (!result) {
-    const { root } = candidate;
-    if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
+    if (!candidate)
+      log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
+    else if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
+    const root = candidate?.root ?? emptyCib();
     section(root, 'status');
-    // An administrator may have installed a saved CIB. Its tickets and resource history are stale.
-    if (isReplica) dropStatus(root);
     for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
-    return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
+    if (!isReplica) return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
+    // An administrator may have installed a saved CIB. Its tickets and resource history are stale.
+    dropStatus(root);
+    const predecessor = await readPredecessor(store, segments);
+    const terms = current ? adoptFile(root, predecessor) : { ...NO_TERMS, term: predecessor?.term ?? 0 };
+    if (terms.lineage?.isEdited) log('notice', `${directory}/${CIB_FILE} was edited while the node was stopped`);
+    // The file takes a sequence number, so that its base file is the newest.
+    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, unsaved: true };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = result;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
@@ -241,6 +245,27 @@ async function readState(
     log('error', `Ignoring corrupt file ${directory}/${name}`);
   }
   return { state: undefined, lost: matching[0] };
+}
+
+/** Needs no CIB file, since the operator may have overwritten the only one. */
+async function readPredecessor(store: Store, segments: readonly ReadSegment[]): Promise<Predecessor | undefined> {
+  for (const { name } of store.states) {
+    const base = decodeState(await store.files.read(`${store.directory}/${name}`));
+    if (!base) continue;
+    const { term = 0, configurationTerm = 0, lineage } = base;
+    const state = { term, configurationTerm, lineage, version: versionIn(base.attributes, ZERO) };
+    for (const { sequence, kind, payload } of segments.flatMap(({ changes }) => changes)) {
+      if (sequence <= base.sequence) continue;
+      if (kind === RECORD.term) state.term = readTerm(payload);
+      const entry = kind === RECORD.change ? decodeEntry(payload) : undefined;
+      if (!entry) continue;
+      state.configurationTerm = configurationTermAfter(entry, state);
+      state.lineage = entry.lineage ?? state.lineage;
+      state.version = [entry.to.adminEpoch, entry.to.epoch, entry.to.numUpdates];
+    }
+    return state;
+  }
+  return undefined;
 }
 
 /** A document that the journal has been applied to. */

@@ -9,7 +9,7 @@ export interface Edit {
 export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
-  readonly story: 'engine' | 'cib' | 'replication' | 'stack';
+  readonly story: 'engine' | 'cib' | 'operator' | 'replication' | 'stack';
   /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
@@ -1067,7 +1067,7 @@ export const BREAKS: readonly Break[] = [
     name: 'a change is acknowledged before it is on disk',
     story: 'cib',
     file: 'lib/store/journal.js',
-    from: 'await this.file.sync();',
+    from: 'await segment.sync();',
     to: '',
     violation: /no acknowledged change is lost/,
     seed: 8,
@@ -1106,6 +1106,60 @@ export const BREAKS: readonly Break[] = [
     from: 'term: this.term.number, ...this.presence',
     to: 'term: this.term.number, ...this.presence, quorate: true',
     violation: /no acknowledged change is lost/,
+  },
+  {
+    name: 'CIB: an edited file ranks below all others',
+    story: 'operator',
+    file: 'lib/store/recovery.js',
+    from: 'adoptFile(root, predecessor)',
+    to: 'NO_TERMS',
+    violation: /an edit of the latest configuration takes effect|an edit loses no acknowledged change/,
+    seed: 1,
+  },
+  {
+    name: 'CIB: an edit loses to the nodes that started first',
+    story: 'operator',
+    file: `${REPLICATION}/choose.js`,
+    from: 'edits(a) - edits(b) ||',
+    to: '',
+    violation: /an edit of the latest configuration takes effect/,
+    seed: 1,
+  },
+  {
+    name: 'CIB: terms are compared after a majority has lost them',
+    story: 'operator',
+    file: `${REPLICATION}/choose.js`,
+    from: 'compareHistories(a, b) ||',
+    to: '',
+    violation: /changes of an empty CIB do not displace the real one/,
+    seed: 1,
+  },
+  {
+    name: 'CIB: a CIB without resources wins by its epoch',
+    story: 'operator',
+    file: `${REPLICATION}/choose.js`,
+    from: 'Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||',
+    to: '',
+    violation: /changes of an empty CIB do not displace the real one/,
+    seed: 1,
+  },
+  {
+    name: 'CIB: a losing configuration is not kept',
+    story: 'operator',
+    file: 'daemon/cib/dropped.js',
+    from: 'whole && !isComplete',
+    to: 'false',
+    violation: /a losing configuration is kept and announced/,
+    seed: 1,
+  },
+  {
+    name: 'CIB: only sequence numbers show dropped changes',
+    story: 'operator',
+    file: 'daemon/cib/rank.js',
+    from: "client.startsWith('pacemaker-')",
+    to: 'true',
+    violation: /a losing configuration is kept and announced/,
+    seed: 1,
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',

@@ -8,6 +8,7 @@ const LOG = /(?:\n *\d+\.\d | Input:\n)[\s\S]*/;
 type Engines = typeof import('../daemon/membership/story.js');
 type Checks = typeof import('../daemon/membership/checks.js');
 type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
+type Operators = typeof import('./cib-operator-story.js');
 type Cibs = typeof import('./cib-story.js');
 
 /** @param query selects the mutant in `broken-modules.ts` @returns a run, which yields its violation if it has one */
@@ -40,6 +41,10 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
     return async (seed) => {
       if (seed === 1) exploreReplication(QUICK_STRIDE);
     };
+  }
+  if (story === 'operator') {
+    const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);
+    return (seed) => new OperatorStory(seed).play();
   }
   if (story === 'cib') {
     const { CibStory }: Cibs = await import(`./cib-story.js${query}`);

@@ -1,47 +1,85 @@
 import { invariant } from '../../../lib/os/invariant.js';
 import type { ReplicaState } from './message.js';
 
+type Report = readonly [member: string, state: ReplicaState];
+type Order = (a: ReplicaState, b: ReplicaState) => number;
+
 /**
- * Chooses the node whose CIB the cluster adopts. The criteria, in order:
- * 1. `admin_epoch`, as in Pacemaker.
- * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
- *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
- * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
- * 4. Provisional changes, made without quorum.
- * 5. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
- * 6. The status that more nodes have shared, then the one with more updates.
- * 7. The CIB that more members hold, which outvotes a replica that has diverged.
+ * Chooses the node whose CIB the cluster adopts: the best of each history, and then the best of those. Terms cannot be
+ * compared between histories, because they start again when a majority has lost its files.
  * @param states by member, in the order of the members, which breaks ties
  */
 export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): string {
-  // All members must choose the same CIB. If any runs an older release, use its rule: compare epochs including
-  // provisional changes.
-  const isMixed = [...states.values()].some(({ quorateEpoch }) => quorateEpoch === undefined);
-  const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) => (isMixed ? version.epoch : quorateEpoch);
-  const allReportTrials = [...states.values()].every(({ hasTrial }) => hasTrial !== undefined);
-  let best: readonly [string, ReplicaState] | undefined;
-  const copies = (state: ReplicaState) => [...states.values()].filter(({ digest }) => digest === state.digest).length;
-  for (const entry of states)
-    if (!best || (compare(entry[1], best[1], epochOf, allReportTrials) || copies(entry[1]) - copies(best[1])) > 0)
-      best = entry;
-  invariant(best, 'a synchronisation round has a member');
-  return best[0];
+  const reports = [...states];
+  const within = orderWithinHistory([...states.values()]);
+  // All members must choose the same CIB, and older releases know only one history.
+  if (!allHave([...states.values()], 'provenance')) return best(reports, within)[0];
+  const historyOf = ([, state]: Report) => state.provenance?.history;
+  const finalists = reports.filter((report) => {
+    const rivals = reports.filter((other) => historyOf(other) === historyOf(report));
+    return best(rivals, within) === report;
+  });
+  return best(finalists, (a, b) => compareHistories(a, b) || within(a, b))[0];
 }
 
-function compare(
-  a: ReplicaState,
-  b: ReplicaState,
-  epochOf: (state: ReplicaState) => number,
-  allReportTrials: boolean,
-): number {
-  return (
+/** Whether a member has seen the end of the trial that is still pending in the winning CIB. */
+export function isTrialOver(winner: ReplicaState, states: readonly ReplicaState[]): boolean {
+  if (!winner.provenance?.hasFinalTrial || !allHave(states, 'provenance')) return false;
+  return states.some(
+    (state) =>
+      !state.hasTrial &&
+      state.provenance?.history === winner.provenance?.history &&
+      state.version.adminEpoch === winner.version.adminEpoch &&
+      state.configurationTerm === winner.configurationTerm &&
+      state.quorateEpoch === winner.quorateEpoch,
+  );
+}
+
+const allHave = (states: readonly ReplicaState[], field: keyof ReplicaState): boolean =>
+  states.every((state) => state[field] !== undefined);
+
+function best(reports: readonly Report[], order: Order): Report {
+  let found: Report | undefined;
+  for (const report of reports) if (!found || order(report[1], found[1]) > 0) found = report;
+  invariant(found, 'a synchronisation round has a member');
+  return found;
+}
+
+/** Pacemaker's rule, except that an empty CIB always loses and provisional changes do not count. */
+const compareHistories: Order = (a, b) =>
+  a.version.adminEpoch - b.version.adminEpoch ||
+  Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||
+  (a.quorateEpoch ?? 0) - (b.quorateEpoch ?? 0);
+
+/**
+ * The criteria, in order:
+ * 1. `admin_epoch`, as in Pacemaker.
+ * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
+ *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
+ * 3. An edit of a stopped node's file, whichever nodes have started first.
+ * 4. The partition that had quorum last, so that a returning node brings back no revoked ticket.
+ * 5. Provisional changes, made without quorum.
+ * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
+ * 7. The status that more nodes have shared, then the one with more updates.
+ * 8. The CIB that more members hold, which outvotes a replica that has diverged.
+ *
+ * A criterion counts only if all members report its field, since an older release would choose otherwise.
+ */
+function orderWithinHistory(states: readonly ReplicaState[]): Order {
+  const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) =>
+    allHave(states, 'quorateEpoch') ? quorateEpoch : version.epoch;
+  const edits = ({ provenance }: ReplicaState) => Number(allHave(states, 'provenance') && provenance?.isEdited);
+  const trials = ({ hasTrial }: ReplicaState) => Number(allHave(states, 'hasTrial') && hasTrial);
+  const copies = (state: ReplicaState) => states.filter(({ digest }) => digest === state.digest).length;
+  return (a, b) =>
     a.version.adminEpoch - b.version.adminEpoch ||
     a.configurationTerm - b.configurationTerm ||
     epochOf(a) - epochOf(b) ||
+    edits(a) - edits(b) ||
     a.establishedTerm - b.establishedTerm ||
     a.version.epoch - b.version.epoch ||
-    (allReportTrials && Number(b.hasTrial) - Number(a.hasTrial)) ||
+    trials(b) - trials(a) ||
     a.companions - b.companions ||
-    a.version.numUpdates - b.version.numUpdates
-  );
+    a.version.numUpdates - b.version.numUpdates ||
+    copies(a) - copies(b);
 }

@@ -43,6 +43,8 @@ export type ReplicationEffect<Update> =
   | { readonly kind: 'timed-out'; readonly members: readonly MemberKey[]; readonly canExclude: boolean }
   /** An audit has found different digests. */
   | { readonly kind: 'diverged'; readonly sequence: number }
+  /** A member of the round has seen the pending trial confirmed. */
+  | { readonly kind: 'confirmed' }
   | { readonly kind: 'capture'; readonly sequence: number }
   /** Replace the local CIB. The replaced version stays in the history. */
   | {

@@ -3,6 +3,18 @@ import type { MemberKey } from '../../../lib/clients/membership/membership.js';
 import type { Lineage } from '../../../lib/store/entry.js';
 import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
 
+/** Where a member's configuration comes from. */
+export interface Provenance {
+  /** Equal for the configurations that descend from the same start. */
+  readonly history: string;
+  /** It began empty, and has no resources or no final change yet. */
+  readonly isEmpty: boolean;
+  /** It has an edit of the CIB file that no majority has adopted yet. */
+  readonly isEdited: boolean;
+  /** The change that awaits confirmation is not provisional. */
+  readonly hasFinalTrial: boolean;
+}
+
 /** A member's report in a round. */
 export interface ReplicaState {
   readonly version: Version;
@@ -17,6 +29,8 @@ export interface ReplicaState {
   readonly quorateEpoch?: number;
   /** A change awaits confirmation. Older daemons do not send this. */
   readonly hasTrial?: boolean;
+  /** Daemons of protocol versions 1 and 2 do not send this. */
+  readonly provenance?: Provenance;
   /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
   readonly establishedTerm: number;
   /** The number of members that last shared this CIB; 0 after a start. */

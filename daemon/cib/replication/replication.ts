@@ -299,6 +299,7 @@ export class Replication<Update> {
     this.disks.reset();
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
+    else if (result.isConfirmed) this.effects.push({ kind: 'confirmed' });
     if (sender === memberKey(this.self) && holders.size < active.length)
       this.effects.push({ kind: 'capture', sequence });
     this.submit();

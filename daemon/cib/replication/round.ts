@@ -1,6 +1,6 @@
 import { type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
-import { chooseDocument } from './choose.js';
+import { chooseDocument, isTrialOver } from './choose.js';
 import type { Change } from './events.js';
 import type { ReplicaState } from './message.js';
 
@@ -10,6 +10,14 @@ export interface Winner {
   readonly sequence: number;
   /** The members known to hold the winning CIB. The first holder sends it to the members that lack it. */
   readonly holders: Set<MemberKey>;
+}
+
+interface Choice {
+  readonly winner: Winner;
+  /** The highest term that any member has seen. */
+  readonly lastTerm: number;
+  /** The winning CIB has missed the confirmation of its trial. */
+  readonly isConfirmed: boolean;
 }
 
 export type RoundState<Update> =
@@ -67,11 +75,8 @@ export class Round<Update> {
     if (this.state.name === 'comparing') this.state.reports.set(member, report);
   }
 
-  /**
-   * Choose the winner, if all members have reported.
-   * @returns the winner, and the highest term that any member has seen
-   */
-  choose(members: readonly MemberKey[]): { readonly winner: Winner; readonly lastTerm: number } | undefined {
+  /** Choose the winner, if all members have reported. */
+  choose(members: readonly MemberKey[]): Choice | undefined {
     const { state } = this;
     if (state.name !== 'comparing' || !members.every((key) => state.reports.has(key))) return undefined;
     const reports = new Map(members.map((key) => [key, state.reports.get(key)!]));
@@ -82,7 +87,7 @@ export class Round<Update> {
     const winner = { sequence: Math.max(...all.map(({ sequence }) => sequence)) + 2, holders };
     this.state = holders.has(this.self) ? { name: 'synchronised', winner } : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
-    return { winner, lastTerm: Math.max(...all.map(({ term }) => term)) };
+    return { winner, lastTerm: Math.max(...all.map(({ term }) => term)), isConfirmed: isTrialOver(chosen, all) };
   }
 
   /** The winning CIB has arrived. @returns the changes to perform on it */

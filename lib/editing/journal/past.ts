@@ -36,7 +36,9 @@ export function configurationAt({ cib: current, entries }: Journal, revision: st
   const first = entries[0];
   const before = first !== undefined && revisionOf(first.from) === revision;
   const now = revisionIn(cib);
-  if (at < 0 && !before && now !== revision) throw notInHistory(revision);
+  if (at < 0 && !before && now !== revision) throw notInHistory(revision, entries);
+  const gap = now === revision ? undefined : entries.slice(Math.max(at, 0)).find(({ resumesAt }) => resumesAt);
+  if (gap) throw new CibError('ENXIO', `cannot rebuild revision ${revision}: ${gapText(gap)}`);
   rewind(cib, now === revision ? [] : entries.slice(at + 1));
   return atRevision(cib, revision);
 }
@@ -46,8 +48,15 @@ export function renamesSince({ entries }: Journal, revision: string): Renames {
   return invertRenames(renamesIn(entries.slice(entries.findIndex(({ to }) => revisionOf(to) === revision) + 1)));
 }
 
-export const notInHistory = (revision: string): CibError =>
-  new CibError('ENXIO', `revision ${revision} not found in the history`);
+/** Describes the gap after an entry that has `resumesAt`. */
+export const gapText = ({ to, resumesAt = to }: JournalEntry): string =>
+  `this node's history lacks the changes between ${revisionOf(to)} and ${revisionOf(resumesAt)}, ` +
+  'because its disk failed or its CIB file was edited; another node may have them';
+
+export function notInHistory(revision: string, entries: readonly JournalEntry[]): CibError {
+  const gaps = entries.filter(({ resumesAt }) => resumesAt).map(gapText);
+  return new CibError('ENXIO', `revision ${revision} not found in the history`, {}, gaps.slice(-1));
+}
 
 export interface Journal {
   /** The current CIB, without its status; the caller's own copy. */

@@ -1,15 +1,15 @@
-import { droppedChangeId, resolveRequest } from '../../../cib/document/dropped.js';
+import { resolveRequest } from '../../../cib/document/dropped.js';
 import { withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { type CibClient, type JournalEntry, liveSource } from '../../clients/cib/client.js';
+import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
-import { droppedChanges } from './dropped.js';
+import { droppedChanges, storedEntry } from './dropped.js';
 import { type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
 import { isStatusChange } from './undo.js';
 
@@ -19,22 +19,20 @@ import { isStatusChange } from './undo.js';
  */
 export async function redoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
   const journal = await readJournal(client);
-  const notices = (await droppedChanges(client)).filter((change) => change.revision === revision);
+  const announced = (await droppedChanges(client)).filter((change) => change.revision === revision);
+  const notices = announced.filter(({ scope }) => !scope);
+  if (notices.length === 0 && announced.length > 0)
+    throw new CibError('EINVAL', `${revision} is a whole dropped configuration: run 'crm cib restore ${revision}'`);
   if (notices.length === 0) {
     const entry = journal.entries.find(({ to }) => revisionOf(to) === revision);
-    if (!entry) throw notInHistory(revision);
+    if (!entry) throw notInHistory(revision, journal.entries);
     if (isStatusChange(entry)) await writeChange(client, readPatchset(parseXml(entry.patch)), () => []);
     else await commitReviewed(client, redoEdits(journal, entry), request);
     return;
   }
-  for (const entry of (await liveSource(client)?.history({ dropped: true })) ?? []) {
-    const id = droppedChangeId(revisionOf(entry.to), entry.time);
-    if (!notices.some((notice) => notice.id === id)) continue;
-    await commitReviewed(client, droppedEdits(journal, entry), request);
-    await client.call(resolveRequest([id], 'redone'));
-    return;
-  }
-  throw new CibError('ENXIO', `Dropped change ${revision} is stored on ${notices[0]?.node}: run this command there`);
+  const entry = await storedEntry(client, notices);
+  await commitReviewed(client, droppedEdits(journal, entry), request);
+  await client.call(resolveRequest([entry.id], 'redone'));
 }
 
 function redoEdits(journal: Journal, entry: JournalEntry): Edits {

@@ -22,7 +22,7 @@ export function knownRevision({ cib, entries }: Journal, text: string): string {
   ];
   const [, adminEpoch = cib.get('admin_epoch') ?? '0', epoch] = REVISION.exec(text) ?? [];
   const found = known.includes(text) ? text : known.find((each) => each.startsWith(`${adminEpoch}.${epoch}.`));
-  if (found === undefined) throw notInHistory(text);
+  if (found === undefined) throw notInHistory(text, entries);
   return found;
 }
 

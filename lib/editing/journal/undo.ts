@@ -28,7 +28,7 @@ export function undoEdits(journal: Journal, revision: string): Edits {
 /** @throws CibError unless the journal can revert the change that led to a revision */
 export function undoable({ entries }: Journal, revision: string): JournalEntry {
   const entry = entries.find(({ to }) => revisionOf(to) === revision);
-  if (!entry) throw notInHistory(revision);
+  if (!entry) throw notInHistory(revision, entries);
   if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);
   return entry;
 }

@@ -5,6 +5,7 @@ import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import {
   failedRollbacks,
+  gapText,
   type PastChange,
   pastChanges,
   readJournal,
@@ -128,6 +129,7 @@ const SELECTION: Grammar<Selection> = {
 async function selectChanges(session: Session, client: CibClient, { id, count }: Selection): Promise<LoggedChange[]> {
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
+  for (const entry of journal.entries) if (entry.resumesAt) session.say('warning', gapText(entry));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {
@@ -145,7 +147,7 @@ async function selectChanges(session: Session, client: CibClient, { id, count }:
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, and of failed rollbacks.`,
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
   examples: ['log', 'log 100', 'log website'],
   grammar: SELECTION,
   async run(selection, session) {

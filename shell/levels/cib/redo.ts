@@ -27,7 +27,7 @@ export const REDO = command({
 export const DISMISS = command({
   name: 'dismiss',
   summary: 'Dismiss a dropped change or a failed rollback',
-  help: 'Removes a change that was dropped in a merge, or a `commit confirm` whose rollback failed, from `status`. The configuration stays as it is. `all` dismisses every one.',
+  help: 'Removes a change or configuration that was dropped in a merge, or a `commit confirm` whose rollback failed, from `status`. The configuration stays as it is. `all` dismisses every one.',
   examples: ['dismiss 0.12.0', 'dismiss all'],
   grammar: word(free('<revision>')),
   async run(revision, session) {

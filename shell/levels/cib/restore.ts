@@ -1,6 +1,13 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { commitReviewed } from '../../../lib/editing/commit.js';
-import { configurationAt, type Journal, readJournal, renamesSince, revisionOf } from '../../../lib/editing/journal.js';
+import {
+  configurationAt,
+  droppedConfiguration,
+  type Journal,
+  readJournal,
+  renamesSince,
+  revisionOf,
+} from '../../../lib/editing/journal.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
@@ -29,7 +36,7 @@ export const RESTORE = command({
   name: 'restore',
   later: true,
   summary: 'Go back to the configuration of an earlier revision or time',
-  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.`,
+  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nIf \`status\` lists a dropped configuration with that revision, restores that one. Run it on the node that \`status\` names.`,
   examples: ['restore 0.12.0', 'restore "1 hour ago"', 'restore 0.12.0 --dry-run'],
   grammar: GRAMMAR,
   waits: true,
@@ -38,21 +45,26 @@ export const RESTORE = command({
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);
     const journal = await readJournal(client);
-    const revision = await revisionFor(session, journal, when);
-    const { cib, kept } = await restoredAt(journal, revision);
+    const dropped = await droppedConfiguration(client, when);
+    const revision = dropped ? when : await revisionFor(session, journal, when);
+    const { cib, kept } = dropped
+      ? restored(journal.cib, await inSchemaOf(journal.cib, dropped.cib), () => false)
+      : await restoredAt(journal, revision);
     const changes = await planOf(journal.cib, cib, await secretNames(session));
     if (kept.length > 0)
       session.say('warning', `not restored, because the cluster or an agent maintains it: ${kept.join(', ')}`);
     if (changes.length > 0 && !session.previews) {
-      const made = journal.entries.find(({ to }) => revisionOf(to) === revision);
+      const made = dropped ? undefined : journal.entries.find(({ to }) => revisionOf(to) === revision);
       const date = made ? ` of ${utcText(made.time)} UTC` : '';
       session.narrate(
-        `Restoring revision ${revision}${date} makes these changes:\n${planText(changes, session.console.paint)}`,
+        `Restoring ${dropped ? 'the dropped ' : ''}revision ${revision}${date} makes these changes:\n${planText(changes, session.console.paint)}`,
       );
     }
     const request = await commitRequest(session, `cib restore ${revision}`, words, 'Do you want to restore it?');
-    const edits = { base: journal.cib, cib, renames: renamesSince(journal, revision), purpose: 'undo' } as const;
+    const renames = dropped ? undefined : renamesSince(journal, revision);
+    const edits = { base: journal.cib, cib, renames, purpose: 'undo' } as const;
     const version = await commitReviewed(client, edits, { ...request, advice: 'run the command again' });
+    if (!session.previews) await dropped?.markRestored();
     if (!version) return remarks(`the configuration is already that of revision ${revision}`);
     reportDeadline(session, words);
     return remarks(`revision ${revision} restored; to revert that: crm cib undo ${revisionOf(version)}`);

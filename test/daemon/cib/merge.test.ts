@@ -5,6 +5,7 @@ import { failedRollbacksIn } from '../../../cib/document/trial.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadMerge } from '../../../daemon/cib/rollback.js';
+import { editWithTool } from '../../simulator/cib-files.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
@@ -255,6 +256,39 @@ t.test('a node that missed a confirmation does not roll the change back after a 
   t.same((await cluster.state(1)).kept, ['trial']);
 });
 
+t.test('nor does it if it was cut off, and keeps running while the others restart', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.isolate(1);
+  t.equal(await cluster.ask(2, { operation: 'confirm' }), '');
+  await cluster.crash(2, 3);
+  await cluster.heal();
+  await cluster.start(2, 3);
+  await cluster.timeline.play(TRIAL_MS);
+  for (const id of IDS) t.same((await cluster.state(id)).kept, ['trial']);
+});
+
+t.test('a node that crashes at any step of rejoining does not confirm the trial', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.crash(3);
+  await cluster.ask(1, { operation: 'create', section: 'status', input: parseXml('<node_state id="9"/>') });
+  // Keep what the disk has when the trial has been written again, but the cluster's CIB has not.
+  const disk = cluster.disks.get(3)!;
+  const [images, files]: [Disk[], Disk['files']] = [[], disk.files.bind(disk)];
+  disk.files = (fate) => files({ ...fate, turn: () => fate.turn().then(() => void images.push(disk.cut(() => 0))) });
+  await cluster.start(3);
+  await cluster.crash(3);
+  const trialOn = (image: Disk) => String(image.get('/var/lib/pacemaker/cib/unconfirmed'));
+  for (const image of images.filter((each, at) => at === 0 || trialOn(each) !== trialOn(images[at - 1]!))) {
+    cluster.disks.set(3, image);
+    await cluster.start(3);
+    await cluster.crash(3);
+  }
+  await cluster.timeline.play(TRIAL_MS);
+  t.same((await cluster.state(1)).kept, []);
+});
+
 t.test('a confirmation without quorum is not reported as a success', async (t) => {
   const cluster = await new Replicas().start(1, 2, 3);
   await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
@@ -267,7 +301,7 @@ t.test('a confirmation without quorum is not reported as a success', async (t) =
 
 t.test('no-quorum-policy=ignore allows changes and confirmations', async (t) => {
   const cluster = await new Replicas().start(1, 2, 3);
-  const pair = '<nvpair id="policy" name="no-quorum-policy" value="ignore"/>';
+  const pair = '<nvpair id="policy" name="no-quorum-policy" value="Ignore"/>';
   await cluster.add(1, 'options', { input: parseXml(`<cluster_property_set id="o">${pair}</cluster_property_set>`) });
   await cluster.isolate(3);
   t.equal(await cluster.add(3, 'trial', { confirmWithin: TRIAL_MS }), '');
@@ -281,6 +315,32 @@ t.test('an epoch with a leading zero does not prevent a rollback', async (t) => 
   await loadMerge();
   await cluster.timeline.play(2 * SHORT_TRIAL_MS);
   t.same((await cluster.state(1)).kept, []);
+});
+
+t.test('an epoch that would count as 0 is refused', async (t) => {
+  const cluster = await new Replicas().start(1, 2);
+  const set = (attribute: string) => cluster.ask(1, { operation: 'modify', input: parseXml(`<cib ${attribute}/>`) });
+  t.equal(await set('admin_epoch="2147483648"'), 'EINVAL');
+  t.equal(await set('admin_epoch="1" epoch="20261231040000"'), 'EINVAL');
+  t.equal(await set('admin_epoch="2147483647"'), '');
+});
+
+t.test('a node that has missed more terms than a lineage remembers reports no loss, unless it has one', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(3, 'before');
+  await cluster.crash(3);
+  for (let term = 0; term < 33; term++) {
+    await cluster.isolate(2);
+    await cluster.heal();
+    await cluster.add(1, `later${term}`);
+  }
+  const stale = cluster.disks.get(3)!.cut(() => 0);
+  await cluster.start(3);
+  t.same(await cluster.notices(3), []);
+  await cluster.crash(3);
+  cluster.disks.set(3, await editWithTool(stale, 'edited'));
+  await cluster.start(3);
+  t.match(await cluster.notices(1), [{ scope: 'configuration', node: 'node3' }]);
 });
 
 t.test('a saved CIB that is installed as cib.xml loses its status, and gets missing version fields', async (t) => {

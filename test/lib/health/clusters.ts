@@ -291,6 +291,10 @@ export const BROKEN: Broken = {
     { acls: '<acl_role id="r"><acl_permission id="p" kind="deny" xpath="//primitive[@id=]]"/></acl_role>' },
     'permission-invalid',
   ],
+  'a dropped configuration': [
+    { notices: '<dropped_change id="d" revision="0.2.0" node="a" scope="configuration"/>' },
+    'change-dropped',
+  ],
   'a failed rollback': [{ notices: '<failed_rollback id="f" revision="0.2.0"/>' }, 'rollback-failed'],
   'a failed drill': [{ facts: { drill: [{ resource: 'web', verdict: 'failed', reason: 'no file' }] } }, 'drill-failed'],
   'a missing mount point': [

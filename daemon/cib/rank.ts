@@ -1,0 +1,67 @@
+/** What decides, together with the version, which CIB wins when partitions merge. */
+import { hasResources } from '../../cib/document/empty.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Lineage } from '../../lib/store/entry.js';
+import { foundationOf, withChange, withFoundation } from '../../lib/store/lineage.js';
+import type { Entry } from './ordering.js';
+import type { Provenance } from './replication/message.js';
+
+export interface Rank {
+  readonly configurationTerm: number;
+  readonly lineage: Lineage;
+}
+
+/** A request that has been performed. */
+interface Step {
+  readonly entry: Extract<Entry, { kind: 'request' }>;
+  readonly term: number;
+  /** The epoch before the request. */
+  readonly epoch: number;
+  readonly changesConfiguration: boolean;
+}
+
+/** @returns undefined if the rank is unchanged */
+export function rankAfter({ configurationTerm, lineage }: Rank, step: Step): Rank | undefined {
+  const { entry, term, changesConfiguration } = step;
+  // Provisional changes become final with the first write, of any kind, that has quorum.
+  if (!changesConfiguration && (!entry.established || lineage.quorateEpoch === undefined)) return undefined;
+  const lastChanges = changesConfiguration ? recordChange(lineage.lastChanges, step) : lineage.lastChanges;
+  const quorateEpoch = lineage.quorateEpoch ?? step.epoch;
+  if (!entry.established) return { configurationTerm, lineage: { ...lineage, lastChanges, quorateEpoch } };
+  const founds = configurationTerm === 0 && setsMarks(step);
+  return {
+    configurationTerm: term,
+    lineage: { lastChanges: founds ? withFoundation(lastChanges, entry.job.now, quorateEpoch) : lastChanges },
+  };
+}
+
+/** Only in a cluster, and only if all replicas do. */
+const setsMarks = ({ entry, term }: Step): boolean => term > 0 && entry.semantics !== 'legacy';
+
+function recordChange(changes: Lineage['lastChanges'], step: Step): Lineage['lastChanges'] {
+  const { job, sequence = 0 } = step.entry;
+  const { node, client = '' } = job.request.origin ?? {};
+  if (node === undefined) return changes;
+  const recorded = { ...changes, [node]: sequence };
+  // The daemons repeat their own changes as needed.
+  if (!setsMarks(step) || client.startsWith('pacemaker-')) return recorded;
+  return withChange(recorded, step.term, `${job.now}@${node}`);
+}
+
+/** @param quorateEpoch the epoch without provisional changes */
+export function provenanceOf(cib: Element, rank: Rank, quorateEpoch: number): Omit<Provenance, 'hasFinalTrial'> {
+  const isFounded = rank.configurationTerm > 0;
+  const foundation = foundationOf(rank.lineage);
+  const beganEmpty = !isFounded || foundation?.epoch === 0;
+  return {
+    history: isFounded ? historyOf(foundation) : 'none',
+    isEmpty: (!isFounded && quorateEpoch === 0) || (beganEmpty && !hasResources(cib)),
+    isEdited: rank.lineage.isEdited === true,
+  };
+}
+
+/** If the first change of a file is interrupted, another majority founds the same history again, in a later term. */
+function historyOf(foundation: ReturnType<typeof foundationOf>): string {
+  if (!foundation) return 'unmarked';
+  return foundation.epoch > 0 ? `file ${foundation.epoch}` : `empty ${foundation.time}`;
+}
