@@ -20,6 +20,8 @@ interface AlertHost {
 /** Runs the alert agents of the CIB's `alerts` section. The controller on every node does this. */
 export class AlertSender {
   private recipients: readonly Recipient[] = [];
+  /** The requests that the executor has not accepted yet. */
+  private readonly requests = new Set<Promise<void>>();
   private members: readonly Member[];
 
   constructor(private readonly host: AlertHost) {
@@ -64,11 +66,19 @@ export class AlertSender {
     if (action.state !== 'pending') this.raise({ kind: 'fencing', action });
   }
 
+  /** Resolves when the executor has all alerts so far. */
+  flush(): Promise<unknown> {
+    return Promise.all(this.requests);
+  }
+
   private raise(event: AlertEvent): void {
     const { clock, executor, log } = this.host;
-    for (const alert of alertsFor(event, this.recipients, new Date(clock.now())))
-      executor
+    for (const alert of alertsFor(event, this.recipients, new Date(clock.now()))) {
+      const request = executor
         .alert(alert)
-        .catch((error: Error) => log('error', `Could not execute alert ${alert.id}: ${error.message}`));
+        .catch((error: Error) => log('error', `Could not execute alert ${alert.id}: ${error.message}`))
+        .finally(() => this.requests.delete(request));
+      this.requests.add(request);
+    }
   }
 }

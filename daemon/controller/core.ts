@@ -22,6 +22,7 @@ import { Join } from './nodes/join.js';
 import { announcePresence, awaitRespawn, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
 import { Notices } from './nodes/notices.js';
 import { Standing } from './nodes/standing.js';
+import { StartState } from './nodes/start-state.js';
 import { MigrationAnnouncements } from './operations/announcements.js';
 import type { Answer, OperationEvent } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
@@ -31,6 +32,8 @@ import { Inbox } from './protocol/inbox.js';
 import type { ControllerMessage } from './protocol/messages.js';
 import { type ControllerState, DC_STATES, TRANSITIONS } from './states.js';
 import type { GraphAction } from './transition/graph.js';
+
+type ExecutorEvent = Extract<ControllerEvent, { kind: 'operation' | 'queued' | 'remote-leaves' | 'remote-lost' }>;
 
 /**
  * The controller of a node. It tracks the other nodes, elects a DC with them, joins that DC and executes its orders.
@@ -55,6 +58,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly time: () => number;
   readonly resources: HostedResources;
   readonly standing: Standing;
+  readonly startState: StartState;
   readonly candidacy = new Candidacy(this);
   readonly notices = new Notices(this);
   readonly join = new Join(this);
@@ -80,6 +84,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.nodes = new ClusterNodes(configured, time);
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.ledger);
+    this.startState = new StartState(this, setup.standby);
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.updateMembership(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
@@ -122,11 +127,16 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const timeout = earliest(
       this.departure.deadline,
       this.join.deadline,
+      this.startState.deadline,
       this.dc?.deadline,
       this.candidacy.deadline,
       this.notices.deadline,
     );
     return earliest(this.delivery.wakeUpFor(timeout), this.resources.local.batch.deadline);
+  }
+
+  get hasMajority(): boolean {
+    return this.candidacy.groupSize * 2 > this.nodes.registry.from('nodelist').length;
   }
 
   isQuorate(): boolean {
@@ -167,6 +177,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.resign(error.message);
     }
     this.join.syncIfDue();
+    this.startState.advance();
     this.departure.advance();
     this.notices.publish(this.wait, this.dc?.refusals.notices ?? []);
     this.resources.local.batch.flushIfDue(now);
@@ -232,12 +243,15 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.handleOptions(event.options);
         return;
       case 'cib':
+        this.startState.cibChanged(event.patch);
         this.dc?.observe(event.patch);
         return;
       case 'cib-replaced':
-        if (event.isMerge) this.standing.adoptedCib();
-        this.join.invalidate();
-        this.dc?.cibReplaced();
+        this.handleReplacedCib(event.isMerge);
+        return;
+      case 'standby-written':
+      case 'standby-read':
+        this.startState.handle(event);
         return;
       case 'written':
         if (event.id !== undefined) this.resources.written(event.id, event.error);
@@ -256,6 +270,23 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.ledger.setPending(event.actions);
         return;
       case 'operation':
+      case 'queued':
+      case 'remote-leaves':
+      case 'remote-lost':
+        this.handleExecutorEvent(event);
+        return;
+      case 'shutdown':
+        this.leave();
+        return;
+      default:
+        invariant(this.dc?.term === event.term, 'a reply reaches only the term that asked for it');
+        this.dc.handleReply(event);
+    }
+  }
+
+  private handleExecutorEvent(event: ExecutorEvent): void {
+    switch (event.kind) {
+      case 'operation':
         this.operate(event.event, event.node);
         return;
       case 'queued':
@@ -266,14 +297,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       case 'remote-lost':
         this.resources.remotes.lose(event.node);
-        return;
-      case 'shutdown':
-        this.leave();
-        return;
-      default:
-        invariant(this.dc?.term === event.term, 'a reply reaches only the term that asked for it');
-        this.dc.handleReply(event);
     }
+  }
+
+  private handleReplacedCib(isMerge: boolean): void {
+    if (isMerge) this.standing.adoptedCib();
+    this.startState.cibReplaced(isMerge);
+    this.join.invalidate();
+    this.dc?.cibReplaced();
   }
 
   private get hasWatchdog(): boolean {
@@ -339,6 +370,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   get candidate(): Candidate {
+    const { connected } = this.resources.remotes;
     return {
       node: this.self.id,
       name: this.self.name,
@@ -356,6 +388,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.dc?.heartbeat.isOverdue === true,
       fencingTargets: this.ledger.pendingTargets,
       hasTimeouts: true,
+      ...(connected.length > 0 && { connections: connected }),
     };
   }
 

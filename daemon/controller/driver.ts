@@ -7,8 +7,9 @@ import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Attributes } from '../../lib/clients/attributes/attributes.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
+import { findElements } from '../../lib/clients/cib/find.js';
+import { attributePath } from '../../lib/clients/cib/start-state.js';
 import { touches, touchesOptions } from '../../lib/clients/cib/touches.js';
-import type { ControllerRequest } from '../../lib/clients/controller/controller.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
@@ -17,20 +18,23 @@ import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
-import { FATAL } from '../../lib/os/processes/panic.js';
+import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { AlertSender } from './alerts.js';
 import { AttributeQueue } from './attribute-queue.js';
+import { withChanges } from './cib/assumptions.js';
 import { mentionsLegacyAgent, usesLegacyAgent } from './cib/legacy-agents.js';
 import { isOverwriting } from './cib/overwritten.js';
 import { CibProgress } from './cib/progress.js';
+import { readRequest } from './clients/permission.js';
 import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { FencerLink } from './fencing/link.js';
-import type { FencedMark } from './fencing/mark.js';
+import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { loadOf, type NodeLoad } from './nodes/load.js';
+import { type StartStateEffect, standbyFor } from './nodes/start-state.js';
 import { CONTROLLER_OPTIONS } from './options.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
@@ -56,7 +60,12 @@ export interface ControllerHost {
   readonly actionLimit?: number;
   /** Identifies this boot of the node. */
   readonly boot?: string;
-  readonly fencedMark?: FencedMark;
+  /** Set while this node is fenced in its current boot. */
+  readonly fencedMark?: Mark;
+  /** `PCMK_node_start_state`. */
+  readonly startState?: string | undefined;
+  /** Set once the start state has been applied in this start of the node. */
+  readonly startedMark?: Mark;
   /** The launcher has respawned the controller after a failure. */
   readonly isRespawned?: boolean;
   exit(status: number): void;
@@ -127,6 +136,7 @@ export class ControllerDriver implements Service {
       properties,
       isRespawned,
       isFenced: host.fencedMark?.isSet(),
+      standby: host.startedMark?.isSet() ? undefined : standbyFor(host.startState, membership.self.name, host.log),
     });
     const driver = new ControllerDriver(host, controller);
     const { machine } = driver;
@@ -203,10 +213,11 @@ export class ControllerDriver implements Service {
 
   /** Answer a client. @throws CibError */
   async request(body: unknown, caller?: Caller): Promise<unknown> {
+    const request = readRequest(body);
     const id = ++this.requests;
     const outcome = await new Promise<RequestResult>((resolve) => {
       this.clients.set(id, resolve);
-      this.machine.post({ kind: 'client', id, request: body as ControllerRequest, remote: caller?.remoteNode });
+      this.machine.post({ kind: 'client', id, request, remote: caller?.remoteNode });
     });
     this.clients.delete(id);
     return resultOf(outcome);
@@ -334,7 +345,7 @@ export class ControllerDriver implements Service {
         );
         return;
       case 'schedule':
-        this.background(this.schedule(ticketOf(effect)));
+        this.background(this.schedule(ticketOf(effect), effect.assumed));
         return;
       case 'watch-status':
         this.background(this.watchStatus(effect.isOn));
@@ -353,12 +364,32 @@ export class ControllerDriver implements Service {
       case 'mark-fenced':
         host.fencedMark?.set(effect.isFenced);
         return;
+      case 'write-standby':
+      case 'read-standby':
+      case 'mark-started':
+        this.applyStartState(effect);
+        return;
       case 'exit':
         this.background(this.exit(effect.status));
         return;
       default:
         this.callExecutor(effect);
     }
+  }
+
+  private applyStartState(effect: StartStateEffect): void {
+    const { cib, membership, startedMark } = this.host;
+    const { post } = this.machine;
+    if (effect.kind === 'mark-started') startedMark?.set(true);
+    else if (effect.kind === 'write-standby')
+      this.write(effect.request, (error) => post({ kind: 'standby-written', stamp: effect.stamp, error }));
+    else
+      this.background(
+        this.attempt("read this node's standby attribute", async () => {
+          const pairs = await findElements(cib, attributePath(membership.self.id, 'standby'), true);
+          post({ kind: 'standby-read', stamp: effect.stamp, values: pairs.map((pair) => pair.get('value') ?? '') });
+        }),
+      );
   }
 
   private listUnreported(node?: string): void {
@@ -440,7 +471,7 @@ export class ControllerDriver implements Service {
     return this.host.cib.call({ operation: 'query', xpath: '/cib', options: { noChildren: true } }).catch(toError);
   }
 
-  private async schedule(ticket: Ticket): Promise<void> {
+  private async schedule(ticket: Ticket, assumed: readonly Request[]): Promise<void> {
     const { cib, clock } = this.host;
     try {
       await Promise.all(this.writes);
@@ -449,7 +480,8 @@ export class ControllerDriver implements Service {
       await new Promise<void>((resolve) => clock.after(0, resolve));
       if (this.progress.isIncludedIn(text)) this.machine.post({ kind: 'queried', ...ticket });
       const scheduler = await this.host.scheduler();
-      const { graph, inputFile } = await scheduler.schedule({ cib: text, now: clock.now(), transition: ticket.id });
+      const input = await withChanges(text, assumed, clock.now());
+      const { graph, inputFile } = await scheduler.schedule({ cib: input, now: clock.now(), transition: ticket.id });
       this.machine.post({ kind: 'scheduled', ...ticket, graph: readGraph(parseXml(graph)), inputFile });
     } catch (error) {
       this.machine.post({ kind: 'unscheduled', ...ticket, error: toError(error) });
@@ -466,14 +498,14 @@ export class ControllerDriver implements Service {
     this.machine.post({ kind: 'fenced', ...ticketOf(effect), result });
   }
 
-  /** Flushes pending writes and messages first, unless the exit is fatal. */
+  /** Flushes pending writes, alerts and messages first, unless the exit is fatal. */
   private async exit(status: number): Promise<void> {
     this.machine.stop();
-    if (status >= FATAL) {
+    if (status === FATAL || status === PANIC) {
       this.host.exit(status);
       return;
     }
-    await Promise.all(this.writes);
+    await Promise.all([...this.writes, this.alerts.flush()]);
     while (this.group.backlog > 0) await new Promise<void>((next) => this.host.clock.after(1, next));
     this.group.leave();
     this.host.exit(status);

@@ -6,6 +6,7 @@ import type { ControllerRequest } from '../../lib/clients/controller/controller.
 import type { FencingAction, FencingRequest } from '../../lib/clients/fencer/fencer.js';
 import type { GroupMember, Member, MembershipView } from '../../lib/clients/membership/membership.js';
 import type { RequestResult } from './clients/requests.js';
+import type { StartStateEffect, StartStateEvent } from './nodes/start-state.js';
 import type { OperationEffect, OperationEvent } from './operations/effects.js';
 import type { ControllerMessage } from './protocol/messages.js';
 import type { TransitionGraph } from './transition/graph.js';
@@ -37,6 +38,7 @@ export interface ConfiguredNodes {
 
 export type ControllerEvent =
   | DcReply
+  | StartStateEvent
   | { readonly kind: 'view'; readonly view: MembershipView }
   | { readonly kind: 'group'; readonly members: readonly GroupMember[]; readonly left: readonly GroupMember[] }
   | { readonly kind: 'message'; readonly from: number; readonly message: ControllerMessage }
@@ -94,10 +96,11 @@ export type ControllerEffect =
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })
   /** Check that the local CIB manager and fencer respond. */
   | (Ticket & { readonly kind: 'ping' })
-  /** Calculate a transition from the CIB as it is after all earlier writes. */
-  | (Ticket & { readonly kind: 'schedule' })
+  /** Calculate a transition from the CIB as it is after all earlier writes, and with the `assumed` changes. */
+  | (Ticket & { readonly kind: 'schedule'; readonly assumed: readonly Request[] })
   | (Ticket & { readonly kind: 'fence'; readonly request: FencingRequest })
   | AttributeEffect
+  | StartStateEffect
   /** Run the node alerts for a remote node. */
   | { readonly kind: 'remote-alert'; readonly node: string; readonly state: 'member' | 'lost' }
   /** The answer to a client. */

@@ -25,6 +25,8 @@ export interface ControllerSetup {
   readonly isRespawned?: boolean | undefined;
   /** An earlier controller learned that this node was fenced during the current boot. */
   readonly isFenced?: boolean | undefined;
+  /** The value of the node attribute `standby` that this node joins with, unless an earlier controller has set it. */
+  readonly standby?: string | undefined;
   /** Options that describe the cluster, by name: the DC writes them to the CIB. */
   readonly properties?: Readonly<Record<string, string>>;
 }

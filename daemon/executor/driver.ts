@@ -10,6 +10,7 @@ import { type Running, runMachine } from '../../lib/os/machine.js';
 import { endText, type ProgramEnd } from '../../lib/os/processes/program.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
+import type { ActionJournal } from './journal.js';
 import type { Survivor } from './survivors.js';
 
 export interface SurvivingAgent extends Survivor {
@@ -34,6 +35,8 @@ export interface DriverOptions {
   readonly agents: Agents;
   readonly clock: Clock;
   readonly log: Log;
+  /** The journal in which `agents` record their actions. */
+  readonly journal?: ActionJournal;
 }
 
 /** A result carries at most this many characters from the end of the agent's output. */
@@ -60,11 +63,16 @@ export class ExecutorDriver implements Service {
   private readonly survivors = new Set<SurvivingAgent>();
   /** Survivors that have exited, and still have a record. */
   private readonly exited = new Set<SurvivingAgent>();
+  private readonly alerts = new Set<Promise<void>>();
   private lastId = 0;
   private lastAlert = 0;
 
   constructor(private readonly options: DriverOptions) {
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
+    const { journal } = options;
+    if (!journal) return;
+    journal.onAbandoned = (agent) => this.adopt([agent]);
+    this.adopt(journal.open());
   }
 
   /** Tracks orphaned agents. A previous executor's agents must be adopted before the first request is served. */
@@ -143,7 +151,7 @@ export class ExecutorDriver implements Service {
         this.broadcast({ kind: 'forgotten', resource: request.resource });
         return undefined;
       case 'alert':
-        this.alert(request.alert).catch((error: Error) => this.options.log('error', `Alert failed: ${error.message}`));
+        this.startAlert(request.alert);
         return undefined;
       case 'metadata':
         return this.options.agents.metadata(request.agent);
@@ -198,9 +206,23 @@ export class ExecutorDriver implements Service {
     this.machine.post({ kind: 'recheck', standards, type });
   }
 
-  /** No further action starts. Running agents are not killed. */
-  stop(): void {
+  /**
+   * No further action starts. Running agents are not killed. It waits for the alert agents, up to their timeouts: their
+   * next output would kill them after this process has exited, and the host may be about to reboot.
+   */
+  async stop(): Promise<void> {
     this.machine.stop();
+    const { journal, log } = this.options;
+    if (this.alerts.size > 0) log('notice', `Waiting for running alert agents (${this.alerts.size})`);
+    while (this.alerts.size > 0) await Promise.all(this.alerts);
+    journal?.close();
+  }
+
+  private startAlert(alert: AlertRun): void {
+    const running = this.alert(alert)
+      .catch((error: Error) => this.options.log('error', `Alert failed: ${error.message}`))
+      .finally(() => this.alerts.delete(running));
+    this.alerts.add(running);
   }
 
   private async alert(alert: AlertRun): Promise<void> {

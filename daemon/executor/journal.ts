@@ -1,11 +1,10 @@
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
-import { uptime } from 'node:os';
 import { join } from 'node:path';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { Environment } from '../../lib/os/environment.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { nodeBootId, startTimeOf } from '../../lib/os/processes/process.js';
+import { nodeBootId } from '../../lib/os/processes/process.js';
+import { type LocalSystem, localSystem, type RunFiles } from '../../lib/os/processes/system.js';
 import { type AgentProcess, findAgentProcesses } from './agent-processes.js';
 import type { SurvivingAgent } from './driver.js';
 import { hasLastingEffect } from './survivors.js';
@@ -19,6 +18,21 @@ interface Entry extends Partial<AgentProcess> {
   readonly action: ResourceAction;
 }
 
+export interface JournalHost {
+  readonly system: LocalSystem;
+  /** Identifies this boot of the node. */
+  readonly boot: string;
+  /** Scans the process table for agents. */
+  findAgents(): AgentProcess[];
+}
+
+/** @param env the agents' environment */
+export const localJournalHost = (env: Environment): JournalHost => ({
+  system: localSystem,
+  boot: nodeBootId(env),
+  findAgents: () => findAgentProcesses(env),
+});
+
 /**
  * Keeps a file for each running action, by which the next executor finds the agents that have outlived this one.
  * Monitors get none, and nothing is synced: a reboot ends all agents.
@@ -26,55 +40,57 @@ interface Entry extends Partial<AgentProcess> {
 export class ActionJournal {
   /** Called when an action has timed out but its agent is still blocked in a system call, such as a mount. */
   onAbandoned = (_agent: SurvivingAgent): void => {};
-  private readonly boot: string;
-  private readonly prefix = `${process.pid}-${startTimeOf(process.pid)}`;
+  private readonly prefix: string;
   private lastEntry = 0;
   private hasWarned = false;
 
-  /** @param env the agents' environment */
   constructor(
     private readonly directory: string,
-    private readonly env: Environment,
+    private readonly host: JournalHost,
     private readonly log: Log,
   ) {
-    this.boot = nodeBootId(env);
+    const { system } = host;
+    this.prefix = `${system.pid}-${system.startTimeOf(system.pid)}`;
   }
 
   /** @returns the actions that previous executors did not see end */
   open(): SurvivingAgent[] {
-    const names = ignoreErrors(() => readdirSync(this.directory));
+    const { system, boot } = this.host;
+    const { files } = system;
+    const names = ignoreErrors(() => files.list(this.directory));
     const recorded: SurvivingAgent[] = [];
     const pids = new Set<number | undefined>();
     for (const name of names ?? []) {
       const file = join(this.directory, name);
-      const entry = readEntry(file);
-      pids.add(entry?.boot === this.boot ? entry.pid : undefined);
-      if (entry?.boot === this.boot) recorded.push(survivorOf(entry, file));
-      else ignoreErrors(() => unlinkSync(file));
+      const entry = readEntry(files, file);
+      pids.add(entry?.boot === boot ? entry.pid : undefined);
+      if (entry?.boot === boot) recorded.push(survivorOf(system, entry, file));
+      else ignoreErrors(() => files.remove(file));
     }
     // The previous executor kept no journal, or could not complete an entry.
-    const unrecorded = !names || pids.has(undefined) ? findAgentProcesses(this.env) : [];
-    ignoreErrors(() => mkdirSync(this.directory, { recursive: true, mode: 0o755 }));
+    const unrecorded = !names || pids.has(undefined) ? this.host.findAgents() : [];
+    ignoreErrors(() => files.makeDirectory(this.directory));
     const found = unrecorded.filter(({ pid }) => !pids.has(pid));
     // An empty entry makes the next executor scan the process table too.
     if (found.length > 0) this.append(this.nextFile(), {});
-    return [...recorded, ...found.map((agent) => survivorOf(agent))];
+    return [...recorded, ...found.map((agent) => survivorOf(system, agent))];
   }
 
   /** Runs an action, and keeps a journal entry until it ends. */
   track(action: ResourceAction, start: (onSpawn?: (pid: number) => void) => RunningOperation): RunningOperation {
     if (!hasLastingEffect(action)) return start();
+    const { system, boot } = this.host;
     const file = this.nextFile();
-    this.append(file, { boot: this.boot, action });
+    this.append(file, { boot, action });
     let spawned: Partial<AgentProcess> = {};
     const running = start((pid) => {
-      spawned = { pid, start: startTimeOf(pid) };
+      spawned = { pid, start: system.startTimeOf(pid) };
       this.append(file, spawned);
     });
     const end = ({ status }: Partial<Execution> = {}): void => {
-      const agent = status === 'timeout' ? survivorOf({ ...spawned, action }, file) : undefined;
+      const agent = status === 'timeout' ? survivorOf(system, { ...spawned, action }, file) : undefined;
       if (agent?.isRunning()) this.onAbandoned(agent);
-      else ignoreErrors(() => unlinkSync(file));
+      else ignoreErrors(() => system.files.remove(file));
     };
     running.ended.then(end, () => end());
     return running;
@@ -82,7 +98,7 @@ export class ActionJournal {
 
   /** Removes the directory if it is empty, because the next executor may be an older release without a journal. */
   close(): void {
-    ignoreErrors(() => rmdirSync(this.directory));
+    ignoreErrors(() => this.host.system.files.removeDirectory(this.directory));
   }
 
   private nextFile(): string {
@@ -91,7 +107,7 @@ export class ActionJournal {
 
   private append(file: string, part: Partial<Entry>): void {
     try {
-      appendFileSync(file, `${JSON.stringify(part)}\n`, { mode: 0o600 });
+      this.host.system.files.append(file, `${JSON.stringify(part)}\n`);
     } catch (error) {
       // A full /run must not fail a stop.
       if (!this.hasWarned) this.log('warning', `Could not record a running action: ${(error as Error).message}`);
@@ -109,27 +125,27 @@ function ignoreErrors<Result>(operation: () => Result): Result | undefined {
   }
 }
 
-function readEntry(file: string): Entry | undefined {
-  const lines = ignoreErrors(() => readFileSync(file, 'utf8').split('\n')) ?? [];
+function readEntry(files: RunFiles, file: string): Entry | undefined {
+  const lines = ignoreErrors(() => files.read(file).split('\n')) ?? [];
   const entry: Partial<Entry> = Object.assign({}, ...lines.map((line) => ignoreErrors(() => JSON.parse(line))));
   return entry.action && (entry as Entry);
 }
 
 /** @param file its journal entry, if any */
-function survivorOf({ action, pid, start }: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
-  const isRunning = (): boolean => pid !== undefined && start !== undefined && startTimeOf(pid) === start;
+function survivorOf(system: LocalSystem, { action, pid, start }: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
+  const isRunning = (): boolean => pid !== undefined && start !== undefined && system.startTimeOf(pid) === start;
   return {
     action,
-    timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - 1000 * uptime(),
+    timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - system.uptimeMs(),
     isIdentified: file !== undefined,
     isRunning,
     kill() {
       // Once the agent has exited, the rest of its process group is the service.
       if (pid === undefined || !isRunning()) return;
-      ignoreErrors(() => process.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
+      ignoreErrors(() => system.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
     },
     release() {
-      if (file !== undefined) ignoreErrors(() => unlinkSync(file));
+      if (file !== undefined) ignoreErrors(() => system.files.remove(file));
     },
   };
 }

@@ -5,9 +5,9 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
-import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
+import { FATAL, PANIC, SHUTDOWN_TIMED_OUT } from '../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
-import { Liveness, MAX_MISSED_PINGS } from './liveness.js';
+import { Liveness, MAX_MISSED_PINGS, MAX_REFUSED_PINGS } from './liveness.js';
 
 /** A daemon that the launcher supervises. */
 export interface Subdaemon {
@@ -43,13 +43,15 @@ export type LauncherEvent =
       readonly end: ProcessEnd | undefined;
       readonly hasFailed?: boolean;
     }
-  | { readonly kind: 'answered'; readonly name: string }
+  /** The result of a ping. It is refused if the daemon does not listen. */
+  | { readonly kind: 'answered' | 'refused'; readonly name: string }
   /** The connection to the cluster layer was lost or restored. */
   | { readonly kind: 'cluster'; readonly isConnected: boolean }
   | { readonly kind: 'shutdown' };
 
 export type LauncherEffect =
-  | { readonly kind: 'launch'; readonly name: string; readonly isRespawn: boolean }
+  /** `isStopping`: the controller is to continue the shutdown of its predecessor. */
+  | { readonly kind: 'launch'; readonly name: string; readonly isRespawn: boolean; readonly isStopping: boolean }
   | { readonly kind: 'ping'; readonly name: string; readonly socket: DaemonName }
   | { readonly kind: 'signal'; readonly name: string; readonly signal: 'SIGTERM' | 'SIGKILL' }
   /** Tell the fencers that this node runs the cluster daemons. */
@@ -70,6 +72,8 @@ const STABLE_UPTIME_MS = 60_000;
 const STOP_TIMEOUT_MS = 180_000;
 /** How long sbd may take to learn of the completed shutdown. By default it pings once a second. */
 const SBD_TIMEOUT_MS = 30_000;
+/** How often a shutdown is continued by another controller. */
+const MAX_SHUTDOWN_RESPAWNS = 3;
 const CONTROLLER = 'pacemaker-controld';
 
 interface Child extends Subdaemon {
@@ -82,6 +86,9 @@ interface Child extends Subdaemon {
   respawnAt?: number | undefined;
   /** It will be respawned when the cluster layer is back. */
   awaitsCluster: boolean;
+  /** The pings that this process has refused; undefined once it has listened. */
+  refusals?: number | undefined;
+  isRespawned?: boolean;
 }
 
 /** Starts a node's daemons, respawns those that exit or hang, and stops them in order. */
@@ -94,6 +101,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private isWatched = false;
   /** The last controller has failed: resources may still run. */
   private hasControllerFailed = false;
+  private shutdownRespawns = 0;
   /** The daemon that is being stopped. */
   private stopping: Child | undefined;
   /** When that daemon is killed, or the wait for sbd ends, on the monotonic clock. */
@@ -137,7 +145,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         this.handleExit(event.name, event.end, event.hasFailed ?? false, now);
         break;
       case 'answered':
-        this.liveness.clear(event.name);
+      case 'refused':
+        this.handlePingResult(event.name, event.kind === 'answered');
         break;
       case 'cluster':
         this.clusterChanged(event.isConnected);
@@ -185,10 +194,12 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   private launch(child: Child, isRespawn = true): void {
     invariant(!child.isAlive, `${child.name} runs at most once`);
-    invariant(this.needsDaemons, 'no daemon is launched once the controller has shut down');
     child.isAlive = true;
+    invariant(this.needsDaemons, 'no daemon is launched once the controller has shut down');
     child.awaitsCluster = false;
-    this.effects.push({ kind: 'launch', name: child.name, isRespawn });
+    child.refusals = 0;
+    child.isRespawned = isRespawn;
+    this.effects.push({ kind: 'launch', name: child.name, isRespawn, isStopping: child === this.stopping });
   }
 
   private find = (name: string): Child | undefined => this.children.find((child) => child.name === name);
@@ -225,6 +236,16 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     }
   }
 
+  private handlePingResult(name: string, isListening: boolean): void {
+    const child = this.find(name);
+    this.liveness.clear(name);
+    if (child?.refusals === undefined || !child.isAlive) return;
+    child.refusals = isListening ? undefined : child.refusals + 1;
+    if (child.refusals !== MAX_REFUSED_PINGS) return;
+    this.log('crit', `Subdaemon ${name}[${child.pid}] has not opened its IPC socket and will now be killed`);
+    this.effects.push({ kind: 'signal', name, signal: 'SIGKILL' });
+  }
+
   private handleExit(name: string, end: ProcessEnd | undefined, hasFailed: boolean, now: number): void {
     const child = this.find(name);
     if (!child) return;
@@ -239,12 +260,30 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     if (name === CONTROLLER) this.hasControllerFailed = !isClean;
     if (status === FATAL) this.isFatal = true;
     if (status === PANIC) this.panic();
+    else if (this.mustResumeShutdown(child, end)) this.resumeShutdown(child);
     else if (this.state === 'shutting_down' && !this.needsDaemons) this.stopNext(now);
     else if (this.isFatal) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
     else if (this.failsFast && !this.isShuttingDown) this.panic();
     else if (child.exits > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
     else this.respawn(child);
+  }
+
+  /** Whether the controller has died during a shutdown, and another one can stop the resources that it has left. */
+  private mustResumeShutdown(child: Child, end: ProcessEnd | undefined): boolean {
+    if (child !== this.stopping || child.name !== CONTROLLER || !end || !this.hasControllerFailed) return false;
+    // The first controller has run nothing if the signal arrives before it can handle that.
+    const isFinal =
+      end.kind === 'exited'
+        ? end.status === SHUTDOWN_TIMED_OUT || end.status === UNAVAILABLE
+        : end.name === 'SIGTERM' && !child.isRespawned;
+    return !isFinal && !this.isFatal && this.hasCluster && this.shutdownRespawns < MAX_SHUTDOWN_RESPAWNS;
+  }
+
+  private resumeShutdown(controller: Child): void {
+    this.shutdownRespawns++;
+    this.log('notice', `Respawning subdaemon ${controller.name} to stop this node's resources`);
+    this.launch(controller);
   }
 
   private respawn(child: Child): void {

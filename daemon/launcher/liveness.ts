@@ -1,6 +1,8 @@
 /** Together, these give Pacemaker's limit of half a minute. */
 export const PING_INTERVAL_MS = 6000;
 export const MAX_MISSED_PINGS = 5;
+/** Three minutes. A daemon listens once it has joined its process group, which a stall of Corosync can delay. */
+export const MAX_REFUSED_PINGS = 30;
 
 /**
  * Detects hung daemons, which would stay in their process groups and block the cluster. It counts missed pings, not

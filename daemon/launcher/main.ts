@@ -1,4 +1,3 @@
-import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import type { LauncherRequest, LauncherStatus } from '../../lib/clients/launcher/launcher.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
@@ -7,15 +6,14 @@ import { runDirectories } from '../../lib/ipc/location.js';
 import { type Caller, serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { type Running, runMachine } from '../../lib/os/machine.js';
-import { FATAL, panic } from '../../lib/os/processes/panic.js';
-import { ignoreDebugSignals, onStopSignal } from '../../lib/os/processes/process.js';
+import { panic } from '../../lib/os/processes/panic.js';
+import { bootId, ignoreDebugSignals, onStopSignal } from '../../lib/os/processes/process.js';
 import { prepareReset } from '../../lib/os/processes/reset.js';
+import { startDaemon } from '../../lib/os/processes/subdaemon.js';
+import { localSystem } from '../../lib/os/processes/system.js';
 import { readDaemonSettings, rotateLogs } from '../../lib/os/settings.js';
 import { systemClock as clock } from '../../lib/os/time/clock.js';
-import { ClusterLayer } from './cluster-layer.js';
-import { Launcher, type LauncherEffect, type LauncherEvent } from './core.js';
-import { DaemonProcesses, hasSurvivors } from './processes.js';
+import { LauncherDriver } from './driver.js';
 import { SbdLink } from './sbd/link.js';
 
 /** The exit status if a required service is not running. The service manager may then retry. */
@@ -30,55 +28,21 @@ export async function runLauncher(version: string): Promise<number> {
   ignoreDebugSignals();
   await prepareReset();
   rotateLogs(settings, clock);
-  const launcher = new Launcher(isTrue(env['PCMK_fail_fast']));
-  const cluster = new ClusterLayer(() => openMembership(env, clock), clock, log);
-  let processes: DaemonProcesses | undefined;
-  let sbd: SbdLink | undefined;
+  const [runDirectory = ''] = runDirectories(env);
   const status = await new Promise<number>((resolve, reject) => {
-    const execute = (effect: LauncherEffect): void => {
-      switch (effect.kind) {
-        case 'log':
-          log(effect.level, effect.text, effect.event);
-          return;
-        case 'launch': {
-          const pid = processes?.start(effect.name, effect.isRespawn);
-          if (pid !== undefined) machine.post({ kind: 'started', name: effect.name, pid });
-          // sbd may have started after the launcher. A respawned controller will rely on it, so serve it now.
-          if (effect.isRespawn)
-            sbd?.attach().catch((error: Error) => log('error', `Cannot serve sbd: ${error.message}`));
-          return;
-        }
-        case 'announce':
-          cluster.announcePresence();
-          return;
-        case 'ping':
-          void ping(effect.socket, env).then(() => machine.post({ kind: 'answered', name: effect.name }));
-          return;
-        case 'signal':
-          processes?.signal(effect.name, effect.signal);
-          return;
-        case 'panic':
-          panic(env, log);
-          return;
-        case 'exit':
-          machine.stop();
-          resolve(effect.status);
-      }
-    };
-    const machine = runMachine(launcher, clock, execute);
+    const driver = new LauncherDriver({
+      ...{ env, clock, log, runDirectory, system: localSystem, boot: bootId(), exit: resolve },
+      uuid: () => crypto.randomUUID(),
+      spawn: (name, environment, ended) => startDaemon(name, ended, { environment }).pid,
+      openMembership: () => openMembership(env, clock),
+      openSbd: (host) => new SbdLink(host),
+      ping: (socket) => ping(socket, env),
+      panic: () => panic(env, log),
+    });
     const begin = async () => {
-      await listen(machine, () => ({ state: launcher.state, updatedAt: clock.now(), ...sbd?.status }), log);
+      await listen(driver, `${runDirectory}/launcher`, log);
       log('notice', `Starting Pacemaker ${version}`, { kind: 'started' });
-      const node = await cluster.connect((isConnected) => {
-        machine.post({ kind: 'cluster', isConnected });
-        sbd?.changed();
-      });
-      const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];
-      sbd = new SbdLink({ env, clock, log, node, state, isQuorate, post: machine.post });
-      const roster = `${runDirectories(env)[0]}/daemons.json`;
-      const awaitsSbd = await sbd.attach({ isResumed: hasSurvivors(roster) });
-      processes = new DaemonProcesses(roster, clock, machine.post);
-      machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
+      await driver.start();
     };
     begin().catch((error) => {
       const reason = startFailure(error);
@@ -87,8 +51,6 @@ export async function runLauncher(version: string): Promise<number> {
       resolve(UNAVAILABLE);
     });
   });
-  // Stop Corosync too, or the node would keep its vote and stay pending, and its resources would not be recovered.
-  if (status === FATAL) await cluster.shutDown();
   process.exit(status);
 }
 
@@ -101,20 +63,17 @@ function startFailure(error: NodeJS.ErrnoException): string | undefined {
 }
 
 /** Listen to clients and signals. */
-async function listen(machine: Running<LauncherEvent>, status: () => LauncherStatus, log: Log): Promise<void> {
-  const { env } = process;
-  const shutDown = () => machine.post({ kind: 'shutdown' });
-  void onStopSignal().then(shutDown);
+async function listen(driver: LauncherDriver, path: string, log: Log): Promise<void> {
+  void onStopSignal().then(() => driver.shutDown());
   const service = {
     request(body: unknown, { privileged }: Caller): LauncherStatus | undefined {
       const { kind } = body as LauncherRequest;
-      if (kind === 'status') return status();
+      if (kind === 'status') return driver.status;
       if (kind !== 'shutdown') throw new CibError('EPROTONOSUPPORT');
       if (!privileged) throw new CibError('EACCES');
-      shutDown();
+      driver.shutDown();
       return undefined;
     },
   };
-  const path = `${runDirectories(env)[0]}/launcher`;
   await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
 }

@@ -1,9 +1,7 @@
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { removeExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { PANIC, panicRequest } from '../../lib/os/processes/panic.js';
-import { bootId, startTimeOf } from '../../lib/os/processes/process.js';
-import { type ProcessEnd, startDaemon } from '../../lib/os/processes/subdaemon.js';
+import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
+import type { LocalSystem } from '../../lib/os/processes/system.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import type { LauncherEvent } from './core.js';
 
@@ -20,12 +18,28 @@ interface Roster {
   readonly daemons: readonly (readonly [name: string, ProcessIdentity])[];
 }
 
+export interface ProcessHost {
+  readonly env: NodeJS.ProcessEnv;
+  readonly clock: Clock;
+  readonly system: LocalSystem;
+  /** Only the launcher that has the socket there may use it. */
+  readonly runDirectory: string;
+  /** Identifies this boot of the host. */
+  readonly boot: string;
+  uuid(): string;
+  /** @returns the process id; undefined if `ended` is about to report a failure @throws system errors */
+  spawn(name: string, env: NodeJS.ProcessEnv, ended: (end: ProcessEnd) => void): number | undefined;
+}
+
 /** An adopted process is not our child, so its exit has to be polled. */
 const POLL_INTERVAL_MS = 100;
 const NOT_EXECUTED = 127;
 
-const isAlive = ({ pid, start }: ProcessIdentity): boolean => start !== undefined && startTimeOf(pid) === start;
-const wantsPanic = ({ pid }: ProcessIdentity): boolean => existsSync(panicRequest(pid));
+const isAlive = ({ system }: ProcessHost, { pid, start }: ProcessIdentity): boolean =>
+  start !== undefined && system.startTimeOf(pid) === start;
+const wantsPanic = ({ system }: ProcessHost, { pid }: ProcessIdentity): boolean =>
+  system.files.exists(panicRequest(pid));
+const rosterPath = ({ runDirectory }: ProcessHost): string => `${runDirectory}/daemons.json`;
 
 /**
  * The processes of a node's daemons. They and the node's resources outlive a launcher that is killed. The next launcher
@@ -36,18 +50,14 @@ export class DaemonProcesses {
   /** Identifies this run. The CIB's status stays valid while any of its daemons or their launcher is running. */
   private readonly run: string;
 
-  /**
-   * @param file of the roster, in the run directory; only the launcher that has the socket there may use it
-   * @param post receives an `ended` event for each exit
-   */
+  /** @param post receives an `ended` event for each exit */
   constructor(
-    private readonly file: string,
-    private readonly clock: Clock,
+    private readonly host: ProcessHost,
     private readonly post: (event: LauncherEvent) => void,
   ) {
-    const roster = readRoster(file);
-    this.running = new Map(roster?.daemons.filter(([, known]) => isAlive(known) || wantsPanic(known)));
-    this.run = roster && this.running.size > 0 ? roster.run : crypto.randomUUID();
+    const roster = readRoster(host);
+    this.running = new Map(roster?.daemons.filter(([, known]) => isAlive(host, known) || wantsPanic(host, known)));
+    this.run = roster && this.running.size > 0 ? roster.run : host.uuid();
     for (const [name, known] of this.running) this.watch(name, known);
   }
 
@@ -58,20 +68,27 @@ export class DaemonProcesses {
 
   /**
    * @param isRespawn the state that peers have for this node is still valid
+   * @param isStopping the controller is to shut the node down
    * @returns undefined if the process could not be created; an `ended` event is then posted too
    */
-  start(name: string, isRespawn: boolean): number | undefined {
-    const environment = { ...process.env, METRONOME_RUN: this.run, ...(isRespawn && { PCMK_respawned: 'true' }) };
+  start(name: string, { isRespawn = false, isStopping = false }): number | undefined {
+    const { host } = this;
+    const environment = {
+      ...host.env,
+      METRONOME_RUN: this.run,
+      ...(isRespawn && { PCMK_respawned: 'true' }),
+      ...(isStopping && { METRONOME_STOPPING: 'true' }),
+    };
     const pid = this.spawn(name, environment);
     if (pid === undefined) return undefined;
-    this.running.set(name, { pid, start: startTimeOf(pid) });
-    writeRoster(this.file, { boot: bootId(), run: this.run, daemons: [...this.running] });
+    this.running.set(name, { pid, start: host.system.startTimeOf(pid) });
+    writeRoster(host, { boot: host.boot, run: this.run, daemons: [...this.running] });
     return pid;
   }
 
   private spawn(name: string, environment: NodeJS.ProcessEnv): number | undefined {
     try {
-      return startDaemon(name, (end) => this.exited(name, end), { environment }).pid;
+      return this.host.spawn(name, environment, (end) => this.exited(name, end));
     } catch {
       // Out of memory or processes, or the executable is being replaced: it is respawned like any other failure.
       this.exited(name, { kind: 'exited', status: NOT_EXECUTED });
@@ -82,37 +99,39 @@ export class DaemonProcesses {
   signal(name: string, signal: NodeJS.Signals): void {
     const known = this.running.get(name);
     try {
-      if (known && isAlive(known)) process.kill(known.pid, signal);
+      if (known && isAlive(this.host, known)) this.host.system.kill(known.pid, signal);
     } catch {
       // It has just exited.
     }
   }
 
   private watch(name: string, known: ProcessIdentity): void {
-    this.clock.after(POLL_INTERVAL_MS, () => {
-      if (isAlive(known)) return this.watch(name, known);
-      if (!wantsPanic(known)) return this.exited(name, undefined);
-      rmSync(panicRequest(known.pid));
+    const { host } = this;
+    host.clock.after(POLL_INTERVAL_MS, () => {
+      if (isAlive(host, known)) return this.watch(name, known);
+      if (!wantsPanic(host, known)) return this.exited(name, undefined);
+      host.system.files.remove(panicRequest(known.pid));
       this.exited(name, { kind: 'exited', status: PANIC });
     });
   }
 
   private exited(name: string, end: ProcessEnd | undefined): void {
+    const { runDirectory, system } = this.host;
     const pid = this.running.get(name)?.pid;
     this.running.delete(name);
-    const hasFailed = pid !== undefined && removeExitMarker(dirname(this.file), pid);
+    const hasFailed = pid !== undefined && removeExitMarker(runDirectory, pid, system.files);
     this.post({ kind: 'ended', name, end, hasFailed });
   }
 }
 
 /** Whether daemons have outlived an earlier launcher. */
-export const hasSurvivors = (file: string): boolean =>
-  readRoster(file)?.daemons.some(([, known]) => isAlive(known)) ?? false;
+export const hasSurvivors = (host: ProcessHost): boolean =>
+  readRoster(host)?.daemons.some(([, known]) => isAlive(host, known)) ?? false;
 
-function readRoster(file: string): Roster | undefined {
+function readRoster(host: ProcessHost): Roster | undefined {
   try {
-    const roster = JSON.parse(readFileSync(file, 'utf8')) as Roster;
-    return roster.boot === bootId() ? roster : undefined;
+    const roster = JSON.parse(host.system.files.read(rosterPath(host))) as Roster;
+    return roster.boot === host.boot ? roster : undefined;
   } catch {
     // This is the first launcher since the host has started.
     return undefined;
@@ -120,10 +139,12 @@ function readRoster(file: string): Roster | undefined {
 }
 
 /** Atomic, but not synced: the roster is obsolete after a crash of the host. */
-function writeRoster(file: string, roster: Roster): void {
+function writeRoster(host: ProcessHost, roster: Roster): void {
+  const { files } = host.system;
+  const file = rosterPath(host);
   try {
-    writeFileSync(`${file}.new`, JSON.stringify(roster), { mode: 0o600 });
-    renameSync(`${file}.new`, file);
+    files.write(`${file}.new`, JSON.stringify(roster));
+    files.rename(`${file}.new`, file);
   } catch {
     // The cluster must start even if /run is full.
   }

@@ -45,6 +45,16 @@ function advance(path: Step[]): boolean {
   return false;
 }
 
+/** Yields the path of each run, which that run extends. */
+function* pathsOf(only: string | undefined): Generator<Step[]> {
+  const path: Step[] = only?.split(',').map((chosen) => ({ chosen: Number(chosen), count: 0 })) ?? [];
+  do yield path;
+  while (only === undefined && advance(path));
+}
+
+const withReplay = (error: unknown, path: readonly Step[]): Error =>
+  new Error(`CHOICES=${path.map(({ chosen }) => chosen).join(',')} ${(error as Error).message}`, { cause: error });
+
 /**
  * Runs a scenario with every combination of its choices. It bounds itself, by asking for none when its budget of faults
  * is spent. `CHOICES=0,2,1` runs that combination alone.
@@ -55,16 +65,25 @@ export function explore(
   scenario: (choices: Choices) => void,
   only: string | undefined = process.env['CHOICES'],
 ): number {
-  const path: Step[] = only?.split(',').map((chosen) => ({ chosen: Number(chosen), count: 0 })) ?? [];
   let runs = 0;
-  do {
+  for (const path of pathsOf(only)) {
     runs++;
     try {
       scenario(new Choices(path));
     } catch (error) {
-      const replay = path.map(({ chosen }) => chosen).join(',');
-      throw new Error(`CHOICES=${replay} ${(error as Error).message}`, { cause: error });
+      throw withReplay(error, path);
     }
-  } while (only === undefined && advance(path));
+  }
   return runs;
+}
+
+/** Like `explore`, for a scenario with promises. */
+export async function exploreAsync(
+  scenario: (choices: Choices) => Promise<void>,
+  only: string | undefined = process.env['CHOICES'],
+): Promise<void> {
+  for (const path of pathsOf(only))
+    await scenario(new Choices(path)).catch((error: unknown) => {
+      throw withReplay(error, path);
+    });
 }

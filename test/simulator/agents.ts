@@ -1,6 +1,7 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { CibError } from '../../cib/result/error.js';
-import { type Agents, ExecutorDriver, type SurvivingAgent } from '../../daemon/executor/driver.js';
+import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
+import { ActionJournal } from '../../daemon/executor/journal.js';
 import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { Connection } from '../../lib/clients/connection.js';
@@ -14,6 +15,7 @@ import { executorOver } from '../../lib/clients/executor/live.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { ProgramEnd } from '../../lib/os/processes/program.js';
 import { Host } from './host.js';
+import { ProcessTable } from './process-table.js';
 import type { Random } from './random.js';
 
 const METADATA = `<resource-agent name="Simulated"><version>1.1</version><parameters>
@@ -37,7 +39,6 @@ interface AgentProcess {
   readonly node: string;
   readonly action: ResourceAction;
   readonly process: Host;
-  readonly timeoutAt: number;
 }
 
 /** What really runs where, whatever the cluster thinks of it. */
@@ -69,14 +70,23 @@ export class Reality {
   agentsSurvive = false;
   /** A monitor finds a resource only once its start has ended. */
   hidesStarts = false;
-  /** Those whose exit no executor has seen. */
+  /** The running ones that would outlive their executor. */
   readonly agents = new Set<AgentProcess>();
+  /** Milliseconds that an alert agent takes. */
+  alertDuration = (): number => 0;
+  private readonly tables = new Map<string, ProcessTable>();
   private readonly off = new Set<string>();
 
   of(node: string): Map<string, Activity> {
     const known = this.byNode.get(node) ?? new Map<string, Activity>();
     this.byNode.set(node, known);
     return known;
+  }
+
+  tableOf(node: string): ProcessTable {
+    const table = this.tables.get(node) ?? new ProcessTable();
+    this.tables.set(node, table);
+    return table;
   }
 
   set(node: string, resource: string, activity: Activity | undefined): void {
@@ -97,14 +107,14 @@ export class Reality {
   /** The power is off. */
   clear(node: string): void {
     this.of(node).clear();
+    this.tables.delete(node);
     for (const agent of this.agents) if (agent.node === node && this.agents.delete(agent)) agent.process.crash();
     for (const key of this.performing.keys()) if (key.startsWith(`${node} `)) this.performing.delete(key);
   }
 
-  /** The action of an agent in `agents` that is still running. */
+  /** The action of an agent in `agents`. */
   runningAgent(node: string, resource: string): string | undefined {
-    const running = [...this.agents].filter((agent) => agent.node === node && agent.process.isRunning);
-    return running.find(({ action }) => action.resource === resource)?.action.action;
+    return [...this.agents].find((agent) => agent.node === node && agent.action.resource === resource)?.action.action;
   }
 
   powerOff(node: string): void {
@@ -155,6 +165,7 @@ class SimulatedAgents implements Agents {
     private readonly random: Random,
     private readonly reality: Reality,
     private readonly fault: Fault,
+    private readonly journal: ActionJournal,
     private readonly nodes?: RemoteNodes,
   ) {}
 
@@ -163,7 +174,10 @@ class SimulatedAgents implements Agents {
     return this.nodes.executorOf(node);
   }
 
+  /** The agent prints before it delivers, so it dies with its executor. */
   async alert({ variables }: AlertRun): Promise<ProgramEnd> {
+    const duration = this.reality.alertDuration();
+    if (duration > 0) await new Promise<void>((done) => this.host.after(duration, done));
     this.reality.alerts.push({ node: this.node, ...variables });
     return { kind: 'exited', status: 0, stdout: '', stderr: '' };
   }
@@ -174,6 +188,12 @@ class SimulatedAgents implements Agents {
       this.reality.onConnection(action);
       return this.nodes.start(action);
     }
+    const survives = this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf';
+    return survives ? this.journal.track(action, (onSpawn) => this.run(action, onSpawn)) : this.run(action);
+  }
+
+  /** @param onSpawn is given if the agent is a process of its own */
+  private run(action: ResourceAction, onSpawn?: (pid: number) => void): RunningOperation {
     const fault = this.fault(this.node, action);
     const key = `${this.node} ${action.resource}`;
     this.reality.onBegin(this.node, action);
@@ -184,8 +204,7 @@ class SimulatedAgents implements Agents {
     const ended = new Promise<Execution>((resolve) => {
       kill = () => resolve({ status: 'cancelled', exit: Exit.ok });
       const lasts = (!fault && this.reality.durationOf(this.node, action)) || this.durationOf(action, fault);
-      if (this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf')
-        this.spawn(action, fault, lasts, resolve);
+      if (onSpawn) onSpawn(this.spawn(action, fault, lasts, resolve));
       else if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));
       else this.host.after(action.timeout, () => resolve(TIMED_OUT));
     });
@@ -196,44 +215,30 @@ class SimulatedAgents implements Agents {
     return { ended, kill };
   }
 
-  /** Only an executor enforces the timeout and sees the result. */
+  /** Only an executor enforces the timeout and sees the result. @returns the process id */
   private spawn(
     action: ResourceAction,
     fault: ReturnType<Fault>,
     lasts: number,
     end: (execution: Execution) => void,
-  ): void {
+  ): number {
     const { node, host, reality } = this;
-    const agent = { node, action, process: new Host(host.timeline), timeoutAt: host.timeline.now + action.timeout };
+    const agent = { node, action, process: new Host(host.timeline) };
     const exit = (execution: Execution): void => {
       this.terminate(agent);
-      host.after(0, () => {
-        reality.agents.delete(agent);
-        end(execution);
-      });
+      host.after(0, () => end(execution));
     };
     reality.agents.add(agent);
     if (lasts < action.timeout) agent.process.after(lasts, () => exit(this.perform(action, fault)));
     else host.after(action.timeout, () => exit(TIMED_OUT));
+    return reality.tableOf(node).add(agent.process, () => this.terminate(agent)).pid;
   }
 
-  private terminate({ process, action }: AgentProcess): void {
+  private terminate(agent: AgentProcess): void {
+    const { process, action } = agent;
     process.crash();
+    this.reality.agents.delete(agent);
     this.reality.performing.delete(`${this.node} ${action.resource}`);
-  }
-
-  survivors(): SurvivingAgent[] {
-    const { node, host, reality } = this;
-    return [...reality.agents]
-      .filter((agent) => agent.node === node)
-      .map((agent) => ({
-        action: agent.action,
-        timeLeftMs: agent.timeoutAt - host.timeline.now,
-        isIdentified: true,
-        isRunning: () => agent.process.isRunning,
-        kill: () => this.terminate(agent),
-        release: () => void reality.agents.delete(agent),
-      }));
   }
 
   private durationOf({ timeout }: ResourceAction, fault: ReturnType<Fault>): number {
@@ -296,9 +301,13 @@ export function executorDriver(
       queued: (action) => driver.broadcast({ ...action, kind: 'queued' }),
       leaving: (node) => driver.broadcast({ kind: 'leaving', node }),
     });
-  const agents = new SimulatedAgents(node, host, world.random, world.reality, (...run) => world.fault(...run), nodes);
-  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });
-  driver.adopt(agents.survivors());
+  const { random, reality } = world;
+  const log = () => {};
+  // A reboot empties the run directory, so the boot needs no name.
+  const system = reality.tableOf(node).add(host);
+  const journal = new ActionJournal('/run/actions', { system, boot: '', findAgents: () => [] }, log);
+  const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, nodes);
+  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal });
   return driver;
 }
 

@@ -9,7 +9,7 @@ export interface Edit {
 export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
-  readonly story: 'engine' | 'cib' | 'operator' | 'replication' | 'stack';
+  readonly story: 'engine' | 'cib' | 'operator' | 'replication' | 'stack' | 'stack without fencing';
   /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
@@ -43,6 +43,103 @@ export const BREAKS: readonly Break[] = [
     from: '!isStale(event, this)',
     to: 'true',
     violation: /a reply reaches only the term that asked for it/,
+  },
+  {
+    name: 'a node joins before its start state is written',
+    story: 'stack',
+    file: `${CONTROLLER}/driver.js`,
+    from: 'withChanges(text, assumed, clock.now())',
+    to: 'text',
+    also: [
+      {
+        file: `${CONTROLLER}/driver.js`,
+        from: "this.write(effect.request, (error) => post({ kind: 'standby-written'",
+        to: "cib.call(effect.request).then(() => {}, (error) => error).then((error) => post({ kind: 'standby-written'",
+      },
+    ],
+    violation: /starts on \w+, which began in standby/,
+    seed: 30,
+  },
+  {
+    name: 'the first write of the start state is final',
+    story: 'stack without fencing',
+    file: `${CONTROLLER}/nodes/start-state.js`,
+    from: 'this.hadMajority && this.host.hasMajority',
+    to: 'true',
+    violation: /starts on \w+, which began in standby/,
+    isQuick: true,
+  },
+  {
+    name: 'a respawned controller applies the start state again',
+    story: 'stack',
+    file: `${CONTROLLER}/driver.js`,
+    from: 'host.startedMark?.isSet()',
+    to: 'false',
+    violation: /is in standby again without a new start/,
+    seed: 105,
+  },
+  {
+    name: 'the DC does not assume a refused start state',
+    story: 'stack',
+    scenario: 'a node in standby starts nothing that needs no quorum',
+    file: `${CONTROLLER}/driver.js`,
+    from: 'withChanges(text, assumed, clock.now())',
+    to: 'text',
+    violation: /c starts on \w+, which began in standby/,
+  },
+  {
+    name: "an operator's change does not end the start state",
+    story: 'stack',
+    scenario: 'a node that an operator has put online stays so, although it has never met a majority',
+    file: `${CONTROLLER}/nodes/start-state.js`,
+    from: 'else if (this.isStored)',
+    to: 'else if (false)',
+    violation: /the operator's choice holds/,
+  },
+  {
+    name: 'a stopping executor does not wait for alerts',
+    story: 'stack',
+    file: 'daemon/executor/driver.js',
+    from: 'while (this.alerts.size > 0)',
+    to: 'while (false)',
+    violation: /no alert for the stop of/,
+    seed: 20,
+  },
+  {
+    name: 'no controller continues an interrupted shutdown',
+    story: 'stack',
+    scenario: 'a node is not fenced if it is stopped right after its controller has crashed',
+    file: 'daemon/launcher/core.js',
+    from: 'this.mustResumeShutdown(child, end)',
+    to: 'false',
+    violation: /no node is fenced/,
+  },
+  {
+    name: 'a shutdown is continued after its escalation',
+    story: 'stack',
+    scenario: 'a shutdown ends at shutdown-escalation',
+    file: 'daemon/launcher/core.js',
+    from: 'end.status === SHUTDOWN_TIMED_OUT',
+    to: 'false',
+    violation: /no controller tries again/,
+  },
+  {
+    name: 'a daemon that does not listen counts as responsive',
+    story: 'stack',
+    scenario: 'the launcher kills a scheduler that hangs before it listens',
+    file: 'daemon/launcher/core.js',
+    from: "event.kind === 'answered'",
+    to: 'true',
+    violation: /timed out waiting until the hung daemon is killed/,
+  },
+  {
+    name: 'the failure of a replaced remote connection is kept',
+    story: 'stack',
+    scenario: 'a remote node that has reconnected is not fenced when the node that saw it fail rejoins',
+    file: `${CONTROLLER}/protocol/inbox.js`,
+    from: 'resources.remotes.forgetReplaced(node)',
+    to: '',
+    violation: /healthy far was fenced/,
   },
   {
     name: 'a stall counts against an action',

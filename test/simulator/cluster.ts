@@ -132,6 +132,10 @@ export class SimulatedCluster {
     this.stop(id);
   }
 
+  driverOf(id: number): ControllerDriver | undefined {
+    return this.running.get(id)?.driver;
+  }
+
   shutDown(id: number): void {
     this.running.get(id)?.driver?.shutDown();
   }

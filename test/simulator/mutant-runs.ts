@@ -29,9 +29,9 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
     const { playScenario }: typeof import('./stack/scenarios.js') = await import(`./stack/scenarios.js${query}`);
     return (seed) => playScenario(scenario, seed);
   }
-  if (story === 'stack') {
+  if (story === 'stack' || story === 'stack without fencing') {
     const { Run }: typeof import('./stack/run.js') = await import(`./stack/run.js${query}`);
-    return (seed) => new Run(seed).play();
+    return (seed) => new Run(seed, story === 'stack').play();
   }
   if (story === 'replication') {
     const { exploreReplication, QUICK_STRIDE }: Exhaustive = await import(

@@ -1,3 +1,4 @@
+import type { Request } from '../../../cib/operations/request.js';
 import type { DcHost } from './host.js';
 
 /** Minimum grace period after quorum is gained, in which missing nodes can join without being fenced. */
@@ -20,9 +21,11 @@ export class Calculation {
   private delayedSince: number | undefined;
   private joinGraceEndsAt = 0;
 
+  /** @param assumed the changes that the scheduler's input must have, although the CIB lacks them */
   constructor(
     private readonly host: DcHost,
     private readonly term: string,
+    private readonly assumed: () => readonly Request[],
   ) {}
 
   get isIdle(): boolean {
@@ -80,7 +83,7 @@ export class Calculation {
     this.joinGraceEndsAt = 0;
     this.deadline = now + SCHEDULER_TIMEOUT_MS;
     this.request = { id: ++this.lastId, timeoutAt: this.deadline };
-    emit({ kind: 'schedule', term: this.term, id: this.lastId });
+    emit({ kind: 'schedule', term: this.term, id: this.lastId, assumed: this.assumed() });
   }
 
   queried(id: number): void {

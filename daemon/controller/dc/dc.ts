@@ -9,6 +9,7 @@ import { isRivalClaim } from '../election/term.js';
 import { awaitRespawn, type NodeRecord } from '../nodes/nodes.js';
 import type { Answer } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
+import type { Synced } from '../protocol/messages.js';
 import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
@@ -70,7 +71,7 @@ export class Dc {
     const isBeingFenced = ({ name }: { readonly name: string }) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
-    this.calculation = new Calculation(host, term);
+    this.calculation = new Calculation(host, term, () => this.integration.startStates);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.observer = new CibObserver(this, host);
     this.refusals = new Refusals(host);
@@ -104,8 +105,8 @@ export class Dc {
     this.integration.desync(node);
   }
 
-  synced(node: number, term: string, round: number): void {
-    if (term === this.term) this.integration.synced(node, round);
+  synced(node: number, { term, round, standby }: Synced): void {
+    if (term === this.term) this.integration.synced(node, round, standby);
   }
 
   /** Every change of a node's state is recorded, and followed by a transition. */

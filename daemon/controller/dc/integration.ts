@@ -1,4 +1,6 @@
+import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
+import { setStandby } from '../../../lib/clients/cib/start-state.js';
 import { earliest } from '../../../lib/os/machine.js';
 import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
 import type { NodeRecord } from '../nodes/nodes.js';
@@ -24,6 +26,8 @@ export class Integration {
   private readonly continuing: Set<number>;
   /** Ids of nodes whose fencing is in the CIB. */
   private readonly recorded = new Set<string>();
+  /** By node, the value of `standby` that it could not write during its last sync. */
+  private readonly standby = new Map<number, string | undefined>();
   private round = 0;
   private isPresenceDue = true;
   private isConfigurationDue = true;
@@ -77,6 +81,14 @@ export class Integration {
     return this.claim === 'held';
   }
 
+  /** The start states that joined nodes could not write. */
+  get startStates(): Request[] {
+    return this.admissible().flatMap((node) => {
+      const value = this.standby.get(node.id);
+      return value === undefined ? [] : [setStandby(node, value)];
+    });
+  }
+
   isSynced({ id }: NodeRecord): boolean {
     return this.syncs.get(id) === 'done';
   }
@@ -114,8 +126,9 @@ export class Integration {
     this.isJoinAckDue = true;
   }
 
-  synced(node: number, round: number): void {
+  synced(node: number, round: number, standby?: string): void {
     if (this.syncs.get(node) !== round) return;
+    this.standby.set(node, standby);
     this.syncs.set(node, 'done');
     this.dueAt.delete(node);
     this.isJoinAckDue = true;

@@ -1,4 +1,5 @@
 import { earliest } from '../../../lib/os/machine.js';
+import { SHUTDOWN_TIMED_OUT } from '../../../lib/os/processes/panic.js';
 import type { DcHost } from '../dc/host.js';
 import type { NodeOperations } from '../operations/operations.js';
 
@@ -62,7 +63,7 @@ export class Departure {
     } else if (now >= (this.escalateAt ?? Infinity)) {
       this.escalateAt = undefined;
       log('error', 'Could not shut down in time: resources may be left running');
-      emit({ kind: 'exit', status: 1 });
+      emit({ kind: 'exit', status: SHUTDOWN_TIMED_OUT });
     } else if (now >= (this.repeatAt ?? Infinity)) this.request();
   }
 }

@@ -5,6 +5,7 @@ import type { Emit } from '../effects.js';
 import type { HostedResources } from '../operations/hosted.js';
 import type { NodeRecord } from './nodes.js';
 import type { Notices } from './notices.js';
+import type { StartState } from './start-state.js';
 
 /**
  * How long a join waits for a former DC's stop actions, if the new DC runs an older build that does not wait for them.
@@ -22,6 +23,7 @@ interface JoinHost {
   readonly isFenced: boolean;
   readonly resources: HostedResources;
   readonly notices: Pick<Notices, 'requests'>;
+  readonly startState: Pick<StartState, 'write' | 'finishJoin'>;
 }
 
 interface Sync {
@@ -92,6 +94,7 @@ export class Join {
       host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
       host.resources.remotes.failUnwritten(sync.term);
     }
+    host.startState.write();
     this.isHistoryStale = false;
     sync.flush = ++this.flushes;
     host.emit({ kind: 'flush', id: sync.flush });
@@ -105,7 +108,8 @@ export class Join {
       this.sync = undefined;
       this.failures = 0;
       this.lastTerm = term;
-      host.emit({ kind: 'send', message: { kind: 'synced', term, round } });
+      const standby = host.startState.finishJoin();
+      host.emit({ kind: 'send', message: { kind: 'synced', term, round, ...(standby !== undefined && { standby }) } });
     } else if (++this.failures < MAX_WRITE_FAILURES) {
       const delay = this.failures > 2 ? RETRY_INTERVAL_MS : 0;
       this.sync = { term, round, dueAt: host.now + delay, isRetry: true };

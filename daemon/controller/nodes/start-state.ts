@@ -1,46 +1,142 @@
 import type { Request } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
+import type { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { STANDBY, setStandby } from '../../../lib/clients/cib/start-state.js';
-import type { ControllerHost } from '../driver.js';
+import { touches } from '../../../lib/clients/cib/touches.js';
+import type { Log } from '../../../lib/os/logging/log.js';
+import type { Emit } from '../effects.js';
+import type { NodeRecord } from './nodes.js';
 
-/** The CIB manager may learn of quorum a moment after the controller. */
-const RETRY_INTERVAL_MS = 20;
+const RETRY_INTERVAL_MS = 1000;
 
-type Host = Pick<ControllerHost, 'cib' | 'clock' | 'log' | 'membership'>;
+/** A reply counts only if nothing has happened to the attribute since the request with this `stamp`. */
+export type StartStateEffect =
+  | { readonly kind: 'write-standby'; readonly stamp: number; readonly request: Request }
+  | { readonly kind: 'read-standby'; readonly stamp: number }
+  /** Tell the controllers that are respawned later in this start of the node. */
+  | { readonly kind: 'mark-started' };
 
-/**
- * Puts this node in standby or online before it joins (`PCMK_node_start_state`, `pacemakerd --standby`). Without quorum
- * it returns at once, and writes the state when quorum is gained.
- * @throws CibError if the CIB refuses for another reason, since a node meant for standby must not join online
- */
-export async function enterStartState(state: string | undefined, host: Host): Promise<void> {
-  const { log, membership } = host;
-  if (!state || state === 'default') return;
-  const standby = STANDBY.get(state.toLowerCase());
-  if (standby === undefined) return log('warning', `Unrecognized start state '${state}', using 'default'`);
-  log('notice', `Forcing node ${membership.self.name} to join in ${state} state per configured environment`);
-  const request = setStandby(membership.self, standby);
-  let isWritten = write(request, host);
-  const failed = ({ message }: Error) => {
-    log('error', `Could not put this node in ${state} state: ${message}`);
-    return false;
-  };
-  membership.onView(({ quorate }) => {
-    if (quorate) isWritten = isWritten.then((done) => done || write(request, host)).catch(failed);
-  });
-  await isWritten;
+export type StartStateEvent =
+  | { readonly kind: 'standby-written'; readonly stamp: number; readonly error: CibError | undefined }
+  | { readonly kind: 'standby-read'; readonly stamp: number; readonly values: readonly string[] };
+
+interface StartStateHost {
+  readonly emit: Emit;
+  readonly log: Log;
+  readonly now: number;
+  readonly self: NodeRecord;
+  /** Controllers run on more than half of the configured nodes. Quorum does not imply that. */
+  readonly hasMajority: boolean;
+  isQuorate(): boolean;
 }
 
-/** @returns false if the write was refused for lack of quorum */
-async function write(request: Request, { cib, clock, membership }: Host): Promise<boolean> {
-  for (;;) {
-    try {
-      await cib.call(request);
-      return true;
-    } catch (error) {
-      if (!(error instanceof CibError && error.code === 'no_quorum')) throw error;
+/** @returns the value of the node attribute `standby` that `PCMK_node_start_state` asks for, if any */
+export function standbyFor(state: string | undefined, node: string, log: Log): string | undefined {
+  if (!state || state === 'default') return undefined;
+  const standby = STANDBY.get(state.toLowerCase());
+  if (standby === undefined) log('warning', `Unrecognized start state '${state}', using 'default'`);
+  else log('notice', `Forcing node ${node} to join in ${state} state per configured environment`);
+  return standby;
+}
+
+/**
+ * Puts this node in standby or online, once per start (`PCMK_node_start_state`, `pacemakerd --standby`). A merge can
+ * drop a write, so every join repeats it until a majority has stored it or an operator has changed it. If the CIB
+ * refuses the write, as it does without quorum, the DC assumes the value.
+ */
+export class StartState {
+  /** The local CIB has the value. */
+  private isStored = false;
+  /** The DC was asked to assume the value. */
+  private isAssumed = false;
+  private stamp = 0;
+  private writes = 0;
+  private hadMajority = false;
+  private retryAt = 0;
+  private lastError: string | undefined;
+
+  /** @param value of the attribute `standby`; undefined once there is nothing left to do */
+  constructor(
+    private readonly host: StartStateHost,
+    private value: string | undefined,
+  ) {}
+
+  get deadline(): number | undefined {
+    return this.isAssumed && this.writes === 0 && this.host.isQuorate() ? this.retryAt : undefined;
+  }
+
+  private get unstored(): string | undefined {
+    return this.isStored ? undefined : this.value;
+  }
+
+  write(): void {
+    const { host, value } = this;
+    if (value === undefined) return;
+    this.writes++;
+    this.hadMajority = host.hasMajority;
+    host.emit({ kind: 'write-standby', stamp: ++this.stamp, request: setStandby(host.self, value) });
+  }
+
+  /** Called when this node reports its join. @returns the value that the DC must assume */
+  finishJoin(): string | undefined {
+    this.isAssumed = this.unstored !== undefined;
+    return this.unstored;
+  }
+
+  cibChanged(patch: Element): void {
+    if (this.value !== undefined && touches(patch, ['configuration/nodes'])) this.read();
+  }
+
+  cibReplaced(isMerge: boolean): void {
+    if (this.value === undefined) return;
+    if (isMerge) {
+      this.stamp++;
+      this.isStored = false;
     }
-    if (!membership.view.quorate) return false;
-    await new Promise<void>((next) => clock.after(RETRY_INTERVAL_MS, next));
+    this.read();
+  }
+
+  handle(event: StartStateEvent): void {
+    if (event.kind === 'standby-written') this.writes--;
+    if (event.stamp !== this.stamp || this.value === undefined) return;
+    if (event.kind === 'standby-read') this.handleValues(event.values);
+    else if (event.error) this.handleError(event.error);
+    else if (this.hadMajority && this.host.hasMajority) this.finish();
+    else {
+      this.stamp++;
+      this.isStored = true;
+      this.read();
+    }
+  }
+
+  /** Called after every event. */
+  advance(): void {
+    if (this.isAssumed && this.unstored === undefined) {
+      this.isAssumed = false;
+      this.host.emit({ kind: 'send', message: { kind: 'rejoin' } });
+    }
+    if (this.host.now >= (this.deadline ?? Infinity)) this.write();
+  }
+
+  private read(): void {
+    this.host.emit({ kind: 'read-standby', stamp: this.stamp });
+  }
+
+  /** A write can take effect and still fail, if quorum is lost meanwhile. A value that disappears was changed by an operator. */
+  private handleValues(values: readonly string[]): void {
+    if (values.length > 0 && values.every((value) => value === this.value)) this.isStored = true;
+    else if (this.isStored) this.finish();
+  }
+
+  private handleError({ code, message }: CibError): void {
+    this.retryAt = this.host.now + RETRY_INTERVAL_MS;
+    if (code !== 'no_quorum' && code !== this.lastError)
+      this.host.log('warning', `Could not store the start state of this node (will retry): ${message}`);
+    this.lastError = code;
+  }
+
+  private finish(): void {
+    this.value = undefined;
+    this.host.emit({ kind: 'mark-started' });
   }
 }

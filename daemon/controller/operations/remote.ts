@@ -91,6 +91,21 @@ export class RemoteNodes {
     return this.byName.values();
   }
 
+  get connected(): string[] {
+    return [...this.connections].filter(([, { state }]) => state === 'up').map(([node]) => node);
+  }
+
+  /**
+   * The quorate partition has connected to this remote node while this node was cut off, and has probed it. If the
+   * failure of the former connection came back with this node's history, the healthy remote node would be fenced.
+   */
+  forgetReplaced(node: string): void {
+    if (this.connections.get(node)?.state !== 'failed') return;
+    this.connections.delete(node);
+    this.byName.delete(node);
+    this.host.local.step({ kind: 'forget', resource: node, key: '' });
+  }
+
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
     return [...this.connections].flatMap(([node, connection]) => {

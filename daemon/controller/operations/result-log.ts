@@ -7,6 +7,8 @@ import type { LogEffect } from '../../../lib/os/logging/log.js';
 import { readKey } from '../transition/key.js';
 import { hasFailed } from './entry.js';
 
+const HEALTHY: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted];
+
 /** A monitor without an interval is a probe. */
 export const actionLabel = (action: string, interval: number): string =>
   action === 'monitor' && interval === 0 ? 'probe' : action;
@@ -38,7 +40,10 @@ function eventOf(result: ActionResult, target: string, outcome: string): Cluster
   const { request, exitReason, output, executionTime: took } = result;
   const { resource, action, interval, userData } = request;
   const { transition = -1, term: coordinator, expected = Exit.ok } = readKey(userData) ?? {};
-  const failed = hasFailed(result, expected);
+  // The DC expects a probe to find nothing, but a healthy service is no failure.
+  const isFound =
+    actionLabel(action, interval) === 'probe' && result.status === 'done' && HEALTHY.includes(result.exitStatus);
+  const failed = !isFound && hasFailed(result, expected);
   return {
     ...{ kind: 'action', resource, action, interval, target, result: outcome, failed, took },
     ...(exitReason !== '' && { reason: exitReason }),

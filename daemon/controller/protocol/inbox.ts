@@ -4,7 +4,7 @@ import type { Leadership, LeadershipHost } from '../election/leadership.js';
 import { handleForwardedResult, type ResultHost } from '../fencing/results.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { MigrationAnnouncements } from '../operations/announcements.js';
-import type { ControllerMessage, DcOrder, Hello } from './messages.js';
+import type { ControllerMessage, DcOrder, Hello, Synced } from './messages.js';
 
 interface InboxHost extends LeadershipHost, ResultHost {
   readonly dc: Dc | undefined;
@@ -34,7 +34,7 @@ export class Inbox {
         host.candidacy.begin();
         return;
       case 'synced':
-        this.noteJoin(sender, message.term, message.round);
+        this.noteJoin(sender, message);
         return;
       case 'rejoin':
         this.readmit(sender);
@@ -74,18 +74,20 @@ export class Inbox {
   }
 
   private receiveHello(sender: NodeRecord, hello: Hello): void {
-    const { ledger, candidacy, leadership, resources } = this.host;
+    const { ledger, candidacy, leadership, resources, join } = this.host;
     if (ledger.noteBoot(sender, hello.candidate)) resources.endMigrationsFrom(String(sender.id));
     if (sender.controller === 'silent') this.readmit(sender);
+    const { isEstablished, term, connections = [] } = hello.candidate;
+    if (isEstablished && term !== join.lastTerm) for (const node of connections) resources.remotes.forgetReplaced(node);
     const result = candidacy.receive(hello, sender.id);
     if (result) leadership.finishElection(result);
   }
 
-  private noteJoin(node: NodeRecord, term: string, round: number): void {
+  private noteJoin(node: NodeRecord, message: Synced): void {
     const { ledger, dc, followedTerm } = this.host;
     if (node.controller === 'silent') this.readmit(node);
-    else ledger.admit(node, term === (dc?.term ?? followedTerm));
-    dc?.synced(node.id, term, round);
+    else ledger.admit(node, message.term === (dc?.term ?? followedTerm));
+    dc?.synced(node.id, message);
   }
 
   private readmit(node: NodeRecord): void {

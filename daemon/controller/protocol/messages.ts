@@ -41,20 +41,28 @@ export interface Hello {
   readonly silent?: readonly number[] | undefined;
 }
 
+/** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
+export interface Synced {
+  readonly kind: 'synced';
+  readonly term: string;
+  readonly round: number;
+  /** The sender's start state, as a value of the node attribute, if the CIB has refused it. Older builds ignore it. */
+  readonly standby?: string | undefined;
+}
+
 /** Controller messages reach all controllers, in the same order. */
 export type ControllerMessage =
   | (DcOrder & { readonly term: string })
   | Hello
   /** Calls an election, because the DC has resigned, is being fenced, or does not respond. */
   | { readonly kind: 'elect' }
-  /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
-  | { readonly kind: 'synced'; readonly term: string; readonly round: number }
+  | Synced
   /**
    * A fencing result, forwarded for controllers whose own fencer did not report it. A result without a boot id is
    * accepted only from the DC. In protocol 1, that applies to all results.
    */
   | { readonly kind: 'fenced'; readonly term: string; readonly action: FencingAction }
-  /** The sender's history in the CIB may be incomplete: it asks for a `sync`. */
+  /** The sender's history in the CIB may be incomplete, or its start state has been stored: it asks for a `sync`. */
   | { readonly kind: 'rejoin' }
   /** The result of an action that leaves no history entry. Its transition key names the term. */
   | { readonly kind: 'answer'; readonly answer: Answer }

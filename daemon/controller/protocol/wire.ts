@@ -38,6 +38,7 @@ const CANDIDATE = {
   isUnfit: 'boolean',
   fencingTargets: maybe(['string']),
   hasTimeouts: maybe('boolean'),
+  connections: maybe(['string']),
 } as const;
 
 const node = maybe('string');
@@ -74,7 +75,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
       stop: { term: 'string', node: 'number' },
       hello: { group: 'string', candidate: CANDIDATE, silent: maybe(['number']) },
       elect: {},
-      synced: { term: 'string', round: 'number' },
+      synced: { term: 'string', round: 'number', standby: maybe('string') },
       rejoin: {},
       answer: {
         answer: {

@@ -13,7 +13,7 @@ interface NodeIdentity {
   readonly name: string;
 }
 
-const attributePath = (id: NodeIdentity['id'], attribute: string, setFilter = ''): string =>
+export const attributePath = (id: NodeIdentity['id'], attribute: string, setFilter = ''): string =>
   `/cib/configuration/nodes/node[@id='${id}']/instance_attributes${setFilter}/nvpair[@name='${attribute}']`;
 
 export const removeNodeAttribute = (id: NodeIdentity['id'], attribute: string): Request => ({

@@ -66,9 +66,16 @@ export function eventText(event: ClusterEvent): string {
   }
 }
 
-function actionText(event: Extract<ClusterEvent, { kind: 'action' }>): string {
+type ActionEvent = Extract<ClusterEvent, { kind: 'action' }>;
+
+/** Earlier releases have logged such a probe as failed. */
+const findsRunning = ({ action, interval, result }: ActionEvent): boolean =>
+  action === 'monitor' && interval === 0 && /^(?:ok|promoted|master)(?: \(degraded\))?$/i.test(result);
+
+function actionText(event: ActionEvent): string {
   const { resource, action, interval, target, result, failed, reason, output, took } = event;
   const what = `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
+  if (findsRunning(event)) return `${what} found it running after ${duration(took)}: ${result}`;
   const last = output?.split('\n').at(-1);
   const detail = reason ?? last;
   return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && detail ? ` (${detail})` : ''}`;
@@ -81,7 +88,7 @@ const MINOR = /^(?:last-failure-|master-|shutdown$|probe_complete$|#)/;
 export function isNoteworthy(event: ClusterEvent): boolean {
   switch (event.kind) {
     case 'action':
-      return event.failed || !['monitor', 'notify'].includes(event.action);
+      return event.failed || findsRunning(event) || !['monitor', 'notify'].includes(event.action);
     case 'attribute':
       return !MINOR.test(event.name);
     case 'transition':

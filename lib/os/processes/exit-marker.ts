@@ -2,8 +2,9 @@
  * Only a parent gets an exit status. So that a launcher can detect the failure of a daemon that it has adopted, the
  * daemon creates a marker file, and removes it on a clean exit. A daemon of an older release creates none.
  */
-import { unlinkSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { localSystem, type RunFiles } from './system.js';
 
 const markerPath = (runDirectory: string, pid: number): string => join(runDirectory, `running-${pid}`);
 
@@ -19,9 +20,9 @@ export function createExitMarker(runDirectory: string): void {
 }
 
 /** @returns whether the process had left a marker */
-export function removeExitMarker(runDirectory: string, pid: number): boolean {
+export function removeExitMarker(runDirectory: string, pid: number, files: RunFiles = localSystem.files): boolean {
   try {
-    unlinkSync(markerPath(runDirectory, pid));
+    files.remove(markerPath(runDirectory, pid));
     return true;
   } catch {
     return false;

@@ -106,3 +106,11 @@ t.test('an agent that cannot read timestamps is also found in a template', async
   const scene = await Scene.of({ resources: device() + template });
   t.ok(scene.text.includes('crmd="online"'));
 });
+
+t.test("root's malformed requests are refused, and change nothing", async (t) => {
+  const scene = await Scene.of();
+  const bodies = [null, {}, { kind: 'forget' }, { kind: 'fail', resource: 'a' }, { kind: 'purge', removed: 3 }];
+  for (const body of [...bodies, { kind: 'forget', resource: 'a\0' }, { kind: 'shutdown', node: {} }])
+    await t.rejects(async () => scene.driverOf(1)?.request(body), { code: 'EPROTO' }, JSON.stringify(body));
+  t.notMatch(await scene.pass(), /Result of|Shutting down|internal error/);
+});

@@ -66,6 +66,8 @@ export class Fencers {
   readonly events: string[] = [];
   readonly drivers = new Map<number, FencerDriver>();
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
+  /** Milliseconds that a message takes. */
+  latency = 1;
   private readonly listeners = new Map<number, GroupListener>();
   private operations = 0;
   /** Deliveries that wait for the end of a stall. */
@@ -153,7 +155,7 @@ export class Fencers {
 
   private broadcast(deliver: (listener: GroupListener) => void): void {
     if (this.stalled) this.stalled.push(() => this.broadcast(deliver));
-    else for (const listener of this.listeners.values()) this.host.after(1, () => deliver(listener));
+    else for (const listener of this.listeners.values()) this.host.after(this.latency, () => deliver(listener));
   }
 
   private regroup(joined: number[], left: number[]): void {

@@ -392,6 +392,29 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     act: (fencers) => fencers.at(1, () => fencers.crash(3, 40)),
     events: '0 n2 a list, 41 n2 a reboot n3, 41 success',
   },
+  "a stall does not count as a peer's missed heartbeat": {
+    up: [1, 2, 3],
+    devices: { a: { takes_reboot: '200' } },
+    constraints: ban('a', 'n1') + ban('a', 'n3'),
+    request: { timeout: 250_000 },
+    act(fencers) {
+      fencers.at(1, () => fencers.hang(2));
+      fencers.at(2, () => fencers.crash(3, 40));
+    },
+    events: '0 n2 a reboot n3, 58 failed',
+  },
+  "slow round trips do not count against a peer's heartbeats": {
+    up: [1, 2, 3],
+    devices: { a: { takes_reboot: '200' } },
+    constraints: ban('a', 'n1') + ban('a', 'n3'),
+    request: { timeout: 250_000 },
+    act: (fencers) =>
+      fencers.at(1, () => {
+        fencers.hang(2);
+        fencers.latency = 3000;
+      }),
+    events: '0 n2 a reboot n3, 38 failed',
+  },
   'no self-fencing without a watchdog timeout': { up: [1, 3], devices: { watchdog: {} }, events: '0 failed' },
   'a watchdog timeout longer than all others': { watchdog: '70', events: '70 success' },
   'a long watchdog timeout for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },

@@ -150,7 +150,7 @@ t.test('sbd is notified of a stop only if the controller has exited cleanly', as
   t.same([last, run.launcher.state], [[], 'shutdown_complete']);
   t.same(run.step({ kind: 'sbd-disconnected' }), ['exit 0']);
   t.same(stopped(0).run.until(60_000), ['30000 exit 0'], 'it is not waited for without end');
-  t.same(stopped(1).last, ['exit 0']);
+  t.same(stopped(124).last, ['exit 0']);
   t.same(stopped(100).last, ['exit 100']);
 });
 
@@ -187,4 +187,22 @@ t.test('during a shutdown, daemons are respawned until the controller has exited
   t.same(run.ended('pacemaker-attrd', 1), ['launch pacemaker-attrd']);
   t.same(run.ended('pacemaker-controld'), ['SIGTERM pacemaker-schedulerd']);
   t.same(run.ended('pacemaker-attrd', 1), []);
+});
+
+t.test('a shutdown is continued by three more controllers at most, and only with the cluster layer', async (t) => {
+  const [run, alone] = [new LauncherRun(), new LauncherRun()];
+  for (const each of [run, alone]) for (const kind of ['start', 'shutdown'] as const) each.step({ kind });
+  const [again, next] = ['launch pacemaker-controld', 'SIGTERM pacemaker-schedulerd'];
+  t.same(Array.from({ length: 4 }, () => run.ended('pacemaker-controld', 1)).flat(), [again, again, again, next]);
+  alone.step({ kind: 'cluster', isConnected: false });
+  t.same(alone.ended('pacemaker-controld', 1), [next]);
+});
+
+t.test('a daemon that has listened is not killed for a missing socket', async (t) => {
+  const run = new LauncherRun();
+  const refuse = (name: string) => Array.from({ length: 100 }, () => run.step({ kind: 'refused', name })).flat();
+  run.step({ kind: 'start' });
+  run.step({ kind: 'answered', name: 'pacemaker-based' });
+  t.same(refuse('pacemaker-based'), []);
+  t.same(refuse('pacemaker-attrd'), ['SIGKILL pacemaker-attrd']);
 });

@@ -128,6 +128,8 @@ function constraintsOf(features: Features): string[] {
   ];
 }
 
+const ALERTS = '<alerts><alert id="mail" path="/bin/mail"/></alerts>';
+
 function cibOf(features: Features): string {
   const { fencing } = features;
   const options = {
@@ -143,7 +145,10 @@ function cibOf(features: Features): string {
       resources: [...devicesOf(features), ...servicesOf(features)].join(''),
       constraints: constraintsOf(features).join(''),
     })
-      .replace('</configuration>', `${topologyOf(features)}${defaults}$&`)
+      .replace(
+        '</configuration>',
+        `${topologyOf(features)}${features.alertMs === undefined ? '' : ALERTS}${defaults}$&`,
+      )
       // Loading a schema takes real time, which would make runs irreproducible.
       .replace(/validate-with="[^"]*"/, 'validate-with="none"')
   );

@@ -200,6 +200,7 @@ export class Faults {
       heal: () => this.heal(),
       [`kill ${daemon}`]: () => this.kill(node, daemon, 0),
       [`hang, then kill ${daemon}`]: () => this.kill(node, daemon, random.between(0, 8000)),
+      [`hang ${daemon} until the launcher kills it`]: () => this.hangUntilKilled(node, daemon),
       'all nodes lose power': () => {
         for (const { name } of site.nodelist) {
           this.crash(name);
@@ -294,7 +295,7 @@ export class Faults {
     this.fence(node);
     site.timeline.after(site.random.between(3000, 10_000), () => {
       this.lingering.delete(node.name);
-      if (site.machines.get(node.id)?.processes.size === 0) this.crash(node.name);
+      if (site.machines.has(node.id) && !site.machines.get(node.id)?.launcher) this.crash(node.name);
     });
   }
 
@@ -355,6 +356,12 @@ export class Faults {
     });
   }
 
+  hangUntilKilled({ id, name }: Member, daemon: Daemon): void {
+    const process = this.site.machines.get(id)?.processes.get(daemon);
+    process?.freeze();
+    if (VITAL.includes(daemon)) this.rules.blame(name);
+  }
+
   /** Of a cluster node or a remote node. */
   killExecutor(name: string): void {
     const node = this.site.hosts.find((host) => host.name === name);
@@ -368,7 +375,7 @@ export class Faults {
     const machine = this.site.machines.get(id);
     if (!machine) return;
     this.rules.blame(name);
-    machine.isHung = true;
+    machine.hangLauncher(true);
     for (const daemon of daemons) machine.processes.get(daemon)?.freeze();
   }
 

@@ -1,4 +1,5 @@
 import type { Random } from '../random.js';
+import { drawNodeSettings, type NodeSettings } from './node-settings.js';
 import {
   CLONE_CHOICES,
   CLUSTER_CHOICES,
@@ -57,6 +58,10 @@ export interface Features {
   readonly hidesStarts: boolean;
   /** Of the attribute `pingd`; 0 if there is none. */
   readonly dampeningMs: number;
+  /** By node, its environment. */
+  readonly nodeSettings: readonly NodeSettings[];
+  /** The longest that the alert agent takes, if there is one. */
+  readonly alertMs: number | undefined;
   readonly options: Settings;
   readonly resourceDefaults: Settings;
   readonly operationDefaults: Settings;
@@ -89,6 +94,8 @@ export const PLAIN: Features = {
   agentsSurvive: false,
   hidesStarts: false,
   dampeningMs: 0,
+  nodeSettings: [],
+  alertMs: undefined,
   options: { 'dc-deadtime': '15s' },
   resourceDefaults: { 'failure-timeout': '45s' },
   operationDefaults: {},
@@ -161,9 +168,15 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
     agentsSurvive: random.chance(0.8),
     hidesStarts: random.chance(0.7),
     dampeningMs: random.pick([0, 5000, 30_000, 120_000]),
-    options: draw(CLUSTER_CHOICES),
+    options: { ...draw(CLUSTER_CHOICES), ...(!hasFencing && random.chance(0.5) && { 'no-quorum-policy': 'ignore' }) },
     resourceDefaults: { ...draw(RESOURCE_CHOICES), 'failure-timeout': random.pick(['45s', '0']) },
     operationDefaults: { 'record-pending': String(random.chance(0.7)) },
     operations: Object.fromEntries(Object.entries(OPERATION_CHOICES).map(([name, choices]) => [name, draw(choices)])),
+    // A DC of protocol 1 assumes no start state that the CIB has refused.
+    nodeSettings:
+      hardware.oldNodes.length === 0 && random.chance(0.4)
+        ? Array.from({ length: nodes + 1 }, () => drawNodeSettings(random))
+        : [],
+    alertMs: random.pick([undefined, 100, 10_000]),
   };
 }

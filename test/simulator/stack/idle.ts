@@ -3,7 +3,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
 import { meta } from '../../harness/cib.js';
 import { REMOTE } from './configuration.js';
-import { calculate } from './machine.js';
+import { calculate } from './daemons.js';
 
 /**
  * The scheduler repeats the notifications of a blocked stop in every transition, and leaves an expired fail count

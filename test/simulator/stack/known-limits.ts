@@ -8,15 +8,11 @@ export const KNOWN_LIMITS = {
   lostDestination: 'can start on its old node again, if its destination fails',
   movingDevice: 'A fence device without stickiness can move twice while a node is probed',
   deletedBlock: 'also removes its `on-fail=block`, so its node is fenced',
-  oldRemoteFailure: 'that failure still gets the remote node fenced',
 } as const;
 
 interface Begun {
   readonly node: string;
   readonly request: ResourceAction;
-  readonly at: number;
-  readonly boot: ReturnType<Site['bootOf']>;
-  readonly controller: object | undefined;
   /** The nodes that its controller counted as joined. */
   readonly peers: readonly string[];
 }
@@ -28,8 +24,6 @@ export class KnownLimits {
   private readonly begun: Begun[] = [];
   /** By `NODE RESOURCE`, whether the last stop has failed. */
   private readonly failedStops = new Map<string, boolean>();
-  /** By `NODE BOOT`, the controller of its last action or monitor. */
-  private readonly lastControllers = new Map<string, object | undefined>();
   private readonly deleted = new Set<string>();
 
   constructor(private readonly site: Site) {
@@ -43,12 +37,10 @@ export class KnownLimits {
   }
 
   actionBegins(node: string, request: ResourceAction): void {
-    const controller = this.controllerFor(node);
-    this.lastControllers.set(`${node} ${this.site.bootOf(node)}`, controller);
     if (request.interval > 0) return;
+    const controller = this.controllerFor(node);
     const peers = controller?.nodes.all().filter((peer) => peer.controller === 'joined') ?? [];
-    const [at, boot] = [this.site.timeline.now, this.site.bootOf(node)];
-    this.begun.push({ node, request, at, boot, controller, peers: peers.map(({ name }) => name) });
+    this.begun.push({ node, request, peers: peers.map(({ name }) => name) });
   }
 
   operatorActs(request: Request): void {
@@ -62,7 +54,6 @@ export class KnownLimits {
     const [, resource, place] = /^healthy (\S+) restarts on (\w+)$/.exec(violation) ?? [];
     if (resource && place) return this.explainRestart(resource, place);
     const [, fenced] = /^healthy (\w+) was fenced$/.exec(violation) ?? [];
-    if (fenced && this.hasOldRemoteFailure(fenced)) return KNOWN_LIMITS.oldRemoteFailure;
     return fenced && this.hasLostBlock(fenced) ? KNOWN_LIMITS.deletedBlock : undefined;
   }
 
@@ -78,22 +69,6 @@ export class KnownLimits {
     if (stop.peers.some((peer) => !this.site.machineOf(peer))) return KNOWN_LIMITS.lostDestination;
     const isProbing = this.begun.slice(this.begun.indexOf(stop)).some(isProbe);
     return stop.request.agent.standard === 'stonith' && isProbing ? KNOWN_LIMITS.movingDevice : undefined;
-  }
-
-  /** Its previous boot was never fenced, that boot's controller still runs, and this boot was only probed by others. */
-  private hasOldRemoteFailure(node: string): boolean {
-    const { site } = this;
-    const actions = this.begun.filter((each) => each.node === node);
-    const old = actions.findLast(({ boot }) => boot !== site.bootOf(node));
-    const witness = this.lastControllers.get(`${node} ${old?.boot}`);
-    if (!site.remotes.has(node) || !old || !witness) return false;
-    const since = actions.slice(actions.indexOf(old) + 1);
-    return (
-      !site.power.switched.some(({ target, at }) => target === node && at > old.at && at < site.timeline.now) &&
-      site.nodelist.some(({ name }) => this.controllerFor(name) === witness) &&
-      since.length > 0 &&
-      since.every((each) => isProbe(each) && each.controller !== witness)
-    );
   }
 
   private hasLostBlock(node: string): boolean {

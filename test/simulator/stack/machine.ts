@@ -1,75 +1,64 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { serialize } from '../../../cib/xml/serialize.js';
-import { AttributesDriver } from '../../../daemon/attributes/driver.js';
-import { writeRequest } from '../../../daemon/attributes/status.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
-import { ControllerDriver } from '../../../daemon/controller/driver.js';
-import type { FencedMark } from '../../../daemon/controller/fencing/mark.js';
+import type { ControllerDriver } from '../../../daemon/controller/driver.js';
 import type { FencerDriver } from '../../../daemon/fencer/driver.js';
-import { attributesOver } from '../../../lib/clients/attributes/live.js';
+import { SUBDAEMONS } from '../../../daemon/launcher/core.js';
+import { LauncherDriver } from '../../../daemon/launcher/driver.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../lib/clients/connection.js';
-import { executorOver } from '../../../lib/clients/executor/live.js';
-import { fencerOver } from '../../../lib/clients/fencer/live.js';
-import { PRESENCE_GROUP } from '../../../lib/clients/launcher/presence.js';
 import type { Member, Membership } from '../../../lib/clients/membership/membership.js';
-import { connectWithRetry, reconnecting } from '../../../lib/clients/retry.js';
-import type { SchedulingRequest } from '../../../lib/clients/scheduler/scheduler.js';
-import { readConfiguration } from '../../../lib/fencing/configuration.js';
 import type { Service } from '../../../lib/ipc/service.js';
-import { FATAL, PANIC } from '../../../lib/os/processes/panic.js';
-import { graphXml } from '../../../lib/scheduler/graph/graph-xml.js';
-import { schedule } from '../../../lib/scheduler/schedule.js';
+import { PANIC } from '../../../lib/os/processes/panic.js';
+import type { ProcessEnd } from '../../../lib/os/processes/subdaemon.js';
 import type { Disk } from '../../daemon/cib/disk.js';
-import { executorDriver } from '../agents.js';
-import { FakeFencer, TRAITS } from '../fencer.js';
-import { startCib } from '../replicated-cib.js';
 import { cibClient } from './cib-client.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from './configuration.js';
-import { speakProtocol1 } from './old-build.js';
+import { MAINS, openMembership, RUN_DIRECTORY, type Spawned } from './daemons.js';
 import { connect, Process, Socket } from './process.js';
-import type { RemoteHost } from './remote.js';
+import { Sbd } from './sbd.js';
 import type { Site } from './site.js';
 
 export const DAEMONS = ['cib', 'fencer', 'executor', 'attributes', 'scheduler', 'controller'] as const;
 export type Daemon = (typeof DAEMONS)[number];
 
-export function calculate({ cib, now, transition }: SchedulingRequest): string {
-  const cluster = schedule(parseXml(cib), { now, noCounts: true, safeguards: true });
-  return serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
-}
+/** systemd's `RestartSec`. */
+const RESTART_DELAY_MS = 1000;
 
-/** A cluster node from the start of Corosync to its end: the real daemons, each in a process of its own, and a launcher that respawns them. */
+/** A cluster node from the start of Corosync to its end: the real launcher and daemons, each in a process of its own. */
 export class Machine {
-  /** Corosync, the launcher and operators' tools. */
+  /** Corosync, the service manager and operators' tools. */
   readonly system: Process;
   readonly bootId: string;
-  /** The CIB manager keeps the status section only within one start of the cluster. */
-  private readonly runId: string;
+  /** It speaks only protocol 1. */
+  readonly isOld: boolean;
+  readonly sbd: Sbd | undefined;
+  /** The last process of each daemon. */
   readonly processes = new Map<Daemon, Process>();
-  controller: ControllerDriver | undefined;
-  isShuttingDown = false;
+  /** The last process of the launcher. */
+  launcher: Process | undefined;
   /** A daemon has asked for the host to be reset. */
   hasPanicked = false;
-  /** The launcher does not answer sbd. */
+  /** The launcher hangs: it kills no hung daemon, and does not answer sbd. */
   isHung = false;
-  private readonly services = new Map<Daemon, Service>();
-  private cib: Driver | undefined;
-  private launcher: Membership | undefined;
-  private lastPid = 0;
+  /** An operator has put it online since its start. */
+  isReleased = false;
+  private isStopRequested = false;
+  private launcherDriver: LauncherDriver | undefined;
+  /** The daemons that listen on their sockets. */
+  private readonly services = new Map<Daemon, Service | Driver>();
   private lastClient = 0;
-  private readonly isOld: boolean;
 
+  /** @param env the node's settings */
   constructor(
     readonly node: Member,
     private readonly site: Site,
-    private readonly disk: Disk,
+    readonly disk: Disk,
+    readonly env: NodeJS.ProcessEnv,
   ) {
     this.system = this.newProcess();
     this.bootId = `boot-${site.bootOf(node.name)}`;
-    this.runId = `${this.bootId}-${site.timeline.now}`;
     this.isOld = site.oldNodes.has(node.name);
+    this.sbd = site.configuration.fencing === 'watchdog' ? new Sbd(site, this) : undefined;
   }
 
   private newProcess(): Process {
@@ -79,11 +68,15 @@ export class Machine {
   }
 
   get all(): Process[] {
-    return [this.system, ...this.processes.values()];
+    return [this.system, ...(this.launcher ? [this.launcher] : []), ...this.processes.values()];
   }
 
   get fencer(): FencerDriver | undefined {
     return this.services.get('fencer') as FencerDriver | undefined;
+  }
+
+  get controller(): ControllerDriver | undefined {
+    return this.services.get('controller') as ControllerDriver | undefined;
   }
 
   /** Its controller has executed an action. */
@@ -91,204 +84,144 @@ export class Machine {
     return this.controller?.controller.operations.history.isEmpty === false;
   }
 
+  get isShuttingDown(): boolean {
+    return this.isStopRequested || this.launcherDriver?.status.state.startsWith('shut') === true;
+  }
+
+  get startsInStandby(): boolean {
+    return this.env['PCMK_node_start_state'] === 'standby';
+  }
+
+  /** It waits for the operator, or for the launcher to kill a hung daemon. */
+  get isUnsettled(): boolean {
+    const hasHungDaemon = [...this.processes.values()].some((process) => !process.isRunning && !process.hasCrashed);
+    return (this.startsInStandby && !this.isReleased) || (hasHungDaemon && !this.isHung);
+  }
+
+  get watchdogSeconds(): number | undefined {
+    return this.sbd && SBD_WATCHDOG_TIMEOUT_MS / 1000;
+  }
+
+  hangLauncher(isHung: boolean): void {
+    this.isHung = isHung;
+    if (isHung) this.launcher?.freeze();
+    else this.launcher?.thaw();
+  }
+
   startDaemons(): void {
-    if (this.processes.size > 0) return;
-    if (!this.isOld) {
-      this.launcher = this.site.membership.connect(this.node.id, ++this.lastPid, this.system);
-      void this.launcher.join(PRESENCE_GROUP, { changed() {}, received() {} });
-    }
-    for (const daemon of DAEMONS) this.launch(daemon, false);
+    if (!this.launcher) this.startLauncher();
   }
 
+  /** As `systemctl stop`. */
   shutDown(): void {
-    const { controller } = this;
-    if (!controller) return;
-    this.isShuttingDown = true;
-    this.processes.get('controller')?.after(0, () => controller.shutDown());
+    if (!this.launcher) return;
+    this.isStopRequested = true;
+    this.launcher.signal('SIGTERM');
   }
 
-  private launch(daemon: Daemon, isRespawned: boolean): void {
-    const { random } = this.site;
+  private newSpawned(env: NodeJS.ProcessEnv): Spawned {
+    const { site } = this;
     const process = this.newProcess();
+    const system = site.reality.tableOf(this.node.name).add(process, (signal) => process.signal(signal));
+    return { site, machine: this, process, system, env };
+  }
+
+  private startLauncher(): void {
+    const { site, env } = this;
+    const spawned = this.newSpawned(env);
+    const { process, system } = spawned;
+    const driver = new LauncherDriver({
+      ...{ env, system, clock: process.clock, runDirectory: RUN_DIRECTORY, boot: this.bootId },
+      log: (level, text) => level !== 'info' && site.note(`${this.node.name} launcher ${level}: ${text}`),
+      uuid: () => site.uuid(),
+      spawn: (name, environment, ended) => this.spawn(process, name, environment, ended),
+      openMembership: async () => this.launcherMembership(spawned),
+      openSbd: (host) => ({ status: {}, changed() {}, attach: async () => this.sbd?.attach(host, process) ?? false }),
+      ping: (socket) => this.ping(process, socket as Daemon),
+      panic: () => this.panic(),
+      exit: (status) => process.exit(status),
+    });
+    this.launcher = process;
+    this.launcherDriver = driver;
+    process.onStop = () => driver.shutDown();
+    process.onExit(() =>
+      this.system.after(process.end?.kind === 'exited' ? 0 : RESTART_DELAY_MS, () => this.launcherEnded(process)),
+    );
+    void driver.start().then(() => this.isStopRequested && driver.shutDown());
+  }
+
+  /** The launcher of protocol 1 does not announce its presence. */
+  private launcherMembership(spawned: Spawned): Membership {
+    const membership = openMembership(spawned);
+    return this.isOld ? Object.create(membership, { join: { value: async () => {} } }) : membership;
+  }
+
+  /** The service manager starts a launcher again that was killed, and otherwise stops Corosync too. */
+  private launcherEnded({ end }: Process): void {
+    if (this.hasPanicked) return;
+    if (end?.kind === 'exited') this.site.stopCluster(this);
+    else this.startLauncher();
+  }
+
+  private spawn(parent: Process, name: string, env: NodeJS.ProcessEnv, ended: (end: ProcessEnd) => void): number {
+    const daemon = SUBDAEMONS.find((each) => each.name === name)?.socket as Daemon;
+    const spawned = this.newSpawned(env);
+    const { process, system } = spawned;
+    const marker = `${RUN_DIRECTORY}/running-${system.pid}`;
     this.processes.set(daemon, process);
     process.onExit(() => {
-      this.services.delete(daemon);
-      if (daemon === 'cib') this.cib = undefined;
-      if (daemon === 'controller') this.controller = undefined;
-      this.system.after(1, () => {
-        if (this.hasPanicked) return;
-        if (daemon === 'controller' && this.isShuttingDown) this.site.stopCluster(this);
-        else this.launch(daemon, true);
-      });
+      const end = process.end as ProcessEnd;
+      this.closeSocket(daemon);
+      if (!process.hasFailed && system.files.exists(marker)) system.files.remove(marker);
+      if (parent.hasCrashed && end.kind === 'exited' && end.status === PANIC) this.panic();
+      parent.after(1, () => ended(end));
     });
-    process.after(random.between(20, 400), async () => {
+    process.after(this.site.random.between(20, 400), async () => {
+      process.onStop = () => process.exit(0);
+      if (daemon === 'controller') system.files.write(marker, '');
       try {
-        const service = await this.run(daemon, process, isRespawned);
-        if (service && !process.hasCrashed) this.services.set(daemon, service);
+        const service = await MAINS[daemon](spawned);
+        if (!process.hasCrashed) this.services.set(daemon, service);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        process.crash();
+        process.exit(1);
       }
     });
+    return system.pid;
+  }
+
+  closeSocket(daemon: Daemon): void {
+    this.services.delete(daemon);
+  }
+
+  /** @returns whether the daemon listens. It blocks while that hangs. */
+  private ping(client: Process, daemon: Daemon): Promise<boolean> {
+    const server = this.processes.get(daemon);
+    if (!server || !this.services.has(daemon)) return Promise.resolve(false);
+    if (server.isRunning) return Promise.resolve(true);
+    return new Promise((resolve) => server.after(0, () => client.after(0, () => resolve(true))));
   }
 
   /** @throws CibError `ENOTCONN` */
   async connect(client: Process, daemon: Daemon, program?: string): Promise<Connection> {
-    const service = this.services.get(daemon);
+    const service = this.services.get(daemon) as Service | undefined;
     if (!service) throw new CibError('ENOTCONN');
     return connect(client, this.processes.get(daemon) as Process, service, this.site.random, program);
   }
 
   /** @throws CibError `ENOTCONN` */
   async openCib(client: Process, program: string): Promise<LiveClient> {
-    if (!this.cib) throw new CibError('ENOTCONN');
+    const cib = this.services.get('cib') as Driver | undefined;
+    if (!cib) throw new CibError('ENOTCONN');
     const socket = new Socket(client, this.processes.get('cib') as Process, this.site.random);
-    return cibClient(this.cib, socket, ++this.lastClient, program);
+    return cibClient(cib, socket, ++this.lastClient, program);
   }
 
-  /** Daemons exit when they lose the CIB manager. */
-  private async requireCib(process: Process, program: string): Promise<LiveClient> {
-    const cib = await connectWithRetry(() => this.openCib(process, program), process.clock);
-    cib.onClosed(() => process.crash());
-    return cib;
-  }
-
-  private membership(process: Process, pid: number): Membership {
-    const membership = this.site.membership.connect(this.node.id, pid, process);
-    process.onExit(() => membership.close());
-    return this.isOld ? speakProtocol1(membership) : membership;
-  }
-
-  private async run(daemon: Daemon, process: Process, isRespawned: boolean): Promise<Service | undefined> {
-    const { site, node } = this;
-    const { random } = site;
-    const pid = ++this.lastPid;
-    const log = (text: string) => site.note(`${node.name} ${daemon} ${text}`);
-    switch (daemon) {
-      case 'cib': {
-        const [membership, health] = [this.membership(process, pid), site.diskFaults.of(node.name)];
-        this.cib = (await startCib(process, random, this.disk, this.runId, membership, pid, log, health)).driver;
-        return undefined;
-      }
-      case 'fencer':
-        return this.runFencer(process, pid);
-      case 'executor':
-        return executorDriver(node.name, process, site, (_address, _port, name) =>
-          (site.remotes.get(name) as RemoteHost).connect(process, node.name),
-        );
-      case 'attributes': {
-        const cib = await this.requireCib(process, 'pacemaker-attrd');
-        return AttributesDriver.start({
-          membership: this.membership(process, pid),
-          pid,
-          clock: process.clock,
-          log() {},
-          isRespawned,
-          standAlone: false,
-          findRemote: async (name) => (site.remotes.has(name) ? name : undefined),
-          write: async (write) => {
-            site.dampened.check(write);
-            await cib.call(writeRequest(write));
-          },
-        });
-      }
-      case 'scheduler':
-        return {
-          request: (body) =>
-            new Promise((resolve) => {
-              const duration = random.between(1, random.chance(0.1) ? 2000 : 30);
-              process.after(duration, () => resolve({ graph: calculate(body as SchedulingRequest) }));
-            }),
-        };
-      case 'controller':
-        this.controller = await this.runController(process, pid, isRespawned);
-        return this.controller;
-    }
-  }
-
-  private async runFencer(process: Process, pid: number): Promise<Service> {
-    const { site, node } = this;
-    const { fencing, cib, fenceAgentMs } = site.configuration;
-    const traits = fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS;
-    await this.requireCib(process, 'pacemaker-fenced');
-    const membership = this.membership(process, pid);
-    const fencer = await FakeFencer.start(process, membership, site.random, site.power, {
-      async describe() {
-        if (fenceAgentMs.metadata > 0)
-          await new Promise<void>((done) => process.after(site.random.between(0, fenceAgentMs.metadata), done));
-        return traits;
-      },
-      boot: this.isOld ? undefined : this.bootId,
-      followsCib: true,
-      panic: () => this.panic(),
-      log(level, text) {
-        if (level !== 'info' && !process.hasCrashed) site.note(`${node.name} fencer ${level}: ${text}`);
-      },
-    });
-    fencer.driver.onEvent((event) => event.kind === 'fenced' && site.onFencingResult(event.action));
-    // Operators change nothing that concerns the fencer, so it reads the initial CIB.
-    const nodes = site.hosts.map(({ id, name }) => `<node id="${id}" uname="${name}"/>`);
-    const reader = { node: node.name, now: process.clock.now(), watchdogSeconds: this.watchdogSeconds };
-    const configuration = readConfiguration(parseXml(cib.replace('<nodes>', `$&${nodes.join('')}`)), reader);
-    // It accepts requests before it has read the CIB.
-    process.after(site.random.between(0, fenceAgentMs.metadata / 3), () => fencer.driver.configure(configuration));
-    return fencer.driver;
-  }
-
-  private get watchdogSeconds(): number | undefined {
-    return this.site.configuration.fencing === 'watchdog' ? SBD_WATCHDOG_TIMEOUT_MS / 1000 : undefined;
-  }
-
-  private get fencedMark(): FencedMark {
-    const { fencedMarks } = this.site;
-    const key = `${this.node.name} ${this.bootId}`;
-    return {
-      isSet: () => fencedMarks.has(key),
-      set: (isFenced) => void (isFenced ? fencedMarks.add(key) : fencedMarks.delete(key)),
-    };
-  }
-
-  /** The launcher exits with all daemons. It leaves the reset to sbd, if that runs. */
+  /** The reset is left to sbd, if that runs. */
   private panic(): void {
     this.site.note(`${this.node.name} panics`);
     this.hasPanicked = true;
-    this.launcher?.close();
-    for (const process of this.processes.values()) process.crash();
-    if (!this.watchdogSeconds) this.system.after(1, () => this.site.onReset(this.node.name));
-  }
-
-  private async runController(process: Process, pid: number, isRespawned: boolean): Promise<ControllerDriver> {
-    const { site, node } = this;
-    const { clock } = process;
-    const cib = await this.requireCib(process, 'pacemaker-controld');
-    const executor = executorOver(await connectWithRetry(() => this.connect(process, 'executor'), clock));
-    executor.onClosed(() => process.crash());
-    const scheduler = reconnecting(() => this.connect(process, 'scheduler'), clock);
-    return ControllerDriver.start({
-      clock,
-      cib,
-      executor,
-      isRespawned,
-      ...(!this.isOld && { boot: this.bootId, fencedMark: this.fencedMark }),
-      watchdog: this.watchdogSeconds,
-      membership: this.membership(process, pid),
-      log(level, text) {
-        if (!process.hasCrashed) site.note(`${node.name} ${level}: ${text}`);
-      },
-      uuid: () => `${String(site.random.below(1e8)).padStart(8, '0')}-0000-0000-0000-000000000000`,
-      scheduler: async () => {
-        const connection = await scheduler();
-        return { ...connection, schedule: (request) => connection.request(request) };
-      },
-      fencer: reconnecting(async () => fencerOver(await this.connect(process, 'fencer')), clock),
-      attributes: reconnecting(async () => attributesOver(await this.connect(process, 'attributes')), clock),
-      exit: (status) => {
-        if (process.hasCrashed) return;
-        site.note(`${node.name} controller exits with ${status}`);
-        if (status === PANIC) this.panic();
-        this.isShuttingDown ||= status === 0 || status >= FATAL;
-        process.crash();
-      },
-    });
+    this.site.onPanic(this.node.name);
+    if (!this.sbd) this.system.after(1, () => this.site.onReset(this.node.name));
   }
 }

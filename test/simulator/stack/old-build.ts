@@ -21,6 +21,7 @@ const EXTENDED_GROUPS = /controller|fencer/;
 function withoutNewerFields(group: string, body: Buffer): Buffer {
   if (body.length === 0 || !EXTENDED_GROUPS.test(group)) return body;
   const message = JSON.parse(body.toString(), (key, value) => (NEWER_FIELDS.has(key) ? undefined : value));
+  if (message?.kind === 'synced') message.standby = undefined;
   return Buffer.from(JSON.stringify(message));
 }
 

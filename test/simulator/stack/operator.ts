@@ -16,7 +16,7 @@ export function merge(section: string, xml: string): Request {
 export const standby = ({ id, name }: Member, isOn: boolean): Request =>
   merge(
     'nodes',
-    `<node id="${id}" uname="${name}">${pairs('instance_attributes', `n${id}`, { standby: `${isOn}` })}</node>`,
+    `<node id="${id}" uname="${name}">${pairs('instance_attributes', `nodes-${id}`, { standby: `${isOn}` })}</node>`,
   );
 
 export const clusterOption = (name: string, isOn: boolean): Request =>

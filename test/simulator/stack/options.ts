@@ -12,7 +12,11 @@ const BOOLEANS = ['true', 'false'];
 
 /** By reason, the options and single values that no seed sets. */
 export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
-  'permits a second copy by design': ['no-quorum-policy=ignore', 'startup-fencing', 'enable-startup-probes'],
+  'permits a second copy by design, so at most runs without fencing have it': [
+    'no-quorum-policy=ignore',
+    'startup-fencing',
+    'enable-startup-probes',
+  ],
   'leaves the recovery to an operator, who is not simulated': [
     'multiple-active=block',
     'multiple-active=stop_only',

@@ -5,13 +5,16 @@ import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { NO_DISK } from '../agents.js';
+import { AlertRules } from './alert-rules.js';
 import { REMOTE } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
 import { InstanceRules } from './instances.js';
 import { KnownLimits } from './known-limits.js';
+import type { Machine } from './machine.js';
 import { RestartRules } from './restart-rules.js';
 import type { Site } from './site.js';
+import { StartStateRules } from './start-state-rules.js';
 import { TicketRules } from './ticket.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
@@ -33,6 +36,8 @@ export class Oracle {
   readonly instances: InstanceRules;
   readonly restarts: RestartRules;
   readonly ticket: TicketRules;
+  readonly startStates: StartStateRules;
+  private readonly alerts: AlertRules;
   /** A DC has reached `fencing-max-attempts` since the cluster last recovered. */
   hasGivenUp = false;
   /** An action has failed under `on-fail=block` since the last cleanup. */
@@ -46,6 +51,10 @@ export class Oracle {
     this.instances = new InstanceRules(site);
     this.restarts = new RestartRules(site, this.instances);
     this.ticket = new TicketRules(site, this.fencing);
+    this.startStates = new StartStateRules(site);
+    this.alerts = new AlertRules(site, (violation) => this.fail(violation));
+    site.onStart = (machine) => this.nodeStarts(machine);
+    site.onPanic = (name) => this.fencing.blame(name);
     site.onQuorumLost = (name) => this.quorumLost(name);
     site.onChange = (request) => this.operatorActs(request);
     site.reality.onConnection = (action) => this.connectionChanges(action);
@@ -61,8 +70,16 @@ export class Oracle {
   private read(line: string): void {
     this.hasGivenUp ||= line.includes('Too many failures');
     if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
-    if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
+    if (/Invariant violated|internal error:|did not send .* result/.test(line)) this.fail(line);
     if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
+  }
+
+  private nodeStarts(machine: Machine): void {
+    this.startStates.nodeStarts(machine);
+    if (!machine.startsInStandby) return;
+    this.fencing.isTakeoverInDoubt = true;
+    // Start-up fencing hits a remote node that no node can connect to.
+    if (this.site.remote.lastHost === undefined) this.fencing.blame(REMOTE);
   }
 
   private quorumLost(name: string): void {
@@ -74,6 +91,7 @@ export class Oracle {
 
   private operatorActs(request: Request): void {
     this.limits.operatorActs(request);
+    this.startStates.operatorActs(request);
     const restricts = request.input?.some((pair) => /^(?:standby|stop-all-resources)$/.test(pair.get('name') ?? ''));
     if (restricts) this.fencing.isTakeoverInDoubt = true;
   }
@@ -106,7 +124,9 @@ export class Oracle {
       this.fail(`${target} counts as fenced, but runs`);
   }
 
-  private actionEnded(node: string, { action, interval, userData }: ResourceAction, end: Execution): void {
+  private actionEnded(node: string, request: ResourceAction, end: Execution): void {
+    const { action, interval, userData } = request;
+    this.alerts.actionEnded(node, request);
     const { configuration } = this.site;
     const isProbe = action === 'monitor' && interval === 0;
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
@@ -131,7 +151,10 @@ export class Oracle {
   private checkAction(node: string, request: ResourceAction): void {
     const { reality, configuration } = this.site;
     const { resource, action } = request;
-    const violation = this.ticket.checkAction(node, request) ?? this.restarts.checkAction(node, request);
+    const violation =
+      this.ticket.checkAction(node, request) ??
+      this.restarts.checkAction(node, request) ??
+      this.startStates.checkAction(node, request);
     if (violation) this.fail(violation);
     const earlier = action !== 'monitor' && reality.runningAgent(node, resource);
     if (earlier) this.fail(`the ${action} of ${resource} on ${node} overlaps its ${earlier}`);
@@ -200,7 +223,8 @@ export class Oracle {
       if (this.site.isInFencedBoot(name)) return running.some(reality.needsDisk);
       return reality.revoked.has(name) && running.length > 0;
     };
-    return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
+    const isUnsettled = ({ name }: Member) => this.site.machineOf(name)?.isUnsettled;
+    return isIdle && !nodelist.some(isUnsettled) && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */
@@ -227,6 +251,8 @@ export class Oracle {
     void this.site.query(dc).then((text) => (cib = text));
     await timeline.play(NOTICE_TIMEOUT_MS);
     if (cib === undefined || dc.controller?.controller.dc?.execution !== before || !isIdle()) return;
+    const violation = this.startStates.checkCib(cib);
+    if (violation) this.fail(violation);
     const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';
     const work = overlookedWork({ cib, now, hasJoined, hasGivenUp: this.hasGivenUp });
     if (work.length === 0) return;

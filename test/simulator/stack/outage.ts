@@ -121,6 +121,7 @@ export class Outage {
     faults.hang(victim, daemons);
     if (isDc && random.chance(0.5)) return;
     const other = random.pick(this.survivors);
+    if (site.machineOf(other.name)?.env['PCMK_fail_fast']) return;
     for (const name of [other.name, REMOTE, GUEST]) this.disturbed.add(name);
     faults.kill(other, 'controller', 0);
   }

@@ -1,13 +1,40 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Connection } from '../../../lib/clients/connection.js';
 import type { Caller, Service } from '../../../lib/ipc/service.js';
+import type { ProcessEnd } from '../../../lib/os/processes/subdaemon.js';
 import { Host } from '../host.js';
 import { Lane } from '../network.js';
 import type { Random } from '../random.js';
 
+const KILLED: ProcessEnd = { kind: 'signalled', signal: 9, name: 'SIGKILL' };
+const TERMINATED: ProcessEnd = { kind: 'signalled', signal: 15, name: 'SIGTERM' };
+
 /** A daemon's process: it can die or hang while its machine runs on. */
 export class Process extends Host {
+  /** Its handler of SIGTERM, once it has installed one. */
+  onStop: (() => void) | undefined;
+  /** How it has ended. */
+  end: ProcessEnd | undefined;
+  hasHung = false;
   private readonly exitListeners: (() => void)[] = [];
+
+  get hasFailed(): boolean {
+    return this.end !== undefined && (this.end.kind !== 'exited' || this.end.status !== 0);
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    if (signal === 'SIGKILL') this.timeline.after(0, () => this.crash());
+    else this.after(0, () => (this.onStop ? this.onStop() : this.finish(TERMINATED)));
+  }
+
+  exit(status: number): void {
+    this.finish({ kind: 'exited', status });
+  }
+
+  override freeze(): void {
+    this.hasHung = true;
+    super.freeze();
+  }
 
   onExit(listener: () => void): void {
     if (this.hasCrashed) listener();
@@ -15,6 +42,11 @@ export class Process extends Host {
   }
 
   override crash(): void {
+    this.finish(KILLED);
+  }
+
+  private finish(end: ProcessEnd): void {
+    this.end ??= end;
     super.crash();
     for (const listener of this.exitListeners.splice(0)) listener();
   }

@@ -23,6 +23,7 @@ const MAX_RECOVERIES = 4;
 const QUIET_PERIOD_MS = 15_000;
 const CLEANUP_INTERVAL_MS = 45_000;
 const POLL_INTERVAL_MS = 500;
+const RELEASE_INTERVAL_MS = 2000;
 const STEP_TIMEOUT_MS = 8000;
 /** Log lines that begin or end a step of the cluster's reaction to a fault. */
 const STEP = /Request|Result of|Asking|State transition|terminated|is fenced|state is now/;
@@ -34,6 +35,9 @@ export class Run {
   readonly site: Site;
   readonly oracle: Oracle;
   readonly faults: Faults;
+  /** Whether the operator puts a node online that has started in standby. */
+  releasesNodes = true;
+  private releaseAt = 0;
   private readonly remedies: Remedies;
 
   /** @param features of the cluster; a seed draws them, with or without fencing */
@@ -77,8 +81,24 @@ export class Run {
 
   async until(what: string, holds: () => boolean, timeout = this.recoveryTimeout): Promise<void> {
     const { timeline } = this.site;
-    for (const end = timeline.now + timeout; !holds(); await this.pass(POLL_INTERVAL_MS))
+    for (const end = timeline.now + timeout; !holds(); await this.pass(POLL_INTERVAL_MS)) {
       if (timeline.now > end) this.oracle.fail(`timed out waiting until ${what}`);
+      if (this.releasesNodes) this.releaseStartedNodes();
+    }
+  }
+
+  /** The operator puts the nodes online that have started in standby, once the cluster is idle. */
+  private releaseStartedNodes(): void {
+    const { site, oracle } = this;
+    for (const machine of site.machines.values()) {
+      if (!machine.startsInStandby || machine.isReleased || site.timeline.now < this.releaseAt || !site.isIdle)
+        continue;
+      this.releaseAt = site.timeline.now + RELEASE_INTERVAL_MS;
+      void site.change(site.dc, standby(machine.node, false)).then((isMade) => {
+        machine.isReleased ||= isMade;
+        if (isMade) oracle.startStates.nodeReleased(machine);
+      });
+    }
   }
 
   private async start(): Promise<void> {
@@ -275,9 +295,15 @@ export class Run {
     const { site } = this;
     const { random } = site;
     for (let round = 1; round <= 3; round++) {
-      const { id } = random.pick(site.nodelist);
+      const node = random.pick(site.nodelist);
+      const { id } = node;
       site.cutOff = [id];
       site.rewire();
+      if (random.chance(0.5)) {
+        site.note(`*** ${node.name}: reboots behind the cut`);
+        site.powerOff(node.name);
+        site.boot(node);
+      }
       await this.pass(random.between(0, 10_000) + stallOf(site.configuration.timings));
       const input = new Element('cib', { admin_epoch: String(round) });
       if (random.chance(0.5))

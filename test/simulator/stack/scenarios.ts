@@ -7,12 +7,14 @@ import { AVAILABILITY } from './scenarios/availability.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
+import { LAUNCHER } from './scenarios/launcher.js';
 import { LIMITS } from './scenarios/limits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
 import { SLOW_ACTIONS } from './scenarios/slow-actions.js';
 import { STALLS } from './scenarios/stalls.js';
+import { START_STATE } from './scenarios/start-state.js';
 import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
 import { TRIGGERS } from './scenarios/triggers.js';
@@ -25,6 +27,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...OPERATIONS,
   ...AVAILABILITY,
   ...RESPAWN,
+  ...LAUNCHER,
+  ...START_STATE,
   ...SURVIVORS,
   ...TRIGGERS,
   ...STALLS,

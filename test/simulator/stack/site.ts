@@ -13,10 +13,10 @@ import { DampenedAttribute } from './dampening.js';
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
 import { Machine } from './machine.js';
+import type { NodeSettings } from './node-settings.js';
 import { Outlets } from './outlets.js';
 import { Qdevice } from './qdevice.js';
 import { RemoteHost } from './remote.js';
-import { watchBySbd } from './sbd.js';
 import { AgentScores } from './scores.js';
 import { SLOW_RESOURCE, stallOf } from './timings.js';
 
@@ -50,8 +50,8 @@ export class Site {
   readonly oldNodes: Set<string>;
   /** The nodes whose sbd feeds the watchdog unconditionally. */
   readonly unwatched = new Set<string>();
-  /** The boots, as `NODE BOOT`, whose run directory says that they were fenced. */
-  readonly fencedMarks = new Set<string>();
+  /** By node, its settings for the next start of the cluster. */
+  readonly settings: Map<string, NodeSettings>;
   /** The hosts that have power, but have not finished a slow boot. */
   readonly booting = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
@@ -65,6 +65,10 @@ export class Site {
   onFenced = (_name: string): void => {};
   /** A node's watchdog has expired. */
   onReset = (_name: string): void => {};
+  /** A launcher resets its host. */
+  onPanic = (_name: string): void => {};
+  /** The cluster is started on a node. */
+  onStart = (_machine: Machine): void => {};
   onQuorumLost = (_name: string): void => {};
   /** An operator's tool is about to change the CIB. */
   onChange = (_request: Request): void => {};
@@ -96,6 +100,7 @@ export class Site {
     for (const [at, offset] of features.clockOffsets.entries()) this.clockOffsets.set(`node${at + 1}`, offset);
     this.qdevice = features.hasQdevice ? new Qdevice(this) : undefined;
     this.scores = new AgentScores(this);
+    this.settings = new Map(features.nodeSettings.map((settings, at) => [`node${at + 1}`, settings]));
     this.oldNodes = new Set(features.oldNodes);
     this.membership = new FakeMembership(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
@@ -110,6 +115,7 @@ export class Site {
     // `requires=unfencing` is the default of all but fence devices, and is never drawn.
     this.reality.needsDisk = (id) => id !== 'fence' && (id !== 'c' || features.clone?.['requires'] === undefined);
     this.reality.agentsSurvive = features.agentsSurvive;
+    this.reality.alertDuration = () => this.random.between(0, features.alertMs ?? 0);
     this.reality.hidesStarts = features.hidesStarts;
     this.reality.durationOf = (node, action) => this.durationOf(node, action);
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
@@ -210,6 +216,10 @@ export class Site {
     this.timeline.after(VOTE_DELAY_MS, () => this.membership.recount());
   }
 
+  uuid(): string {
+    return `${String(this.random.below(1e8)).padStart(8, '0')}-0000-0000-0000-000000000000`;
+  }
+
   note(text: string): void {
     this.log.push(`${this.timeline.now.toFixed(1).padStart(9)} ${text}`);
     this.onLogged(text);
@@ -239,12 +249,13 @@ export class Site {
       if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
       this.disks.set(node.id, disk);
       if (!isRestart) this.powerOn(node.name);
-      machine = new Machine(node, this, disk);
+      machine = new Machine(node, this, disk, { ...this.settings.get(node.name) });
       this.machines.set(node.id, machine);
+      this.onStart(machine);
       this.membership.start(node.id, machine.system);
       this.rewire();
       this.watchQuorum(machine);
-      if (this.configuration.fencing === 'watchdog') watchBySbd(this, machine);
+      machine.sbd?.start();
     }
     if (withDaemons && machine.system.isRunning) machine.startDaemons();
   }
@@ -272,7 +283,7 @@ export class Site {
     for (const machine of this.machines.values()) if (machine.node.name === name) this.halt(machine);
   }
 
-  /** The launcher stops all daemons and Corosync. Whatever resources are left keep running. */
+  /** Stops Corosync, and any daemon that is left. Whatever resources are left keep running. */
   stopCluster(machine: Machine): void {
     // Corosync leaves in order: it first delivers what the daemons have sent.
     machine.system.after(this.random.between(100, 1500), () => {

@@ -6,7 +6,7 @@ import { CibError } from '../../../../cib/result/error.js';
 import { agentEnvironment, hostAgents } from '../../../../daemon/executor/agents.js';
 import { ExecutorDriver } from '../../../../daemon/executor/driver.js';
 import { FenceDevices } from '../../../../daemon/executor/fencing.js';
-import { ActionJournal } from '../../../../daemon/executor/journal.js';
+import { ActionJournal, localJournalHost } from '../../../../daemon/executor/journal.js';
 import { RemoteNodes } from '../../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../../daemon/executor/systemd.js';
 import { SecretStore } from '../../../../lib/agents/secrets.js';
@@ -68,7 +68,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     ended: () => {},
     leaving: () => {},
   });
-  const journal = new ActionJournal(join(directory, 'actions'), env, () => {});
+  const journal = new ActionJournal(join(directory, 'actions'), localJournalHost(env), () => {});
   const agents = hostAgents(agentEnvironment(env, join(directory, 'log')), { devices, units, nodes }, journal);
   let alerted = () => {};
   const log = (_: string, text: string) => {

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import t from 'tap';
 import { ExecutorDriver, type SurvivingAgent } from '../../../../daemon/executor/driver.js';
-import { ActionJournal } from '../../../../daemon/executor/journal.js';
+import { ActionJournal, localJournalHost } from '../../../../daemon/executor/journal.js';
 import { alreadyEnded } from '../../../../lib/agents/execute.js';
 import type { ExecutorEvent } from '../../../../lib/clients/executor/live.js';
 import type { Caller } from '../../../../lib/ipc/service.js';
@@ -16,7 +16,7 @@ const START = {
 
 t.test('an agent that outlasts its SIGKILL is a survivor, for this executor and the next', async (t) => {
   const directory = t.testdir();
-  const newJournal = () => new ActionJournal(directory, {}, () => {});
+  const newJournal = () => new ActionJournal(directory, localJournalHost({}), () => {});
   const journal = newJournal();
   const abandoned: SurvivingAgent[] = [];
   journal.onAbandoned = (agent) => abandoned.push(agent);
@@ -49,7 +49,7 @@ function respawn(directory: string): (action: string, exit: number) => Promise<n
     clock: systemClock,
     log() {},
   });
-  driver.adopt(new ActionJournal(directory, { METRONOME_DIR: directory }, () => {}).open());
+  driver.adopt(new ActionJournal(directory, localJournalHost({ METRONOME_DIR: directory }), () => {}).open());
   return (action, exit) =>
     new Promise((resolve) => {
       const send = (event: ExecutorEvent) => event.kind === 'result' && resolve(event.result.exitStatus);
@@ -60,7 +60,7 @@ function respawn(directory: string): (action: string, exit: number) => Promise<n
 }
 
 function loseStart(directory: string): void {
-  const journal = new ActionJournal(directory, { METRONOME_DIR: directory }, () => {});
+  const journal = new ActionJournal(directory, localJournalHost({ METRONOME_DIR: directory }), () => {});
   journal.track(START, () => ({ ended: new Promise(() => {}), kill() {} }));
 }
 

@@ -6,8 +6,7 @@ import t from 'tap';
 import { runCrm } from '../../../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-respawn-'));
-const lab = (line: string) =>
-  runCrm({ METRONOME_LAB: directory, PCMK_node_start_state: 'online' }, ['lab', ...line.split(' ')]);
+const lab = (line: string) => runCrm({ METRONOME_LAB: directory }, ['lab', ...line.split(' ')]);
 const log = () => readFileSync(join(directory, 'node1', 'log', 'pacemaker.log'), 'utf8');
 
 async function logged(pattern: RegExp): Promise<RegExpExecArray> {
@@ -30,12 +29,12 @@ t.test('a shutdown stops the resources although the respawned controller is stil
   await lab('sh node1 crm_attribute -n stonith-enabled -v false');
   await lab('sh node1 crm -w configure primitive web ocf:pacemaker:Dummy');
   await logged(/Result of start operation for web/);
-  // The next controller blocks while it writes the start state.
+  // The next controller blocks while it connects to the CIB manager.
   const cibManager = await pidOf('pacemaker-based');
   process.kill(cibManager, 'SIGSTOP');
   try {
     process.kill(await pidOf('pacemaker-controld'), 'SIGKILL');
-    await logged(/Forcing node.*Forcing node/s);
+    await logged(/Connecting to the cluster layer.*Connecting to the cluster layer/s);
     process.kill(await pidOf('pacemakerd'), 'SIGTERM');
     await logged(/Shutting down Pacemaker/);
   } finally {

@@ -119,7 +119,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       faults.hang(hung, ['controller']);
       faults.kill(other, 'controller', 0);
       assert.match(await logOf(run, 60_000), /did not answer the DC election[\s\S]*Too many failures/);
-      machine.isHung = false;
+      machine.hangLauncher(false);
       machine.processes.get('controller')?.thaw();
       await run.until('it has joined', () => run.oracle.isAsConfigured, OUTAGE_DEADLINE_MS);
     },

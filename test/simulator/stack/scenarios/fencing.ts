@@ -293,6 +293,7 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       // This erases the entry of the running stop.
       refresh(site, 'a', victim);
       await run.pass(3000);
+      site.machines.get(victim.id)?.hangLauncher(true);
       faults.kill(victim, 'controller', 0);
       assert.match(await logOf(run, 30_000), new RegExp(`${victim.name} is fenced`));
     },

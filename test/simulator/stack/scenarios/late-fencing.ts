@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { REMOTE } from '../configuration.js';
 import { type Features, PLAIN } from '../features.js';
-import { KNOWN_LIMITS } from '../known-limits.js';
 import type { Machine } from '../machine.js';
 import { move, remove } from '../operator.js';
 import type { Run } from '../run.js';
@@ -53,14 +52,12 @@ const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) =
 
 export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
   // docs/limits.md lists this limit.
-  'a remote node that has reconnected is fenced when the node that saw it fail rejoins': {
+  'a remote node that has reconnected is not fenced when the node that saw it fail rejoins': {
     features: {
       remote: 'movable',
       device: { pcmk_delay_base: '10s' },
       options: { ...PLAIN.options, 'batch-limit': 1 },
     },
-    limit: KNOWN_LIMITS.oldRemoteFailure,
-    violation: /healthy far was fenced/,
     async play(run) {
       const { site, faults } = run;
       const [dc] = rolesOf(site);
@@ -83,6 +80,7 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
         site.switchFaults.failing = 0;
       });
       await run.pass(100_000);
+      assert.deepEqual(site.reality.places('r'), [REMOTE]);
     },
   },
   'a host that is paused during a fencing delay spares a target that has rejoined': pauseDuringFencing(
