@@ -39,14 +39,14 @@ export function checkAdvance(before: Version, after: Version): void {
 
 const MAX_EPOCH = 2 ** 31 - 1;
 
-/** @throws CibError `EINVAL` if a change set an epoch that would count as 0, so that any older CIB would win */
+/** @throws CibError `ERANGE` if a change set an epoch that would count as 0, so that any older CIB would win */
 export function checkRange(editor: Editor): void {
   const { root, version } = editor.cib;
   for (const name of ['admin_epoch', 'epoch'] as const) {
     const text = version[FIELDS[name]] === 0 ? root.get(name) : undefined;
     // A CIB that already has such a value can still change.
     if (Number(text) > MAX_EPOCH && editor.originalAttribute(root, name) !== text)
-      throw new CibError('EINVAL', `Invalid ${name} '${text}': the maximum is ${MAX_EPOCH}`);
+      throw new CibError('ERANGE', `Invalid ${name} '${text}': the maximum is ${MAX_EPOCH}`);
   }
 }
 

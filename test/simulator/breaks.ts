@@ -1220,7 +1220,7 @@ export const BREAKS: readonly Break[] = [
     from: 'edits(a) - edits(b) ||',
     to: '',
     violation: /an edit of the latest configuration takes effect/,
-    seed: 1,
+    seed: 8,
   },
   {
     name: 'CIB: terms are compared after a majority has lost them',
@@ -1229,7 +1229,7 @@ export const BREAKS: readonly Break[] = [
     from: 'compareHistories(a, b) ||',
     to: '',
     violation: /changes of an empty CIB do not displace the real one/,
-    seed: 1,
+    seed: 27,
   },
   {
     name: 'CIB: a CIB without resources wins by its epoch',
@@ -1238,7 +1238,7 @@ export const BREAKS: readonly Break[] = [
     from: 'Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||',
     to: '',
     violation: /changes of an empty CIB do not displace the real one/,
-    seed: 1,
+    seed: 141,
   },
   {
     name: 'CIB: a losing configuration is not kept',
@@ -1256,7 +1256,7 @@ export const BREAKS: readonly Break[] = [
     from: "client.startsWith('pacemaker-')",
     to: 'true',
     violation: /a losing configuration is kept and announced/,
-    seed: 1,
+    seed: 12,
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',

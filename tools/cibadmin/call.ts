@@ -119,8 +119,8 @@ export class CibCall {
       return { value: { note: `Upgrade unnecessary: ${rc.description}` }, errors: this.warnings };
     }
     const reason = error instanceof RenderError ? error.message : `${what}: ${rc.description}`;
-    // The description of this code, "Argument list too long", does not say which limit was exceeded.
-    const limit = code === 'E2BIG' && error.message !== rc.description ? [error.message] : [];
+    // The descriptions of these codes, such as "Argument list too long", do not say which limit was exceeded.
+    const limit = (code === 'E2BIG' || code === 'ERANGE') && error.message !== rc.description ? [error.message] : [];
     const errors = [...this.warnings, `${this.context.program}: ${reason}`, ...limit, ...(detailed ? details : [])];
     if (error instanceof OperationError) return { value: { xml: error.output }, exit: rc.exit, errors };
     return { exit: error instanceof RenderError ? 'CONFIG' : rc.exit, errors };

@@ -53,10 +53,15 @@ export const gapText = ({ to, resumesAt = to }: JournalEntry): string =>
   `this node's history lacks the changes between ${revisionOf(to)} and ${revisionOf(resumesAt)}, ` +
   'because its disk failed or its CIB file was edited; another node may have them';
 
-export function notInHistory(revision: string, entries: readonly JournalEntry[]): CibError {
-  const gaps = entries.filter(({ resumesAt }) => resumesAt).map(gapText);
-  return new CibError('ENXIO', `revision ${revision} not found in the history`, {}, gaps.slice(-1));
-}
+/** The details of an error about a missing revision. */
+export const lastGap = (entries: readonly JournalEntry[]): string[] =>
+  entries
+    .filter(({ resumesAt }) => resumesAt)
+    .slice(-1)
+    .map(gapText);
+
+export const notInHistory = (revision: string, entries: readonly JournalEntry[]): CibError =>
+  new CibError('ENXIO', `revision ${revision} not found in the history`, {}, lastGap(entries));
 
 export interface Journal {
   /** The current CIB, without its status; the caller's own copy. */

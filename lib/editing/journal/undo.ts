@@ -8,7 +8,7 @@ import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { Conflicting } from '../workspace/merge-conflict.js';
 import { writeChange } from '../workspace/write.js';
-import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
+import { type Journal, lastGap, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
 
 /**
  * The edits that revert the configuration change that led to a revision.
@@ -29,7 +29,8 @@ export function undoEdits(journal: Journal, revision: string): Edits {
 export function undoable({ entries }: Journal, revision: string): JournalEntry {
   const entry = entries.find(({ to }) => revisionOf(to) === revision);
   if (!entry) throw notInHistory(revision, entries);
-  if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);
+  if (entry.undo === undefined)
+    throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`, {}, lastGap(entries));
   return entry;
 }
 

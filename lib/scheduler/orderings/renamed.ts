@@ -5,6 +5,7 @@
  */
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { orderActions } from './order.js';
 
@@ -30,7 +31,7 @@ function byAgent({ actions }: Cluster, isSelected: (action: Action) => boolean):
   const found = new Map<string, Action[]>();
   for (const action of actions) {
     const { resource, optional, runnable } = action;
-    if (resource?.kind !== 'primitive' || optional || !runnable || !isSelected(action)) continue;
+    if (!resource || !isPrimitive(resource) || optional || !runnable || !isSelected(action)) continue;
     const { class: standard, provider, type } = resource.agent;
     if (standard === 'stonith') continue;
     const agent = [standard, provider, type].filter(Boolean).join(':');

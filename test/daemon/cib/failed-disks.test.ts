@@ -138,3 +138,20 @@ t.test('beside an older release, a change in a term that is not stored is refuse
   t.equal(await pair.add(failed, 'refused'), 'EROFS');
   for (const node of pair.nodes) t.notMatch(await pair.text(node), 'id="refused"');
 });
+
+t.test('the history marks the changes that a full disk has missed', async (t) => {
+  const pair = await new Pair().boot();
+  const [healthy, full] = pair.nodes;
+  await pair.add(healthy, 'before');
+  full.health.set('full');
+  await pair.add(healthy, 'missed');
+  full.health.set(undefined);
+  await pair.timeline.play(SETTLE_MS);
+  await pair.add(healthy, 'after');
+  const gapsOn = async ({ cib }: Node) =>
+    (await cib.driver.history({ configuration: true })).flatMap(({ to, resumesAt }) =>
+      resumesAt ? [[to.epoch, resumesAt.epoch]] : [],
+    );
+  t.same(await gapsOn(healthy), []);
+  t.same(await gapsOn(full), [[1, 2]]);
+});

@@ -320,8 +320,8 @@ t.test('an epoch with a leading zero does not prevent a rollback', async (t) => 
 t.test('an epoch that would count as 0 is refused', async (t) => {
   const cluster = await new Replicas().start(1, 2);
   const set = (attribute: string) => cluster.ask(1, { operation: 'modify', input: parseXml(`<cib ${attribute}/>`) });
-  t.equal(await set('admin_epoch="2147483648"'), 'EINVAL');
-  t.equal(await set('admin_epoch="1" epoch="20261231040000"'), 'EINVAL');
+  t.equal(await set('admin_epoch="2147483648"'), 'ERANGE');
+  t.equal(await set('admin_epoch="1" epoch="20261231040000"'), 'ERANGE');
   t.equal(await set('admin_epoch="2147483647"'), '');
 });
 
