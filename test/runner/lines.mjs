@@ -1,28 +1,36 @@
 // @ts-check
 /** V8 line coverage of a test run, merged and mapped to the sources by c8, which tap depends on. */
 import { readFileSync, rmSync } from 'node:fs';
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { at, root, run } from '../../build/bootstrap.mjs';
 import { runCommandsOnNode } from '../../build/compile.mjs';
 
 const REPORT = at('dist', 'coverage');
 const RAW = at('dist', 'coverage', 'v8');
 
-/** Measures the processes that are started from now on. The executable has no V8, so `dist/bin` runs on Node.js. */
+/** Measures the processes that are started from now on. */
 export function recordLines() {
   rmSync(REPORT, { recursive: true, force: true });
   process.env.NODE_V8_COVERAGE = RAW;
+}
+
+/** The executable has no V8, so `dist/bin` runs on Node.js. */
+export function recordLinesOfCommands() {
   // Many tests start commands with an environment of their own.
   runCommandsOnNode({ NODE_V8_COVERAGE: RAW, NODE_OPTIONS: process.env.NODE_OPTIONS ?? '' });
 }
 
-/** @returns the rows of a table by top-level directory */
-export function lineCoverage() {
+/**
+ * @param {readonly string[]} [directories] the only ones to measure; otherwise all, by top-level directory
+ * @returns the rows of a table
+ */
+export function lineCoverage(directories) {
   delete process.env.NODE_V8_COVERAGE;
   console.error('Merging the coverage of all processes …');
   run(process.execPath, [
     ...[at('node_modules', 'c8', 'bin', 'c8.js'), 'report', '--merge-async', '--temp-directory', RAW],
-    ...['--all', '--src', 'dist/js', '--include', 'dist/js/**', '--exclude', 'dist/js/test/**'],
+    ...['--all', '--src', 'dist/js', '--exclude', 'dist/js/test/**'],
+    ...(directories ?? ['.']).flatMap((directory) => ['--include', join('dist/js', directory, '**')]),
     ...['--reporter', 'json-summary', '--reporter', 'html', '--reports-dir', REPORT],
   ]);
   rmSync(RAW, { recursive: true });
@@ -30,13 +38,14 @@ export function lineCoverage() {
   /** @type {Map<string, { covered: number, total: number }>} */
   const sums = new Map();
   for (const [path, { lines }] of Object.entries(files)) {
-    const [directory = ''] = relative(root, path).split('/');
+    const file = relative(root, path);
+    const directory = directories?.find((each) => file.startsWith(`${each}/`)) ?? file.replace(/\/.*/, '');
     const sum = sums.get(directory) ?? { covered: 0, total: 0 };
     sums.set(directory, { covered: sum.covered + lines.covered, total: sum.total + lines.total });
   }
   const rows = [...sums.set('total', total.lines)].map(([name, sum]) => {
     const percent = ((100 * sum.covered) / sum.total).toFixed(1);
-    return `${name.padEnd(12)}${percent.padStart(6)}%  ${sum.covered} of ${sum.total} lines`;
+    return `${name.padEnd(20)}${percent.padStart(6)}%  ${sum.covered} of ${sum.total} lines`;
   });
   return [...rows, `By file: ${relative(root, REPORT)}/index.html`];
 }

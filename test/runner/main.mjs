@@ -5,7 +5,7 @@ import { buildExecutables, buildExecutablesQuickly, buildIfStale, generate } fro
 import { buildJs } from '../../build/typescript.mjs';
 import { checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
-import { lineCoverage, recordLines } from './lines.mjs';
+import { lineCoverage, recordLines, recordLinesOfCommands } from './lines.mjs';
 import { SUITES } from './suites.mjs';
 
 const [suiteName = 'default', ...names] = process.argv.slice(2);
@@ -42,7 +42,8 @@ if (measuresCoverage || startsProcesses(files)) {
 // Imported late: it needs the dependencies that bootstrap() installs.
 const { runTests } = await import('./run.mjs');
 if (checksCommands || measuresCoverage) recordCommands();
-if (measuresCoverage) recordLines();
+if (measuresCoverage || suite.measures) recordLines();
+if (measuresCoverage) recordLinesOfCommands();
 const report = await runTests(files, suite);
 if (checksCommands) report.addCheck(await checkCommands(report.results));
 const passed = report.finish();
@@ -51,4 +52,5 @@ if (measuresCoverage) {
   console.log(['', 'Never run to success:', ...neverRun, '', ...summary, ''].join('\n'));
   console.log(lineCoverage().join('\n'));
 }
+if (suite.measures) console.log(lineCoverage(suite.measures).join('\n'));
 process.exit(passed ? 0 : 1);

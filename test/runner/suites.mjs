@@ -56,4 +56,13 @@ export const SUITES = {
     fileTimeoutSeconds: 900,
     env: {},
   },
+  simulations: {
+    command: 'npm run coverage:simulations',
+    // Mutants are other code.
+    includes: (path) => isIn(path, 'simulator', 'integration/simulator') && !/breaks|interlock/.test(path),
+    measures: ['launcher', 'executor', 'cib', 'attributes', 'fencer', 'controller'].map((name) => `daemon/${name}`),
+    jobs: availableParallelism(),
+    fileTimeoutSeconds: 1800,
+    env: {},
+  },
 };
