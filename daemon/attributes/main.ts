@@ -3,6 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { alertsFor } from '../../lib/agents/alerts/alert.js';
 import { type Recipient, readRecipients } from '../../lib/agents/alerts/recipients.js';
 import { guarded } from '../../lib/clients/cib/guard.js';
+import { openLive } from '../../lib/clients/cib/live.js';
 import { connectExecutor } from '../../lib/clients/executor/live.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import { connectWithRetry, reconnecting } from '../../lib/clients/retry.js';
@@ -23,7 +24,7 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;
     log('notice', `Starting Pacemaker node attribute manager${standAlone ? ' in standalone mode' : ''}`);
-    const section = new StatusSection(env, NAME);
+    const section = new StatusSection(() => openLive(env, NAME, { command: NAME }));
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, systemClock), systemClock);
     let overwritten = (_by: string) => {};

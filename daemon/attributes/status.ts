@@ -2,9 +2,8 @@ import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import type { ClientEnvironment, LiveClient } from '../../lib/clients/cib/client.js';
+import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
-import { openLive } from '../../lib/clients/cib/live.js';
 import { isFromDaemon, touches } from '../../lib/clients/cib/touches.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Write, WrittenValue } from './writes.js';
@@ -83,10 +82,7 @@ export interface StatusWatcher {
 export class StatusSection {
   private opened: Promise<LiveClient> | undefined;
 
-  constructor(
-    private readonly env: ClientEnvironment,
-    private readonly program: string,
-  ) {}
+  constructor(private readonly open: () => Promise<LiveClient>) {}
 
   /** @throws CibError */
   async watch({ overwritten, alerts, closed }: StatusWatcher): Promise<void> {
@@ -126,7 +122,7 @@ export class StatusSection {
 
   private client(): Promise<LiveClient> {
     if (this.opened) return this.opened;
-    const opened = openLive(this.env, this.program, { command: this.program });
+    const opened = this.open();
     this.opened = opened;
     opened.catch(() => {
       this.opened = undefined;

@@ -20,6 +20,12 @@ export function recordLinesOfCommands() {
   runCommandsOnNode({ NODE_V8_COVERAGE: RAW, NODE_OPTIONS: process.env.NODE_OPTIONS ?? '' });
 }
 
+/** Such a module is never loaded. @param {string} file a source file */
+const hasOnlyTypes = (file) =>
+  readFileSync(at('dist', 'js', file.replace(/\.ts$/, '.js')), 'utf8')
+    .replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
+    .trim() === 'export {};';
+
 /**
  * @param {readonly string[]} [directories] the only ones to measure; otherwise all, by top-level directory
  * @returns the rows of a table
@@ -34,16 +40,20 @@ export function lineCoverage(directories) {
     ...['--reporter', 'json-summary', '--reporter', 'html', '--reports-dir', REPORT],
   ]);
   rmSync(RAW, { recursive: true });
-  const { total, ...files } = JSON.parse(readFileSync(`${REPORT}/coverage-summary.json`, 'utf8'));
+  const { total: _, ...files } = JSON.parse(readFileSync(`${REPORT}/coverage-summary.json`, 'utf8'));
   /** @type {Map<string, { covered: number, total: number }>} */
   const sums = new Map();
   for (const [path, { lines }] of Object.entries(files)) {
     const file = relative(root, path);
+    if (directories && hasOnlyTypes(file)) continue;
     const directory = directories?.find((each) => file.startsWith(`${each}/`)) ?? file.replace(/\/.*/, '');
     const sum = sums.get(directory) ?? { covered: 0, total: 0 };
     sums.set(directory, { covered: sum.covered + lines.covered, total: sum.total + lines.total });
   }
-  const rows = [...sums.set('total', total.lines)].map(([name, sum]) => {
+  const all = { covered: 0, total: 0 };
+  for (const sum of sums.values())
+    Object.assign(all, { covered: all.covered + sum.covered, total: all.total + sum.total });
+  const rows = [...sums.set('total', all)].map(([name, sum]) => {
     const percent = ((100 * sum.covered) / sum.total).toFixed(1);
     return `${name.padEnd(20)}${percent.padStart(6)}%  ${sum.covered} of ${sum.total} lines`;
   });

@@ -1,8 +1,10 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { CibError } from '../../cib/result/error.js';
 import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
+import { FenceDevices } from '../../daemon/executor/fencing.js';
 import { ActionJournal } from '../../daemon/executor/journal.js';
 import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
+import { SystemdUnits } from '../../daemon/executor/systemd.js';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { Connection } from '../../lib/clients/connection.js';
 import {
@@ -12,11 +14,13 @@ import {
   type ResourceAction,
 } from '../../lib/clients/executor/executor.js';
 import { executorOver } from '../../lib/clients/executor/live.js';
+import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { ProgramEnd } from '../../lib/os/processes/program.js';
 import { Host } from './host.js';
 import { ProcessTable } from './process-table.js';
 import type { Random } from './random.js';
+import { FakeSystemd } from './systemd.js';
 
 const METADATA = `<resource-agent name="Simulated"><version>1.1</version><parameters>
   <parameter name="state" reloadable="0"/></parameters><actions><action name="reload-agent"/></actions></resource-agent>`;
@@ -74,6 +78,8 @@ export class Reality {
   readonly agents = new Set<AgentProcess>();
   /** Milliseconds that an alert agent takes. */
   alertDuration = (): number => 0;
+  /** By node, once a unit has been used in its boot. */
+  readonly systemd = new Map<string, FakeSystemd>();
   private readonly tables = new Map<string, ProcessTable>();
   private readonly off = new Set<string>();
 
@@ -108,6 +114,8 @@ export class Reality {
   clear(node: string): void {
     this.of(node).clear();
     this.tables.delete(node);
+    this.systemd.get(node)?.powerOff();
+    this.systemd.delete(node);
     for (const agent of this.agents) if (agent.node === node && this.agents.delete(agent)) agent.process.crash();
     for (const key of this.performing.keys()) if (key.startsWith(`${node} `)) this.performing.delete(key);
   }
@@ -157,6 +165,13 @@ export class Reality {
 /** Whether an action fails, though it could be done. */
 export type Fault = (node: string, action: ResourceAction) => boolean | 'hangs' | 'lies' | 'is slow';
 
+/** The resource classes that the real executor implements itself. */
+interface BuiltIn {
+  readonly nodes: RemoteNodes | undefined;
+  readonly units: SystemdUnits;
+  readonly devices: FenceDevices | undefined;
+}
+
 /** Agents that take a while, change what really runs, and do otherwise where they are told to. */
 class SimulatedAgents implements Agents {
   constructor(
@@ -166,12 +181,12 @@ class SimulatedAgents implements Agents {
     private readonly reality: Reality,
     private readonly fault: Fault,
     private readonly journal: ActionJournal,
-    private readonly nodes?: RemoteNodes,
+    private readonly builtIn: BuiltIn,
   ) {}
 
   executorOf(node: string): Executor {
-    if (!this.nodes) throw new CibError('ENOTCONN');
-    return this.nodes.executorOf(node);
+    if (!this.builtIn.nodes) throw new CibError('ENOTCONN');
+    return this.builtIn.nodes.executorOf(node);
   }
 
   /** The agent prints before it delivers, so it dies with its executor. */
@@ -184,12 +199,28 @@ class SimulatedAgents implements Agents {
   metadata = async (): Promise<string> => METADATA;
 
   start(action: ResourceAction): RunningOperation {
-    if (this.nodes && isRemoteNode(action.agent)) {
+    const { nodes, units, devices } = this.builtIn;
+    if (nodes && isRemoteNode(action.agent)) {
       this.reality.onConnection(action);
-      return this.nodes.start(action);
+      return nodes.start(action);
     }
+    if (action.agent.standard === 'systemd') {
+      this.reality.onBegin(this.node, action);
+      return this.journal.track(action, () => units.start(action));
+    }
+    if (devices && action.agent.standard === 'stonith') return this.runDevice(action, devices);
     const survives = this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf';
     return survives ? this.journal.track(action, (onSpawn) => this.run(action, onSpawn)) : this.run(action);
+  }
+
+  private runDevice(request: ResourceAction, devices: FenceDevices): RunningOperation {
+    const { resource, action } = request;
+    const running = devices.start(request);
+    void running.ended.then(({ exit }) => {
+      if (exit === Exit.ok && action !== 'monitor')
+        this.reality.set(this.node, resource, action === 'start' ? 'started' : undefined);
+    });
+    return running;
   }
 
   /** @param onSpawn is given if the agent is a process of its own */
@@ -284,12 +315,27 @@ interface World {
   readonly fault: Fault;
 }
 
-/** The real executor with simulated agents. @param connect how it reaches remote nodes, if it does */
+function unitsOf(node: string, host: Host, reality: Reality, changed: (type: string) => void): SystemdUnits {
+  const connect = async () => {
+    const systemd = reality.systemd.get(node) ?? new FakeSystemd(node, new Host(host.timeline), reality);
+    reality.systemd.set(node, systemd);
+    return systemd.connect(host);
+  };
+  // The path exists, which shows that systemd runs, but no drop-in can be written below it.
+  return new SystemdUnits({ clock: host.clock, log() {}, connect, changed, directory: '/dev/null' });
+}
+
+/**
+ * The real executor with simulated agents.
+ * @param connect how it reaches remote nodes, if it does
+ * @param openFencer without it, fence devices have simulated agents too
+ */
 export function executorDriver(
   node: string,
   host: Host,
   world: World,
   connect?: RemoteNodesOptions['connect'],
+  openFencer?: () => Promise<Fencer>,
 ): ExecutorDriver {
   const nodes =
     connect &&
@@ -306,7 +352,10 @@ export function executorDriver(
   // A reboot empties the run directory, so the boot needs no name.
   const system = reality.tableOf(node).add(host);
   const journal = new ActionJournal('/run/actions', { system, boot: '', findAgents: () => [] }, log);
-  const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, nodes);
+  const units = unitsOf(node, host, reality, (type) => driver.recheck(['systemd'], type));
+  const devices = openFencer && new FenceDevices(host.clock, openFencer, () => driver.recheck(['stonith']));
+  const builtIn = { nodes, units, devices };
+  const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, builtIn);
   const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal });
   return driver;
 }

@@ -15,7 +15,7 @@ import { isSbdWatcher } from '../../../lib/os/processes/panic.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 import type { LauncherEvent } from '../core.js';
 import { SbdGuard, type Verdict, WATCHER_TIMEOUT_MS, type WatcherEvent } from './guard.js';
-import { Observer } from './observer.js';
+import { type ObservedCib, Observer } from './observer.js';
 import { recordVerdict } from './record.js';
 
 export interface SbdHost {
@@ -29,6 +29,14 @@ export interface SbdHost {
   isQuorate(): boolean;
   post(event: LauncherEvent): void;
 }
+
+export interface SbdConnections {
+  /** @throws CibError as `serveLibqb` */
+  listen(services: Readonly<Record<string, QbService>>, log: Log): Promise<unknown>;
+  openCib(env: NodeJS.ProcessEnv): Promise<ObservedCib>;
+}
+
+const SOCKETS: SbdConnections = { listen: serveLibqb, openCib: (env) => openLive(env, 'pacemakerd') };
 
 /** Serves sbd's Pacemaker watcher. sbd feeds the watchdog only while that watcher reports a healthy node. */
 export class SbdDriver {
@@ -56,10 +64,10 @@ export class SbdDriver {
   }
 
   /** @throws CibError as `serveLibqb` */
-  async serve(): Promise<void> {
+  async serve({ listen, openCib }: SbdConnections = SOCKETS): Promise<void> {
     const { env, log } = this.host;
-    await serveLibqb({ cib_ro: this.cib, pacemakerd: this.launcher }, log);
-    void this.observer.follow(() => openLive(env, 'pacemakerd'));
+    await listen({ cib_ro: this.cib, pacemakerd: this.launcher }, log);
+    void this.observer.follow(() => openCib(env));
   }
 
   /** Notifies sbd at once, since peers start counting the watchdog timeout at about this moment. */

@@ -88,6 +88,7 @@ function servicesOf(features: Features): string[] {
     promotionScores && `<clone id="db-clone">${promotion}${one('db')}</clone>`,
     features.instances && `<clone id="u-clone">${meta('u-clone', features.instances)}${one('u')}</clone>`,
     features.hasExtra && one('x'),
+    features.hasUnit && one('s').replace(/class=.*?type="Dummy"/, 'class="systemd" type="s"'),
     hasVm && one('vm', { 'allow-migrate': 'true' }),
     remote && CONNECTION,
     remote && one('r'),
@@ -160,6 +161,7 @@ export function configure(features: Features): Configuration {
   const exclusive = [
     'a',
     'b',
+    features.hasUnit && 's',
     hasVm && 'vm',
     remote && 'r',
     guest && CONTAINER,

@@ -2,7 +2,7 @@
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { AttributesDriver } from '../../../daemon/attributes/driver.js';
-import { writeRequest } from '../../../daemon/attributes/status.js';
+import { StatusSection } from '../../../daemon/attributes/status.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
 import type { ControllerDriver } from '../../../daemon/controller/driver.js';
 import { startController } from '../../../daemon/controller/startup.js';
@@ -100,8 +100,14 @@ async function runFencer(spawned: Spawned): Promise<Service> {
 
 async function runExecutor({ site, machine, process }: Spawned): Promise<Service> {
   const { name } = machine.node;
-  const driver = executorDriver(name, process, site, (_address, _port, remote) =>
-    (site.remotes.get(remote) as RemoteHost).connect(process, name),
+  const driver = executorDriver(
+    name,
+    process,
+    site,
+    (_address, _port, remote) => (site.remotes.get(remote) as RemoteHost).connect(process, name),
+    site.configuration.runsDevices
+      ? async () => fencerOver(await machine.connect(process, 'fencer', 'pacemaker-execd'))
+      : undefined,
   );
   process.onStop = () => {
     machine.closeSocket('executor');
@@ -111,21 +117,29 @@ async function runExecutor({ site, machine, process }: Spawned): Promise<Service
 }
 
 async function runAttributes(spawned: Spawned): Promise<Service> {
-  const { site, process, system, env } = spawned;
-  const cib = await requireCib(spawned, 'pacemaker-attrd');
-  return AttributesDriver.start({
+  const { site, machine, process, system, env } = spawned;
+  const section = new StatusSection(() => machine.openCib(process, 'pacemaker-attrd'));
+  let driver: AttributesDriver | undefined;
+  const watcher = {
+    overwritten: (by: string) => driver?.overwritten(by),
+    alerts() {},
+    closed: () => process.exit(EXIT_DISCONNECTED),
+  };
+  await connectWithRetry(() => section.watch(watcher), process.clock);
+  driver = await AttributesDriver.start({
     membership: openMembership(spawned),
     pid: system.pid,
     clock: process.clock,
     log() {},
     isRespawned: env['PCMK_respawned'] === 'true',
     standAlone: false,
-    findRemote: async (name) => (site.remotes.has(name) ? name : undefined),
+    findRemote: (name) => section.findRemote(name),
     write: async (write) => {
       site.dampened.check(write);
-      await cib.call(writeRequest(write));
+      await section.write(write);
     },
   });
+  return driver;
 }
 
 async function runScheduler({ site: { random }, process }: Spawned): Promise<Service> {

@@ -39,6 +39,10 @@ export interface Features {
   readonly instances: Settings | undefined;
   /** `x` is a resource that operators delete, rename and move by hand. */
   readonly hasExtra: boolean;
+  /** `s` is a systemd unit. Only scenarios have it. */
+  readonly hasUnit?: boolean;
+  /** The actions of fence devices go through the fencer, not to a simulated agent. Only scenarios have that. */
+  readonly runsDevices?: boolean;
   /** `db`, with its promotion score on each node. */
   readonly promotionScores: readonly number[] | undefined;
   /** Its agent sets these scores as node attributes. Otherwise they are constraints. */

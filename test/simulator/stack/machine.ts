@@ -136,7 +136,7 @@ export class Machine {
       uuid: () => site.uuid(),
       spawn: (name, environment, ended) => this.spawn(process, name, environment, ended),
       openMembership: async () => this.launcherMembership(spawned),
-      openSbd: (host) => ({ status: {}, changed() {}, attach: async () => this.sbd?.attach(host, process) ?? false }),
+      openSbd: (host) => this.sbd?.linkTo(host, process) ?? { status: {}, changed() {}, attach: async () => false },
       ping: (socket) => this.ping(process, socket as Daemon),
       panic: () => this.panic(),
       exit: (status) => process.exit(status),

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
+import { BUILT_IN } from './scenarios/built-in.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
@@ -28,6 +29,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...AVAILABILITY,
   ...RESPAWN,
   ...LAUNCHER,
+  ...BUILT_IN,
   ...START_STATE,
   ...SURVIVORS,
   ...TRIGGERS,
