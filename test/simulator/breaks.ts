@@ -58,7 +58,7 @@ export const BREAKS: readonly Break[] = [
       },
     ],
     violation: /starts on \w+, which began in standby/,
-    seed: 30,
+    seed: 6,
   },
   {
     name: 'the first write of the start state is final',
@@ -76,7 +76,7 @@ export const BREAKS: readonly Break[] = [
     from: 'host.startedMark?.isSet()',
     to: 'false',
     violation: /is in standby again without a new start/,
-    seed: 105,
+    seed: 27,
   },
   {
     name: 'the DC does not assume a refused start state',
