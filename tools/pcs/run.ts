@@ -14,6 +14,7 @@ import {
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
+import { warnOfOlderWords } from './cli/older.js';
 import { withActualIds } from './cli/older-ids.js';
 import { translateLegacyLine } from './cli/older-lines.js';
 import { type OptionName, withDashes } from './cli/options.js';
@@ -49,7 +50,7 @@ export async function runLine(
     return 1;
   };
   if (translated)
-    emit({ severity: 'deprecation', text: `This command has been replaced by 'pcs ${translated.join(' ')}'.` });
+    warnOfOlderWords({ deprecation: (text) => emit({ severity: 'deprecation', text }) }, typed, translated);
   let route: Route = { path: [], command: undefined, words: [] };
   try {
     const line = parseLine(argv);

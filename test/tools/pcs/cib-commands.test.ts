@@ -52,10 +52,11 @@ const CASES: Readonly<Record<string, Case>> = {
     message: /Removing references:\n {2}Resource 'F' from:\n {4}Fencing level: 'fl-n1-1'\n/,
     has: /<fencing-level id="fl-n1-1" index="1" devices="G"/,
   },
-  'resources are not fence devices': {
+  'a stonith command warns of other resources': {
     lines: ['stonith disable A'],
-    message: "Error: This command does not accept resources. Please use 'pcs resource disable' instead.\n",
-    code: 1,
+    message:
+      "Deprecation Warning: Using this command for resources is deprecated. Use 'pcs resource disable' instead.\n",
+    has: /name="target-role" value="Stopped"/,
   },
   'a node is put into standby': {
     lines: ['node standby n1'],

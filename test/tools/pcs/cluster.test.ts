@@ -43,8 +43,7 @@ for (const [line, today] of Object.entries(OLDER)) {
   t.test(`pcs cluster ${line}`, async (t) => {
     const isLive = line.includes('--start');
     const { code, stderr } = await pcs(`--corosync_conf ${file} cluster ${line}`);
-    const said = `Deprecation Warning: This command has been replaced by 'pcs --corosync_conf ${file} cluster ${today}'.`;
-    t.equal(stderr.split('\n')[0], said);
+    t.match(stderr, /^Deprecation Warning: Older syntax: (?:replacing|ignoring) '[^']*--name/);
     t.equal(code, isLive ? 1 : 0, stderr);
     if (isLive) return;
     const written = readFileSync(file, 'utf8');

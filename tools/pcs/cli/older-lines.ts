@@ -1,7 +1,6 @@
-import { parseRole, roleName } from '../../../cib/cluster/model/role.js';
 import { translateLegacySetup } from '../cluster/older-setup.js';
 
-/** Translates command lines of pcs 0.9 and 0.10 to the current syntax. */
+/** Translates command lines of pcs 0.9 to 0.11 to the current syntax. Roles, rules and device lists are translated by their parsers. */
 
 /** Maps a legacy command's arguments to a whole command line; undefined if they need no translation. */
 type Translation = (rest: readonly string[]) => readonly string[] | undefined;
@@ -44,14 +43,6 @@ const replaceArguments =
     return words.some((word, at) => word !== rest[at]) ? [...path, ...words] : undefined;
   };
 
-const legacyRole = (word: string): string | undefined =>
-  /^(?:master|slave)$/i.test(word) ? roleName(parseRole(word)) : undefined;
-/** `role=Master` */
-const roleOption = (word: string): string | undefined => {
-  const role = legacyRole(/^role=(.*)$/.exec(word)?.[1] ?? '');
-  return role && `role=${role}`;
-};
-
 /** `property set --node n1 a=b` */
 const nodeProperty: Translation = (rest) => {
   const at = rest.findIndex((word) => /^--node(?:=|$)/.test(word));
@@ -67,23 +58,25 @@ const SCORE = /^[-+]?(?:\d+|infinity)$/i;
  * words alone as a role and a resource.
  */
 const insertWithKeyword: Translation = (rest) => {
+  if (rest.includes('with')) return undefined;
   const nameIndexes = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
   return nameIndexes.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
     ? ['constraint', 'colocation', 'add', ...rest.toSpliced(nameIndexes[1] as number, 0, 'with')]
     : undefined;
 };
 
+/** The indexes of the names that are not the value of an option. */
+const positionsOfNames = (words: readonly string[]): number[] =>
+  words.flatMap((word, at) => (isName(word) && !/^--(?:group|before|after)$/.test(words[at - 1] ?? '') ? at : []));
+
 const PRECEDES_ID = /^(?:(?:--)?(?:group|before|after)|bundle|clone|promotable)$/;
 
 /** pcs 0.9 named the clone of `resource create db … master` db-master. */
 const create: Translation = (rest) => {
-  const idAt = rest.findIndex((word, at) => isName(word) && !/^--(?:group|before|after)$/.test(rest[at - 1] ?? ''));
-  // Outside an operation, `role` is an ordinary parameter or meta-attribute.
-  let isInOperation = false;
+  const [idAt = -1] = positionsOfNames(rest);
   const words = rest.flatMap((word, at) => {
     const isId = at === idAt || (word === 'master' && PRECEDES_ID.test(rest[at - 1] ?? ''));
-    const current = (!isId && (KEYWORDS.get(word) ?? (isInOperation && roleOption(word)))) || word;
-    if (!isId && /^(?:op|meta|clone|promotable)$/.test(current)) isInOperation = current === 'op';
+    const current = (!isId && KEYWORDS.get(word)) || word;
     const next = rest[at + 1] ?? '-';
     const hasId = isName(next) && next !== 'meta' && next !== 'op';
     return current === 'promotable' && current !== word && !hasId ? [current, `${rest[idAt]}-master`] : current;
@@ -91,22 +84,31 @@ const create: Translation = (rest) => {
   return words.some((word, at) => word !== rest[at]) ? ['resource', 'create', ...words] : undefined;
 };
 
-/** `master a with slave b 100`. A single word on either side is a resource, not a role. */
-const colocation: Translation = (rest) => {
-  const middle = rest.indexOf('with');
-  if (middle < 0) return insertWithKeyword(rest);
-  const isRole = (at: number): boolean => {
-    const next = rest[at + 1];
-    return next !== undefined && next !== 'with' && isName(next) && !SCORE.test(next);
-  };
-  const words = rest.map((word, at) => ((at === 0 || at === middle + 1) && isRole(at) && legacyRole(word)) || word);
-  return words.some((word, at) => word !== rest[at]) ? ['constraint', 'colocation', 'add', ...words] : undefined;
+/** pcs 0.10 moved by a constraint, which could have a lifetime; its `--autodelete` is now the default. */
+const move: Translation = (rest) => {
+  if (rest.includes('--autodelete')) return ['resource', 'move', ...rest.filter((word) => word !== '--autodelete')];
+  return rest.some((word) => word.startsWith('lifetime=')) ? ['resource', 'move-with-constraint', ...rest] : undefined;
 };
 
-const translateMasterFlag = (command: string): Translation =>
-  replaceArguments(['resource', command], (word) => (word === '--master' ? '--promoted' : undefined));
+/** Only `resource create` can put a new device into a group. */
+const createInGroup: Translation = (rest) => {
+  if (!rest.some((word) => /^--group(?:=|$)/.test(word))) return undefined;
+  const [, typeAt] = positionsOfNames(rest);
+  return ['resource', 'create', ...rest.map((word, at) => (at === typeAt ? `stonith:${word}` : word))];
+};
+
+const disableSafely: Translation = (rest) =>
+  rest.some((word) => /^--(?:safe|simulate|no-strict|brief)$/.test(word))
+    ? ['resource', 'disable', ...rest]
+    : undefined;
+
+/** `property unset --node n1 a` */
+const unsetNodeProperty: Translation = (rest) =>
+  nodeProperty(rest)?.map((word, at) => (at > 2 && isName(word) ? `${word}=` : word));
 
 const TRANSLATIONS: Readonly<Record<string, Translation>> = {
+  'acl target': renamedTo('acl', 'user'),
+  'cluster pcsd-status': renamedTo('status', 'pcsd'),
   'cluster quorum': renamedTo('quorum'),
   'cluster remote-node add': renamedTo('cluster', 'node', 'add-guest'),
   'cluster remote-node remove': renamedTo('cluster', 'node', 'remove-guest'),
@@ -114,23 +116,23 @@ const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'cluster unstandby': renamedTo('node', 'unstandby'),
   'cluster uidgid rm': renamedTo('cluster', 'uidgid', 'remove'),
   'cluster verify': replaceArguments(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
-  'constraint colocation add': colocation,
+  'constraint colocation add': insertWithKeyword,
   'constraint colocation list': renamedTo('constraint', 'colocation', 'config'),
-  'constraint location': replaceArguments(['constraint', 'location'], roleOption),
   'constraint location list': renamedTo('constraint', 'location', 'config'),
   'constraint order list': renamedTo('constraint', 'order', 'config'),
   'constraint ticket list': renamedTo('constraint', 'ticket', 'config'),
   'pcsd clear-auth': renamedTo('pcsd', 'deauth'),
   'property set': nodeProperty,
   'property show': nodeProperty,
-  'resource ban': translateMasterFlag('ban'),
-  'resource clear': translateMasterFlag('clear'),
+  'property unset': unsetNodeProperty,
   'resource create': create,
   'resource failcount reset': failcountReset,
   'resource master': promotable,
-  'resource move': translateMasterFlag('move'),
+  'resource move': move,
   'resource show': (rest) => (rest.includes('--groups') ? ['resource', 'group', 'list'] : undefined),
   'status groups': renamedTo('resource', 'group', 'list'),
+  'stonith create': createInGroup,
+  'stonith disable': disableSafely,
 };
 
 /**
@@ -138,6 +140,13 @@ const TRANSLATIONS: Readonly<Record<string, Translation>> = {
  * @returns undefined if the line already has the current syntax
  */
 export function translateLegacyLine(argv: readonly string[]): readonly string[] | undefined {
+  const translated = translateCommand(argv);
+  const words = translated ?? argv;
+  const at = words.indexOf('--master');
+  return at < 0 || words.slice(0, at).includes('--') ? translated : words.with(at, '--promoted');
+}
+
+function translateCommand(argv: readonly string[]): readonly string[] | undefined {
   const start = argv.findIndex((word, at) => !isOption(word) && argv[at - 1] !== '-f');
   if (start < 0) return undefined;
   const words = argv.slice(start);

@@ -1,12 +1,14 @@
 import { sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
 import { capitalized, listed } from '../output/text.js';
 import { invalidScore, isScore } from '../validation/forms.js';
 import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
+import { translateRole } from '../validation/roles.js';
 import { CLUSTER_UPGRADED, currentRole, roleIn, withSchema } from '../validation/schema.js';
 import { duplicatesOf, refuseDuplicates } from './duplicates.js';
 import { checkResource } from './resources.js';
@@ -40,9 +42,9 @@ function parseColocation(words: readonly string[]): { first: Side; second: Side;
   };
 }
 
-function parseRole(typed: string | undefined): string | undefined {
+function parseRole({ reports }: PcsContext, typed: string | undefined): string | undefined {
   if (typed === undefined) return undefined;
-  const role = capitalized(typed);
+  const role = capitalized(translateRole(reports, typed));
   if (ROLES.includes(role)) return role;
   throw new Refused(`invalid role value '${typed}', allowed values are: ${listed(ROLES)}`);
 }
@@ -64,7 +66,7 @@ export const addColocation: PcsCommand = {
     const opened = await context.workspace();
     const hasInfluence = pairs.some(([name]) => name === 'influence');
     const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports, CLUSTER_UPGRADED) : opened;
-    let roles = [parseRole(first.role), parseRole(second.role)];
+    let roles = [parseRole(context, first.role), parseRole(context, second.role)];
     // If only one role is given, the other defaults to Started.
     if (roles.some(Boolean)) roles = roles.map((role) => role ?? 'Started');
     for (const { resource } of [first, second]) checkResource(context, workspace.cib, resource);

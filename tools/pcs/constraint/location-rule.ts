@@ -16,6 +16,7 @@ import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
 import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
+import { translateRole } from '../validation/roles.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
 import { DISCOVERIES } from './location.js';
@@ -48,7 +49,7 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
   checkNewId(reports, cib, options.get('id'), 'rule id');
   checkScore(reports, options.get('score'));
   const role = options.get('role');
-  const roles = new Map(role === undefined ? [] : [['role', capitalized(role)]]);
+  const roles = new Map(role === undefined ? [] : [['role', capitalized(translateRole(reports, role))]]);
   checkValue(reports, roles, 'role', oneOf(['Promoted', 'Unpromoted']), { typed: role });
   if (text.trim() === '') reports.error('No rule expression was specified');
   const rule = text.trim() === '' ? undefined : parseRule(text, reports);

@@ -10,6 +10,7 @@ import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
 import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
+import { translateRoleOption } from '../validation/roles.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { duplicatesOf, reportDuplicates } from './duplicates.js';
@@ -170,13 +171,14 @@ const createCommand = (kind: Kind): PcsCommand => ({
   options: ['f', 'force'],
   async run(words, context) {
     const given = parseSets(words);
+    const typedSets = given.sets.map((set) => ({ ...set, options: translateRoleOption(context.reports, set.options) }));
     const opened = await context.workspace();
     const hasInfluence = kind === COLOCATION && given.options.has('influence');
     const workspace = hasInfluence ? await withSchema(opened, '3.6', context.reports) : opened;
     const { sets, options } =
       kind === TICKET
-        ? checkTicketSets(context, workspace.cib, given.sets, given.options)
-        : checkOtherSets(context, workspace.cib, kind, given.sets, given.options);
+        ? checkTicketSets(context, workspace.cib, typedSets, given.options)
+        : checkOtherSets(context, workspace.cib, kind, typedSets, given.options);
     await context.commitEdit(workspace, (editor) => {
       const all = sets.flatMap(({ ids }) => ids);
       const label = all.slice(0, 3).map((id) => `${id.charAt(0)}${id.at(-1)}`);

@@ -9,6 +9,7 @@ import type { Reports } from '../output/reports.js';
 import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, oneOf } from '../validation/checks.js';
 import { checkNewId, checkTicketName } from '../validation/ids.js';
+import { translateRole } from '../validation/roles.js';
 import { currentRole, roleIn } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { duplicatesOf, reportDuplicates } from './duplicates.js';
@@ -46,7 +47,7 @@ export const addTicket: PcsCommand = {
     const options = new Map([...typed, ...(policy === undefined ? [] : [['loss-policy', policy] as const])]);
     checkNames(reports, options, ['id', 'loss-policy']);
     checkNewId(reports, workspace.cib, options.get('id'));
-    const roles = new Map(role === undefined ? [] : [['role', capitalized(role)]]);
+    const roles = new Map(role === undefined ? [] : [['role', capitalized(translateRole(reports, role))]]);
     checkValue(reports, roles, 'role', oneOf(ROLES), { typed: role });
     checkValue(reports, options, 'loss-policy', LOSS_POLICIES, { typed: typed.get('loss-policy') });
     reports.check();

@@ -7,6 +7,7 @@ import { namedAgent } from '../agents/name.js';
 import { type Answer, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfKind } from '../cli/older.js';
 import { indented } from '../output/text.js';
 import { advisedOperations, type Operation } from './operations.js';
 
@@ -110,11 +111,7 @@ export const describeCommand: PcsCommand = {
   async run([text, ...more], context) {
     if (text === undefined || more.length > 0) throw new CommandLineError();
     const name = await namedAgent(context, text);
-    if (isStonith(name)) {
-      throw new Refused(
-        "This command does not accept stonith / fence agents. Please use 'pcs stonith describe' instead.",
-      );
-    }
+    if (isStonith(name)) warnOfKind(context.reports, 'stonith resources', 'pcs stonith describe');
     return describeAgent(context, name);
   },
 };

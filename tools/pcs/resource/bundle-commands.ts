@@ -3,6 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { Noun } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfOlderWords } from '../cli/older.js';
 import { checkedWait } from '../cli/wait.js';
 import { argsAfter, byKeyword, type Groups, pairs } from '../cli/words.js';
 import { findElement, searchProblem } from '../editing/elements.js';
@@ -40,14 +41,21 @@ function groupArguments(words: readonly string[]): Groups {
 
 const each = (groups: Groups, keyword: string): Pairs[] => (groups.get(keyword) ?? []).map(pairs);
 
+/** `masters` is the former name of `promoted-max`. Without a value, it still removes the attribute of that name. */
+function containerOptions(words: readonly string[], { reports }: PcsContext): Map<string, string> {
+  const current = words.map((word) => word.replace(/^masters=(?=.)/, 'promoted-max='));
+  if (current.some((word, at) => word !== words[at])) warnOfOlderWords(reports, words, current);
+  return pairs(current);
+}
+
 /** Parse the arguments of `bundle create` and `bundle reset`. */
-function parseBundle(words: readonly string[]) {
+function parseBundle(words: readonly string[], context: PcsContext) {
   const groups = groupArguments(words);
   const container = argsAfter(groups, 'container');
   const type = container[0] !== undefined && !container[0].includes('=') ? container.shift() : undefined;
   return {
     type,
-    container: pairs(container),
+    container: containerOptions(container, context),
     network: pairs(argsAfter(groups, 'network')),
     ports: each(groups, 'port-map'),
     storage: each(groups, 'storage-map'),
@@ -58,7 +66,7 @@ function parseBundle(words: readonly string[]) {
 
 async function create([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
-  const { type = '', ...definition } = parseBundle(words);
+  const { type = '', ...definition } = parseBundle(words, context);
   const wait = checkedWait(context);
   let workspace = await context.workspace();
   if (type === 'podman') workspace = await withSchema(workspace, '3.2', context.reports);
@@ -89,7 +97,7 @@ function requireBundle(cib: Element, id: string): Element {
 
 async function reset([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
-  const definition = parseBundle(words);
+  const definition = parseBundle(words, context);
   if (definition.type !== undefined) throw new CommandLineError(`missing value of '${definition.type}' option`);
   const wait = checkedWait(context);
   const workspace = await context.workspace();
@@ -151,13 +159,15 @@ async function update([id, ...words]: readonly string[], context: PcsContext): P
   if (id === undefined) throw new CommandLineError();
   const groups = groupArguments(words);
   const [ports, storage] = [mappingChange(groups, 'port-map'), mappingChange(groups, 'storage-map')];
-  const container = pairs(argsAfter(groups, 'container'));
+  const container = containerOptions(argsAfter(groups, 'container'), context);
   const network = pairs(argsAfter(groups, 'network'));
   const meta = pairs(argsAfter(groups, 'meta'));
   const wait = checkedWait(context);
   const workspace = await context.workspace();
   const { cib } = workspace;
   const bundle = requireBundle(cib, id);
+  // The new value replaces one that is stored under the former name.
+  if (container.has('promoted-max') && words.some((word) => word.startsWith('masters='))) container.set('masters', '');
   checkContainerChange(context, bundle, container);
   checkNetwork(context, network, bundle);
   const mappings = new MappingCheck(context, cib);

@@ -15,7 +15,7 @@ import { removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
 import { withPromotable } from './create-words.js';
-import { cloneOrBundleOf, isClone, primitivesIn, rejectFenceDevices } from './find.js';
+import { cloneOrBundleOf, isClone, primitivesIn, warnOfFenceDevices } from './find.js';
 import { checkEmptiedGroups } from './group.js';
 import { warnUnchecked } from './meta.js';
 
@@ -53,7 +53,7 @@ export const cloneCommand = (promotable: boolean): PcsCommand => ({
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
     const workspace = await context.workspace();
-    rejectFenceDevices(workspace.cib, [id]);
+    warnOfFenceDevices(context, workspace.cib, [id]);
     const wait = checkedWait(context);
     const resource = requireCloneable(workspace.cib, id);
     const wanted = parseCloneArguments(words, context, promotable);

@@ -5,6 +5,7 @@ import { type Agent, isStonith, readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfKind } from '../cli/older.js';
 import { prepareWait } from '../cli/wait.js';
 import { searchProblem } from '../editing/elements.js';
 import { freeId, newSet } from '../editing/nvset.js';
@@ -13,7 +14,14 @@ import { withSchema } from '../validation/schema.js';
 import { type Creation, parseCreation } from './create-words.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 import { warnUnchecked } from './meta.js';
-import { checkedPrimitive, type NewPrimitive, primitiveElement, setDisabled, startsDisabled } from './primitive.js';
+import {
+  checkedPrimitive,
+  type NewPrimitive,
+  primitiveElement,
+  setDisabled,
+  startsDisabled,
+  withUnfencing,
+} from './primitive.js';
 import { checkRemote } from './remote.js';
 
 /** `pcs resource create` */
@@ -27,8 +35,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
     reports.check();
     throw error;
   });
-  if (isStonith(name))
-    reports.fatal("This command does not accept stonith resource. Use 'pcs stonith create' command instead.");
+  if (isStonith(name)) warnOfKind(reports, 'stonith resources', 'pcs stonith create');
   const agent = await readAgent(context, name);
   if (agent.problem !== undefined) reports.forceableError(agent.problem);
   reports.check();
@@ -39,7 +46,12 @@ export async function create([id, type, ...words]: readonly string[], context: P
   await checkRemote(context, cib, id, agent, creation);
   if (creation.clone) checkCloneId(context, cib, creation.clone);
   if (creation.group) checkGroupPlace(reports, cib, creation.group);
-  const primitive = await checkedPrimitive(context, cib, { id, agent, ...creation });
+  const primitive = await checkedPrimitive(context, cib, {
+    id,
+    agent,
+    ...creation,
+    meta: withUnfencing(agent, creation.meta),
+  });
   await context.commitEdit(workspace, (editor) => {
     const element = primitiveElement(editor, primitive);
     const resources = editor.section('resources');

@@ -14,7 +14,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
-import { containerOf, findResources, isClone, namedResources, primitivesIn, rejectFenceDevices } from './find.js';
+import { containerOf, findResources, isClone, namedResources, primitivesIn, warnOfFenceDevices } from './find.js';
 import { setDisabled, setMeta } from './primitive.js';
 import { checkFencingRemains } from './removal.js';
 
@@ -29,7 +29,7 @@ const switchResources =
   (verb: 'enable' | 'disable') =>
   async (ids: readonly string[], context: PcsContext): Promise<void> => {
     requireIds(ids, verb);
-    rejectFenceDevices((await context.workspace()).cib, ids, `pcs stonith ${verb}`);
+    warnOfFenceDevices(context, (await context.workspace()).cib, ids, `pcs stonith ${verb}`);
     await setEnabled(context, ids, verb === 'enable');
   };
 export const enable = switchResources('enable');
@@ -142,7 +142,7 @@ async function changeManaged(
   change: (editor: ConfigurationEditor, named: readonly Element[]) => void,
 ): Promise<void> {
   const workspace = await context.workspace();
-  rejectFenceDevices(workspace.cib, ids);
+  warnOfFenceDevices(context, workspace.cib, ids);
   await context.commitEdit(workspace, (editor) => {
     const named = namedResources(context, editor.cib, ids);
     change(editor, named);

@@ -2,7 +2,7 @@ import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
-import { Refused } from '../cli/errors.js';
+import { warnOfKind } from '../cli/older.js';
 import { type Finder, finderIn, notFound, notOfType } from '../editing/elements.js';
 
 /** Finds resources by their ids or tags. */
@@ -50,14 +50,17 @@ export function cloneOrBundleOf(resource: Element): Element | undefined {
 export const isClone = ({ name }: Element): boolean => name === 'clone' || name === 'master';
 
 /**
- * Rejects fence devices, which have their own commands.
+ * Resource commands accept fence devices, as in pcs 0.11, although those have their own commands.
  * @param instead the command to suggest
- * @throws Refused if an id names a fence device
  */
-export function rejectFenceDevices(cib: Element, ids: readonly string[], instead?: string): void {
-  if (!findResources(cib, ids).some((resource) => resourceView(resource).isFenceDevice)) return;
-  const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
-  throw new Refused(`This command does not accept stonith resources.${hint}`);
+export function warnOfFenceDevices(
+  { reports }: PcsContext,
+  cib: Element,
+  ids: readonly string[],
+  instead?: string,
+): void {
+  if (findResources(cib, ids).some((resource) => resourceView(resource).isFenceDevice))
+    warnOfKind(reports, 'stonith resources', instead);
 }
 
 /** Whether an id has the form of a container, address or connection that Pacemaker creates for a bundle. */

@@ -5,7 +5,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { findElement, finderIn, notFound } from '../editing/elements.js';
 import { removeReferences } from '../editing/removal.js';
-import { isClone } from './find.js';
+import { isClone, warnOfFenceDevices } from './find.js';
 import { checkEmptiedGroups, checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 
 const add: PcsCommand = {
@@ -21,6 +21,7 @@ const add: PcsCommand = {
     const { reports } = context;
     const wait = checkedWait(context);
     const workspace = await context.workspace();
+    warnOfFenceDevices(context, workspace.cib, ids);
     checkGroupPlace(reports, workspace.cib, place);
     await context.commitEdit(workspace, (editor) => {
       const group = groupFor(editor, place);

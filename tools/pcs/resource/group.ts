@@ -1,6 +1,5 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
 import { referrersIn } from '../../../cib/references/tree.js';
-import { resourceView } from '../../../cib/view/view.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { checkMemberChange } from '../editing/containers.js';
@@ -60,9 +59,8 @@ export function checkMembers(
 function membershipProblem(resource: Element): string | undefined {
   const { id = '', name, parent } = resource;
   if (!RESOURCES.has(name)) return notOfType(id, 'primitive');
-  const kind = CONTAINERS.has(name) ? name : resourceView(resource).isFenceDevice ? 'stonith' : undefined;
-  if (kind !== undefined) {
-    return `'${id}' is ${typeWithArticle(kind)} resource, ${typeName(kind)} resources cannot be put into a group`;
+  if (CONTAINERS.has(name)) {
+    return `'${id}' is ${typeWithArticle(name)} resource, ${typeName(name)} resources cannot be put into a group`;
   }
   if (!parent || !CONTAINERS.has(parent.name) || parent.name === 'group') return undefined;
   return `'${id}' cannot be put into a group because its parent '${parent.id}' is ${typeWithArticle(parent.name)} resource`;

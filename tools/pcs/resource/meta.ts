@@ -16,7 +16,7 @@ import { listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { checkValue, PORT, TIME } from '../validation/checks.js';
 import { roleIn } from '../validation/schema.js';
-import { isClone, rejectFenceDevices } from './find.js';
+import { isClone, warnOfFenceDevices } from './find.js';
 import { checkGuestConflicts, knownNodes } from './remote.js';
 
 /** The owner of the meta-attributes. Defaults apply to both kinds. */
@@ -63,7 +63,7 @@ export function asClone(editor: ConfigurationEditor, element: Element): Element 
 export async function updateMeta([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   exclusive(context.given, 'f', 'wait');
   if (id === undefined) throw new CommandLineError();
-  rejectFenceDevices((await context.workspace()).cib, [id], 'pcs stonith meta');
+  warnOfFenceDevices(context, (await context.workspace()).cib, [id], 'pcs stonith meta');
   await changeMeta(context, id, pairs(words));
 }
 

@@ -8,7 +8,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
-import { cloneOrBundleOf, isClone } from './find.js';
+import { cloneOrBundleOf, isClone, warnOfFenceDevices } from './find.js';
 import { constraintLeft, refuseRelocation } from './move-messages.js';
 import { knownNodes } from './remote.js';
 
@@ -36,6 +36,7 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
   const { reports } = context;
   const { cib } = await context.workspace();
   const resource = findElement(cib, id);
+  warnOfFenceDevices(context, cib, [id]);
   // A constraint cannot refer to a resource by the name of its guest node.
   if (!resource || (resource.id !== id && action !== 'clear')) reports.error(notFound(id, ...RESOURCES));
   else if (!RESOURCES.has(resource.name)) reports.error(notOfType(id, ...RESOURCES));
@@ -52,7 +53,6 @@ async function check(context: PcsContext, { id, node }: Target, action: Action):
 
 function problemsOf(resource: Element, action: Action, promoted: boolean): string[] {
   const problems: string[] = [];
-  if (resourceView(resource).isFenceDevice) problems.push('This command does not accept stonith resource.');
   const outer = cloneOrBundleOf(resource);
   const bundle = outer?.name === 'bundle' ? outer : undefined;
   const clone = outer && isClone(outer) ? outer : undefined;

@@ -1,5 +1,5 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { configuredPrimitives, resourceView, sectionEntries } from '../../../cib/view/view.js';
+import { configuredPrimitives, sectionEntries } from '../../../cib/view/view.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -7,7 +7,7 @@ import { idAndPairs } from '../cli/words.js';
 import { findElement, notOfType, typeWithArticle } from '../editing/elements.js';
 import { runCrmResource, runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
-import { cloneOrBundleOf, isClone, rejectFenceDevices } from './find.js';
+import { cloneOrBundleOf, isClone, warnOfFenceDevices } from './find.js';
 
 /** Commands that act on running resources through crm_resource. */
 
@@ -22,8 +22,7 @@ export const restart: PcsCommand = {
     const { cib } = await context.workspace();
     let resource = findElement(cib, id);
     if (resource && !RESOURCES.has(resource.name)) reports.error(notOfType(id, 'resource'));
-    if (resource && resourceView(resource).isFenceDevice)
-      reports.error('This command does not accept stonith resource.');
+    warnOfFenceDevices(context, cib, [id]);
     reports.check();
     const outer = resource && cloneOrBundleOf(resource);
     if (outer) {
@@ -122,7 +121,7 @@ const debugCommand = (action: string, operation: string): PcsCommand => ({
     if (id === undefined) throw new Refused(`You must specify a resource to ${action}`);
     if (more.length > 0) throw new CommandLineError();
     const { cib } = await context.workspace();
-    rejectFenceDevices(cib, [id]);
+    warnOfFenceDevices(context, cib, [id]);
     const resource = findElement(cib, id);
     if (!resource || !RESOURCES.has(resource.name)) {
       throw new Refused(`unable to find a resource/clone/group/bundle: ${id}`);

@@ -11,9 +11,10 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { findElement } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';
 import { byCharacters, listed } from '../output/text.js';
+import { translateRoleOption } from '../validation/roles.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
-import { rejectFenceDevices } from './find.js';
+import { warnOfFenceDevices } from './find.js';
 import { checkOperation, defaultInterval, normalizeOperation, type Operation, operationElement } from './operations.js';
 
 /** `op add` of resources and of fence devices: `<id> <operation> [<option>=<value>]...` */
@@ -195,14 +196,16 @@ export async function deleteOperation([id, ...words]: readonly string[], context
       operation.remove();
       return [owner];
     }
-    const options = looseOptions(rest);
+    const options = translateRoleOption(context.reports, looseOptions(rest));
     const primitive = primitiveOf(editor.cib, id);
     if (primitive.child('operations')) unshareOperations(editor, primitive, (text) => context.reports.info(text));
     const all = primitive.child('operations')?.elements('op') ?? [];
     const named = all.filter((op) => op.get('name') === name);
     const matches = (op: Element): boolean => {
       const own = op.attributes().filter(([option]) => option !== 'id' && option !== 'name');
-      return own.length === options.size && own.every(([option, value]) => options.get(option) === value);
+      const isSame = ([option, value]: readonly [string, string]): boolean =>
+        options.get(option) === (option === 'role' ? currentRole(value) : value);
+      return own.length === options.size && own.every(isSame);
     };
     const found = rest.length === 0 ? named : named.filter(matches).slice(0, 1);
     const { template, operations } = resourceView(primitive);
@@ -221,7 +224,7 @@ const remove: PcsCommand = {
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
-    rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op delete');
+    warnOfFenceDevices(context, (await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op delete');
     await deleteOperation(words, context);
   },
 };
@@ -234,7 +237,7 @@ export const OPERATIONS: Noun = {
       options: ['f', 'force'],
       async run(words, context) {
         if (words.length === 0) throw new CommandLineError();
-        rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op add');
+        warnOfFenceDevices(context, (await context.workspace()).cib, words.slice(0, 1), 'pcs stonith op add');
         await addOperation(words, context);
       },
     },

@@ -6,8 +6,9 @@ import { Refused } from '../cli/errors.js';
 import { freeId, newSet, sanitizeId } from '../editing/nvset.js';
 import { alreadyExists, exclusiveOptions, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
-import { byCharacters, capitalized } from '../output/text.js';
+import { byCharacters } from '../output/text.js';
 import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../validation/checks.js';
+import { normalRole, translateRoleOption } from '../validation/roles.js';
 import { roleIn } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
 
@@ -41,13 +42,13 @@ export const normalizeOperation = (operation: Operation): Map<string, string> =>
   new Map(
     [...operation].map(([name, value]) => [
       name,
-      name === 'role' ? capitalized(value) : LOWER_CASE.has(name) ? value.toLowerCase() : value,
+      name === 'role' ? normalRole(value) : LOWER_CASE.has(name) ? value.toLowerCase() : value,
     ]),
   );
 
 /** @param known the agent's actions; undefined accepts any name */
 export function checkOperation(reports: Reports, typed: Operation, known: readonly string[] | undefined): void {
-  const operation = normalizeOperation(typed);
+  const operation = normalizeOperation(translateRoleOption(reports, typed));
   const type = 'resource operation';
   checkNames(reports, operation, OPTIONS, { type });
   checkRequired(reports, operation, ['name'], { type });

@@ -73,3 +73,11 @@ export const setMeta = (editor: ConfigurationEditor, resource: Element, values: 
 /** Whether a new resource with these meta-attributes is created disabled. */
 export const startsDisabled = (context: PcsContext, meta: ReadonlyMap<string, string>): boolean =>
   context.has('disabled') || meta.get('target-role')?.toLowerCase() === 'stopped';
+
+/** Add `provides=unfencing` for a fence agent that unfences its own node automatically. */
+export function withUnfencing(agent: Agent, meta: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const unfences = agent.actions.some(
+    ({ name, advice }) => name === 'on' && advice.get('on_target') === '1' && advice.get('automatic') === '1',
+  );
+  return isStonith(agent.name) && unfences ? new Map([...meta, ['provides', 'unfencing']]) : meta;
+}

@@ -5,6 +5,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfKind } from '../cli/older.js';
 import { actionsOf } from '../constraint/order.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
@@ -42,7 +43,7 @@ export const relations: PcsCommand = {
     const resource = findElement(cib, id);
     if (!resource) throw new Refused(notFound(id, 'resource'));
     if (!RESOURCES.has(resource.name)) throw new Refused(notOfType(id, 'resource'));
-    if (resourceView(resource).isFenceDevice) context.reports.fatal('This command does not accept stonith resource.');
+    if (resourceView(resource).isFenceDevice) warnOfKind(context.reports, 'stonith resources');
     return { text: () => lines(treeFrom(cib, resource), context.has('full')) };
   },
 };

@@ -5,7 +5,7 @@ import type { PcsContext } from '../cli/context.js';
 import { waitUntilIdle } from '../cli/wait.js';
 import { freeId } from '../editing/nvset.js';
 import { roleIn } from '../validation/schema.js';
-import { rejectFenceDevices } from './find.js';
+import { warnOfFenceDevices } from './find.js';
 import { simulation } from './simulation.js';
 
 /** `pcs resource relocate`: moves resources to their preferred nodes, ignoring stickiness. */
@@ -68,7 +68,7 @@ export const RELOCATE: Noun = {
       help: 'Show the planned relocations without performing them.',
       options: ['f'],
       async run(ids, context) {
-        rejectFenceDevices((await context.workspace()).cib, ids);
+        warnOfFenceDevices(context, (await context.workspace()).cib, ids);
         await relocate(ids, context, true);
       },
     },
@@ -76,7 +76,7 @@ export const RELOCATE: Noun = {
       syntax: '[<resource id>...]',
       help: 'Move resources to their preferred nodes, ignoring stickiness.',
       async run(ids, context) {
-        rejectFenceDevices((await context.workspace()).cib, ids);
+        warnOfFenceDevices(context, (await context.workspace()).cib, ids);
         await relocate(ids, context, false);
       },
     },

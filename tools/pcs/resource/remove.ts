@@ -3,8 +3,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { rejectDuplicates } from '../cli/words.js';
 import { finderIn } from '../editing/elements.js';
 import { listed, plural } from '../output/text.js';
-import { isFenceDevice } from '../stonith/find.js';
-import { resourcesBy } from './find.js';
+import { resourcesBy, warnOfFenceDevices } from './find.js';
 import { removeResources } from './removal.js';
 
 /** `pcs resource remove`: stops the resources first, so that they do not become orphans. */
@@ -14,17 +13,13 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
   }
   if (ids.length === 0) throw new CommandLineError();
   rejectDuplicates(ids);
-  const find = finderIn((await context.workspace()).cib);
+  const { cib } = await context.workspace();
+  const find = finderIn(cib);
   const unknown = ids.filter((id) => resourcesBy(find, [id]).length === 0);
   if (unknown.length > 0) {
     throw new CommandLineError(`Unable to find ${plural(unknown, 'resource')}: ${listed(unknown)}`);
   }
-  const fencing = ids.filter((id) => isFenceDevice(find(id)));
-  if (fencing.length > 0) {
-    throw new CommandLineError(
-      `This command cannot remove stonith ${plural(fencing, 'resource')}: ${listed(fencing)}. Use 'pcs stonith remove' instead.`,
-    );
-  }
+  warnOfFenceDevices(context, cib, ids, 'pcs stonith remove');
   if (!context.isAboutCluster) {
     context.reports.warning(
       'Resources are not going to be stopped before deletion because the command does not run on a live cluster',

@@ -5,7 +5,7 @@ import { type OptionName, withDashes } from '../cli/options.js';
 import { checkedWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { disable, stageEnabled } from './enable-manage.js';
-import { findResources, isImplicitIn, rejectFenceDevices } from './find.js';
+import { findResources, isImplicitIn, warnOfFenceDevices } from './find.js';
 import { checkFencingRemains } from './removal.js';
 import { simulation } from './simulation.js';
 
@@ -43,7 +43,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   if (ids.length === 0) throw new CommandLineError('You must specify resource(s) to disable');
   const { reports, world } = context;
   const workspace = await context.workspace();
-  rejectFenceDevices(workspace.cib, ids, 'pcs stonith disable');
+  warnOfFenceDevices(context, workspace.cib, ids, 'pcs stonith disable');
   const wait = checkedWait(context);
   if (!context.has('simulate')) checkFencingRemains(context, workspace.cib, findResources(workspace.cib, ids));
   const disabled = await stageEnabled(context, workspace, ids, false);

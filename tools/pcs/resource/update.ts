@@ -15,7 +15,7 @@ import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { secondsIn } from '../validation/values.js';
 import { checkAgents, parseCloneArguments } from './clone.js';
-import { isClone, rejectFenceDevices } from './find.js';
+import { isClone, warnOfFenceDevices } from './find.js';
 import { asClone, warnUnchecked } from './meta.js';
 import { changeOperations, checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
@@ -50,7 +50,7 @@ function parseUpdate(words: readonly string[]): UpdateArguments {
 /** `pcs resource update` */
 export async function update(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError();
-  rejectFenceDevices((await context.workspace()).cib, words.slice(0, 1), 'pcs stonith update');
+  warnOfFenceDevices(context, (await context.workspace()).cib, words.slice(0, 1), 'pcs stonith update');
   await updateResource(words, context);
 }
 

@@ -9,7 +9,7 @@ import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters, sortedPairs } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
-import { rejectFenceDevices } from './find.js';
+import { warnOfFenceDevices } from './find.js';
 
 const STRATEGIES = ['balanced', 'minimal', 'utilization'];
 
@@ -43,7 +43,7 @@ export const utilization: PcsCommand = {
   async run([id, ...words], context) {
     const workspace = await context.workspace();
     const { cib } = workspace;
-    if (id !== undefined) rejectFenceDevices(cib, [id]);
+    if (id !== undefined) warnOfFenceDevices(context, cib, [id]);
     warnIfUnused(context, cib);
     const primitives = configuredPrimitives(cib).map(({ element }) => element);
     const one = primitives.find((primitive) => primitive.id === id);

@@ -20,7 +20,7 @@ import { removeResources } from '../resource/removal.js';
 import { updateResource } from '../resource/update.js';
 import { resourceStatus } from '../status/resources.js';
 import { create } from './create.js';
-import { isFenceDevice, refuseResources } from './find.js';
+import { isFenceDevice, warnOfResources } from './find.js';
 import { LEVEL } from './levels.js';
 import { confirm, describe, fence, HISTORY, list } from './operate.js';
 import { SBD } from './sbd.js';
@@ -71,13 +71,9 @@ async function removeDevices(ids: readonly string[], context: PcsContext): Promi
   if (missing.length > 0) {
     throw new CommandLineError(`Unable to find stonith ${plural(missing, 'resource')}: ${listed(missing)}`);
   }
-  const others = ids.filter((id) => !findResources(cib, [id]).every(isFenceDevice));
-  if (others.length > 0) {
-    throw new CommandLineError(
-      `This command cannot remove ${plural(others, 'resource')}: ${listed(others)}. Use 'pcs resource remove' instead.`,
-    );
-  }
-  await removeResources(context, ids);
+  warnOfResources(context, cib, ids, 'pcs resource remove');
+  const stopsFirst = context.isAboutCluster && !context.has('force') && !findResources(cib, ids).every(isFenceDevice);
+  await removeResources(context, ids, { stopsFirst });
 }
 
 const remove: PcsCommand = {
@@ -87,7 +83,7 @@ const remove: PcsCommand = {
   run: removeDevices,
 };
 
-/** Restricts a resource command to fence devices. @param instead the command to suggest for other resources */
+/** Adapts a resource command to fence devices. @param instead the command to suggest for other resources */
 const forDevices =
   (
     instead: string,
@@ -96,7 +92,7 @@ const forDevices =
   ): PcsCommand['run'] =>
   async (words, context) => {
     if (words.length === 0) throw new CommandLineError();
-    refuseResources((await context.workspace()).cib, named(words), `pcs resource ${instead}`);
+    warnOfResources(context, (await context.workspace()).cib, named(words), `pcs resource ${instead}`);
     await run(words, context);
   };
 
@@ -108,7 +104,7 @@ const enableCommand = (on: boolean): PcsCommand => ({
   async run(ids, context) {
     const verb = on ? 'enable' : 'disable';
     if (ids.length === 0) throw new CommandLineError(`You must specify stonith resource(s) to ${verb}`);
-    refuseResources((await context.workspace()).cib, ids, `pcs resource ${verb}`);
+    warnOfResources(context, (await context.workspace()).cib, ids, `pcs resource ${verb}`);
     await setEnabled(context, ids, on);
   },
 });

@@ -3,7 +3,13 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { parsePrimitive } from '../resource/create-words.js';
-import { checkedPrimitive, primitiveElement, setDisabled, startsDisabled } from '../resource/primitive.js';
+import {
+  checkedPrimitive,
+  primitiveElement,
+  setDisabled,
+  startsDisabled,
+  withUnfencing,
+} from '../resource/primitive.js';
 
 /** `pcs stonith create` */
 export async function create([id, type, ...words]: readonly string[], context: PcsContext): Promise<void> {
@@ -20,11 +26,7 @@ export async function create([id, type, ...words]: readonly string[], context: P
   if (agent.problem !== undefined) reports.forceableError(agent.problem);
   reports.check();
   wait.check();
-  const isTrue = (value: string | undefined): boolean => value === '1';
-  const unfences = agent.actions.some(
-    ({ name, advice }) => name === 'on' && isTrue(advice.get('on_target')) && isTrue(advice.get('automatic')),
-  );
-  const meta = unfences ? new Map([...given.meta, ['provides', 'unfencing']]) : given.meta;
+  const meta = withUnfencing(agent, given.meta);
   const workspace = await context.workspace();
   const device = await checkedPrimitive(context, workspace.cib, { id, agent, ...given, meta });
   await context.commitEdit(workspace, (editor) => {

@@ -1,16 +1,12 @@
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { Refused } from '../cli/errors.js';
+import type { PcsContext } from '../cli/context.js';
+import { warnOfKind } from '../cli/older.js';
 import { findResources } from '../resource/find.js';
 
-/**
- * @param instead the command to suggest
- * @throws Refused if one of the resources is not a fence device
- */
-export function refuseResources(cib: Element, ids: readonly string[], instead?: string): void {
-  if (findResources(cib, ids).every(isFenceDevice)) return;
-  const hint = instead === undefined ? '' : ` Please use '${instead}' instead.`;
-  throw new Refused(`This command does not accept resources.${hint}`);
+/** Stonith commands accept other resources, as in pcs 0.11. @param instead the command to suggest */
+export function warnOfResources({ reports }: PcsContext, cib: Element, ids: readonly string[], instead: string): void {
+  if (!findResources(cib, ids).every(isFenceDevice)) warnOfKind(reports, 'resources', instead);
 }
 
 /** Also true for the template of a fence device. */

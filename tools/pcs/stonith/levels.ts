@@ -3,15 +3,17 @@ import { Element } from '../../../cib/xml/element.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
 import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError } from '../cli/errors.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfOlderWords } from '../cli/older.js';
 import { byKeyword, pair, pairsOf } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { alreadyExists, idProblems, missingOptions, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
+import { findResources } from '../resource/find.js';
 import { isInteger } from '../validation/values.js';
-import { isFenceDevice, refuseResources } from './find.js';
+import { isFenceDevice } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';
 
 /** A fencing level's target, as XML attributes. */
@@ -36,6 +38,13 @@ function parseTarget(word: string): Target {
   const type = at < 0 ? '' : word.slice(0, at);
   if (Object.hasOwn(TARGETS, type)) return (TARGETS[type] as (value: string) => Target)(word.slice(at + 1));
   throw new CommandLineError(`'${type}' is not an allowed type for '${word}', use attrib, node, regexp`);
+}
+
+/** Up to pcs 0.11, commas could separate devices. */
+function parseDevices({ reports }: PcsContext, words: readonly string[]): string[] {
+  const devices = words.flatMap((word) => word.split(','));
+  if (devices.length > words.length) warnOfOlderWords(reports, words, devices);
+  return devices;
 }
 
 const fencingLevels = (cib: Element): Element[] => sectionEntries(cib, 'fencing-topology', 'fencing-level');
@@ -82,11 +91,14 @@ const add: PcsCommand = {
       rest.filter((each) => each.includes('=')),
       ['id'],
     ).get('id');
-    const devices = rest.filter((each) => !each.includes('='));
+    const devices = parseDevices(
+      context,
+      rest.filter((each) => !each.includes('=')),
+    );
     const target = parseTarget(word);
     const workspace = await context.workspace();
     const { cib } = workspace;
-    refuseResources(cib, devices);
+    if (!findResources(cib, devices).every(isFenceDevice)) throw new Refused('This command does not accept resources.');
     if (id && findElement(cib, id)) reports.error(alreadyExists(id));
     if (id !== undefined) for (const problem of idProblems(id, 'fencing level id')) reports.error(problem);
     if (!isInteger(index, 1, 9)) reports.error(wrongValue('level', index, '1..9'));
@@ -115,14 +127,25 @@ const add: PcsCommand = {
 };
 
 /** `[target <target>] [stonith <stonith id>...]` @throws CommandLineError */
-function parseFilter(words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
+function parseFilter(context: PcsContext, words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
   const groups = byKeyword(words, ['target', 'stonith'], false);
   const [targets, devices] = [groups.get('target')?.flat(), groups.get('stonith')?.flat()];
   if (targets && targets.length > 1) throw new CommandLineError('At most one target can be specified');
   const target = targets?.[0] === undefined ? undefined : parseTarget(targets[0]);
   const empty = [...groups].filter(([, lists]) => lists.flat().length === 0).map(([keyword]) => `'${keyword}'`);
   if (empty.length > 0) throw new CommandLineError(`Missing value after ${empty.sort().reverse().join(' and ')}`);
-  return { target, devices };
+  return { target, devices: devices && parseDevices(context, devices) };
+}
+
+const lacksKeyword = ([first]: readonly string[]): boolean =>
+  first !== undefined && first !== 'target' && first !== 'stonith';
+
+/** The readings of `[<target>] [<stonith id>...]`, the syntax up to pcs 0.11: with a target, and without one. */
+function parseOlderFilter(context: PcsContext, [first = '', ...rest]: readonly string[]): LevelFilter[] {
+  context.reports.deprecation("Older syntax: put 'target' before the target, and 'stonith' before the devices");
+  const devices = parseDevices(context, rest);
+  const withTarget = { target: parseTarget(first), devices: devices.length > 0 ? devices : undefined };
+  return first.includes('%') ? [withTarget] : [withTarget, { devices: [...first.split(','), ...devices] }];
 }
 
 async function removeLevels(context: PcsContext, expected: LevelFilter): Promise<void> {
@@ -140,9 +163,11 @@ async function removeLevels(context: PcsContext, expected: LevelFilter): Promise
     reports.error(['Fencing level', ...about, 'does not exist'].join(' '));
   }
   reports.check();
-  await context.commitEdit(workspace, (editor) => {
-    for (const level of fencingLevels(editor.cib).filter(matches(expected))) level.remove();
-  });
+  await context.commitEdit(workspace, (editor) => removeMatching(editor.cib, [expected]));
+}
+
+function removeMatching(cib: Element, filters: readonly LevelFilter[]): undefined {
+  for (const level of fencingLevels(cib)) if (filters.some((filter) => matches(filter)(level))) level.remove();
 }
 
 const clear: PcsCommand = {
@@ -150,7 +175,12 @@ const clear: PcsCommand = {
   help: 'Remove the fencing levels of a target or of devices (default: all levels).',
   options: ['f'],
   async run(words, context) {
-    const filter = parseFilter(words);
+    if (words.length === 1 && lacksKeyword(words)) {
+      // The older form removes the levels of both readings, and succeeds if there are none.
+      const filters = parseOlderFilter(context, words);
+      return context.edit((editor) => removeMatching(editor.cib, filters));
+    }
+    const filter = parseFilter(context, words);
     if (filter.target && filter.devices) throw new CommandLineError("Only one of 'target' and 'stonith' can be used");
     await removeLevels(context, filter);
   },
@@ -163,7 +193,10 @@ const remove: PcsCommand = {
   async run([index, ...words], context) {
     if (index === undefined) throw new CommandLineError();
     if (index === '') throw new CommandLineError('level cannot be empty, use 1..9');
-    await removeLevels(context, { index, ...parseFilter(words) });
+    const readings = lacksKeyword(words) ? parseOlderFilter(context, words) : [parseFilter(context, words)];
+    const filters = readings.map((filter) => ({ index, ...filter }));
+    const levels = fencingLevels((await context.workspace()).cib);
+    await removeLevels(context, filters.find((filter) => levels.some(matches(filter))) ?? (filters[0] as LevelFilter));
   },
 };
 

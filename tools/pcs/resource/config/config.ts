@@ -3,10 +3,11 @@ import type { PcsContext } from '../../cli/context.js';
 import { CommandLineError } from '../../cli/errors.js';
 import type { Secrets } from '../../editing/nvset-text.js';
 import { listed } from '../../output/text.js';
+import { warnOfFenceDevices } from '../find.js';
 import { CONTAINER_TYPES, type ResourcesData, resourcesData } from './data.js';
 import { warnOfOmissions } from './omissions.js';
 import { resourcesScript } from './script.js';
-import { select } from './select.js';
+import { isFencing, select, withDeviceParents } from './select.js';
 import { resourcesText } from './text.js';
 
 /** `pcs resource config` and `pcs stonith config` */
@@ -36,18 +37,21 @@ export async function configuredResources(
       `Bundle '${id}' uses unsupported container type. Supported container types are: ${listed(CONTAINER_TYPES)}`,
     );
   }
+  if (kind === 'resource') warnOfFenceDevices(context, workspace.cib, ids, 'pcs stonith config');
   const selection = select(context.reports, all, kind, ids);
   const secrets = secretsIn(selection.data, isSecretShown ? await secretReader(context) : () => undefined);
   return {
     text: () => resourcesText(selection, (id) => secrets.get(id) ?? new Map()),
     json: () => selection.data,
     cmd() {
-      const { primitives, groups, clones, bundles } = selection.data;
+      const data = kind === 'stonith' ? withDeviceParents(selection.data, all) : selection.data;
+      const { primitives, groups, clones, bundles } = data;
       const exported = [...primitives, ...groups, ...clones, ...bundles].flatMap(
         ({ id }) => workspace.findResource(id) ?? [],
       );
       for (const { element } of exported) warnOfOmissions(element, context.reports);
-      return resourcesScript(selection, context.reports);
+      const devices = kind === 'stonith' ? [] : primitives.filter((each) => isFencing(each) && !ids.includes(each.id));
+      return resourcesScript(data, new Set(devices.map(({ id }) => id)), context.reports);
     },
   };
 }

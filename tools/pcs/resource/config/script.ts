@@ -2,7 +2,15 @@ import { exportedValues } from '../../editing/export.js';
 import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
-import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData, ResourceData } from './data.js';
+import type {
+  BundleData,
+  CloneData,
+  GroupData,
+  OperationData,
+  PrimitiveData,
+  ResourceData,
+  ResourcesData,
+} from './data.js';
 import {
   containerOptions,
   networkOptions,
@@ -11,12 +19,14 @@ import {
   portOptions,
   storageOptions,
 } from './options.js';
-import type { Selection } from './select.js';
 
-/** Commands that recreate the resources. Unsupported ones are omitted with a warning. */
-export function resourcesScript({ data, parentOf }: Selection, reports: Reports): string[] {
+/**
+ * Commands that recreate the resources. Unsupported ones are omitted with a warning.
+ * @param devices the fence devices that are left to `pcs stonith config`
+ */
+export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string>, reports: Reports): string[] {
   const find = (id: string | null): PrimitiveData | undefined => data.primitives.find((each) => each.id === id);
-  const isFencing = (id: string | null): boolean => find(id)?.agent_name.standard === 'stonith';
+  const isFencing = (id: string | null): boolean => id !== null && devices.has(id);
   const inBundles = new Set<string>();
 
   function warn(kind: string, id: string, fencing: readonly string[], omitted = kind): void {
@@ -70,9 +80,7 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
   }
 
   const bundles = data.bundles.flatMap(bundle);
-  const standalone = data.primitives.filter(
-    ({ id }) => !inBundles.has(id) && !(isFencing(id) && parentOf(id) !== undefined),
-  );
+  const standalone = data.primitives.filter(({ id }) => !inBundles.has(id) && !isFencing(id));
   return [
     ...bundles,
     ...standalone.flatMap((primitive) => primitiveCommands(primitive, reports)),

@@ -1,14 +1,13 @@
 import { CommandLineError } from '../../cli/errors.js';
 import type { Reports } from '../../output/reports.js';
 import { byCharacters } from '../../output/text.js';
-import type { ResourcesData } from './data.js';
+import type { PrimitiveData, ResourcesData } from './data.js';
 
 /** The requested resources and their descendants. */
 export interface Selection {
   readonly data: ResourcesData;
   /** Whether the resource is shown at the top level. */
   readonly shown: (resource: { readonly id: string }) => boolean;
-  readonly parentOf: (id: string) => string | undefined;
 }
 
 export function select(
@@ -17,10 +16,9 @@ export function select(
   kind: 'resource' | 'stonith',
   ids: readonly string[],
 ): Selection {
-  const parents = parentsIn(all);
-  const parentOf = (id: string): string | undefined => parents.get(id);
-  const data = ofKind(all, kind, parents);
-  if (ids.length === 0) return { data, parentOf, shown: ({ id }) => !parents.has(id) };
+  const data = ofKind(all, kind, ids);
+  const parents = parentsIn(data);
+  if (ids.length === 0) return { data, shown: ({ id }) => !parents.has(id) };
   const label = kind === 'stonith' ? 'stonith device' : 'resource';
   const known = new Set(Object.values(data).flatMap((resources) => resources.map(({ id }: { id: string }) => id)));
   const wanted = new Set([...new Set(ids)].filter((id) => known.has(id)));
@@ -39,7 +37,6 @@ export function select(
       groups: selectSorted(data.groups),
       bundles: selectSorted(data.bundles),
     },
-    parentOf,
     shown: ({ id }) => wanted.has(id),
   };
 }
@@ -51,8 +48,19 @@ function parentsIn({ clones, groups, bundles }: ResourcesData): Map<string, stri
   return parents;
 }
 
-function ofKind(all: ResourcesData, kind: 'resource' | 'stonith', parents: ReadonlyMap<string, string>): ResourcesData {
-  const isFencing = ({ agent_name }: ResourcesData['primitives'][number]): boolean => agent_name.standard === 'stonith';
+export const isFencing = ({ agent_name }: PrimitiveData): boolean => agent_name.standard === 'stonith';
+
+/** The resources include the fence devices that have a parent or are named. */
+function ofKind(all: ResourcesData, kind: 'resource' | 'stonith', ids: readonly string[]): ResourcesData {
   if (kind === 'stonith') return { primitives: all.primitives.filter(isFencing), clones: [], groups: [], bundles: [] };
-  return { ...all, primitives: all.primitives.filter((each) => !isFencing(each) || parents.has(each.id)) };
+  const included = new Set([...parentsIn(all).keys(), ...ids]);
+  return { ...all, primitives: all.primitives.filter((each) => !isFencing(each) || included.has(each.id)) };
+}
+
+/** Add the groups and clones that consist only of the selected fence devices. */
+export function withDeviceParents(selected: ResourcesData, all: ResourcesData): ResourcesData {
+  const ids = new Set(selected.primitives.map(({ id }) => id));
+  const groups = all.groups.filter(({ member_ids }) => member_ids.length > 0 && member_ids.every((id) => ids.has(id)));
+  for (const { id } of groups) ids.add(id);
+  return { ...selected, groups, clones: all.clones.filter(({ member_id }) => ids.has(member_id)) };
 }
