@@ -1,7 +1,7 @@
 /** The rules for SBD's timeouts, shared by set-up, the daemons and the health check. All times are in seconds. */
 
-import { resolveReference } from '../rules/reference.js';
 import { tryInterval } from '../time/interval.js';
+import { resourceView } from '../view/view.js';
 import type { Element } from '../xml/element.js';
 
 /** The fence device whose host list names the nodes that self-fence, and its agent. */
@@ -50,31 +50,21 @@ export function judgeWatchdogTimeout(fencing: number, sbd: number): WatchdogVerd
 
 /**
  * The host list of the watchdog device, in lower case; empty if all nodes self-fence. The device's placement is
- * ignored, because all nodes must use the same list.
+ * ignored, because all nodes must use the same list. For the same reason, a list with a rule counts at all times.
  */
 export function watchdogNodes(resources: Element | undefined): string[] {
   const device = resources && watchdogDevices(resources)[0];
   if (!device) return [];
-  const template = resources.child('template', device.get('template') ?? '');
-  if ((template ?? device).get('type') !== WATCHDOG_AGENT) return [];
-  const owners = [device, template, device.parent, device.parent?.parent];
-  const lists = owners.map((owner) => (owner ? hostLists(owner) : [])).find((found) => found.length > 0) ?? [];
-  return lists.flatMap((list) => list.toLowerCase().match(/[^\s,;]+/g) ?? []);
+  const view = resourceView(device);
+  if (view.agent?.type !== WATCHDOG_AGENT) return [];
+  const { definitions } = view.parameters.get('pcmk_host_list');
+  return definitions.flatMap(({ value }) => value.toLowerCase().match(/[^\s,;]+/g) ?? []);
 }
 
 const watchdogDevices = (parent: Element): Element[] => [
   ...parent.elements('primitive').filter(({ id }) => id === WATCHDOG_ID),
   ...['clone', 'group'].flatMap((tag) => parent.elements(tag)).flatMap(watchdogDevices),
 ];
-
-const hostLists = (owner: Element): string[] =>
-  owner
-    .elements('instance_attributes')
-    .flatMap((set) => resolveReference(set, {})?.elements('nvpair') ?? [])
-    .flatMap((pair) => {
-      const target = resolveReference(pair, {});
-      return (pair.get('name') ?? target?.get('name')) === 'pcmk_host_list' ? (target?.get('value') ?? []) : [];
-    });
 
 /** @param nodes the result of `watchdogNodes` */
 export const selfFences = (nodes: readonly string[], node: string): boolean =>

@@ -18,6 +18,10 @@ t.test('the host list of the watchdog device may be inherited or referenced', as
       `<primitive id="watchdog" ${agent}><instance_attributes id="own"><nvpair id-ref="shared-list"/></instance_attributes></primitive>`,
       'n1',
     ],
+    [
+      `<primitive id="watchdog" ${agent}>${hosts('first', 'n2').replace('>', ' score="1">')}${hosts('overridden', 'n3')}</primitive>`,
+      'n2',
+    ],
     [`<clone id="all">${hosts('own', 'n2')}<primitive id="watchdog" ${agent}/></clone>`, 'n2'],
   ] as const)
     t.same(watchdogNodes(parseXml(`<resources>${template}${device}</resources>`)), [expected], device);
