@@ -27,10 +27,10 @@ const MAX_OUTPUT_BYTES = 512 * 1024 * 1024;
 
 /**
  * Whether /proc/net/unix lists Pacemaker's CIB manager and executor. The socket `cib_rw` alone proves nothing, because
- * our launcher also opens it for sbd.
+ * our launcher also opens it for sbd. With /etc/libqb/force-filesystem-sockets, they are files.
  */
 export const listsPacemaker = (sockets: string): boolean =>
-  ['cib_rw', 'lrmd'].every((name) => new RegExp(` @${name}@*$`, 'm').test(sockets));
+  ['cib_rw', 'lrmd'].every((name) => new RegExp(` (?:@|(?:/var)?/run/)${name}@*$`, 'm').test(sockets));
 
 /** Our commands, and those that a migration has redirected, are links to a file of another name. */
 const isUpstreamBinary = (file: string): boolean => existsSync(file) && basename(realpathSync(file)) === basename(file);

@@ -42,6 +42,8 @@ t.test('the schema and the feature set are never written', async (t) => {
 t.test('detection', async (t) => {
   const sockets = (...names: string[]) => names.map((name) => `0: 2 0 10000 1 01 77 @${name}@@@\n`).join('');
   t.ok(listsPacemaker(sockets('cib_ro', 'cib_rw', 'lrmd')));
+  for (const directory of ['/run', '/var/run'])
+    t.ok(listsPacemaker(`77 ${directory}/cib_rw\n78 ${directory}/lrmd\n`), `socket files in ${directory}`);
   t.notOk(listsPacemaker(sockets('cib_ro', 'cib_rw', 'pacemakerd')), "our launcher's sockets for sbd");
   t.equal(findPacemaker({ METRONOME_DIR: '/lab/node1' }), undefined);
 });
