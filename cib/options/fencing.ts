@@ -40,8 +40,8 @@ export const FENCING_PARAMETERS: OptionList = {
       advanced: true,
       short: 'Agent parameter that receives the fencing target',
       long:
-        'Defaults to "port" or "plug" if the agent has such a parameter. "none" (the default otherwise) passes no ' +
-        'extra parameter.',
+        'Defaults to "port", or to "plug" if the agent has that parameter and not as a synonym of "port". ' +
+        '"none" passes no extra parameter.',
     },
     {
       name: 'pcmk_host_map',

@@ -4,6 +4,7 @@ import type { FencerRequest } from '../../lib/clients/fencer/live.js';
 import { PRESENCE_GROUP } from '../../lib/clients/launcher/presence.js';
 import type { GroupMember, Membership, MembershipView } from '../../lib/clients/membership/membership.js';
 import { MessageGroup } from '../../lib/clients/membership/messages.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
@@ -111,7 +112,7 @@ export class FencerDriver implements Service {
         break;
       case 'run':
         void this.host
-          .run(effect)
+          .run(this.withNodeId(effect))
           .catch(
             ({ message }: Error): DeviceResult => ({ status: 'error', exitStatus: 1, reason: message, output: '' }),
           )
@@ -125,6 +126,11 @@ export class FencerDriver implements Service {
       case 'panic':
         this.host.panic();
     }
+  }
+
+  private withNodeId(run: AgentRun): AgentRun {
+    const [id] = (run.takesNodeId && [...this.names].find(([, name]) => isSameName(name, run.target ?? ''))) || [];
+    return id === undefined ? run : { ...run, parameters: { nodeid: String(id), ...run.parameters } };
   }
 
   request(body: unknown, caller: Caller): unknown {

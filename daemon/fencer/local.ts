@@ -291,6 +291,7 @@ export class LocalDevices {
     this.output.effect({
       ...{ kind: 'run', run, device: device.id, agent: device.agent, action, target: command.target },
       parameters,
+      ...(device.traits.takesNodeId && { takesNodeId: true }),
       timeout: command.deviceTimeout * 1000 - (now - command.startedAt),
     });
   }

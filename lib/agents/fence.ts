@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+import { toXmlText } from '../../cib/xml/characters.js';
 import { endText, startProgram } from '../os/processes/program.js';
 
 /** Device parameters for the fencer, which are not passed to the agent. */
@@ -28,8 +30,12 @@ export async function runFenceAgent(
   const input = fenceInput([['action', action], ...[...parameters].filter(([name]) => name !== 'action')]);
   const end = await startProgram(file, [], { env: process.env, timeout: timeoutMs, input }).ended;
   if (end.kind === 'refused') return { exit: 1, stdout: '', stderr: `${file} ${endText(end)}` };
-  return { exit: end.kind === 'exited' ? end.status : undefined, stdout: end.stdout, stderr: end.stderr };
+  const exit = end.kind === 'exited' ? end.status : undefined;
+  return { exit, stdout: plainOutput(end.stdout), stderr: plainOutput(end.stderr) };
 }
+
+/** An agent's output without terminal sequences, and without the characters that XML forbids. */
+export const plainOutput = (text: string): string => toXmlText(stripVTControlCharacters(text));
 
 /** One line per parameter. Line breaks are replaced, so that a value cannot inject another parameter. */
 export const fenceInput = (parameters: Iterable<readonly [name: string, value: string]>): string =>

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
-import { fenceInput, fenceProgram } from '../agents/fence.js';
+import { fenceInput, fenceProgram, plainOutput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
 import { parseAgentXml } from '../agents/metadata-xml.js';
 import { readMetadata } from '../agents/read.js';
@@ -11,11 +11,13 @@ import { CopyStore } from '../agents/stand-ins/store.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Environment } from '../os/environment.js';
 import type { Log } from '../os/logging/log.js';
+import { printable } from '../os/logging/printable.js';
 import { startProgram } from '../os/processes/program.js';
 import type { AgentRecords } from './agent-records.js';
 import { type AgentRun, type AgentTraits, traitsOf } from './device.js';
 
 const MAX_LOGGED_LINES = 500;
+const MAX_REASON_LENGTH = 200;
 
 const fileOf = (agent: string, env: Environment): string | undefined =>
   agentFile({ standard: 'stonith', type: fenceProgram(agent) }, env);
@@ -45,12 +47,12 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       };
       const ended = await startProgram(file, [], { ...options, onSpawn }).ended;
       removeRecord?.();
-      for (const line of ended.stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
+      const [output, stderr] = [plainOutput(ended.stdout), plainOutput(ended.stderr)];
+      for (const line of stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
         log('warning', `${agent} stderr: [ ${line} ]`);
-      const output = ended.stdout;
       switch (ended.kind) {
         case 'exited':
-          return { status: 'done', exitStatus: ended.status, reason: parseExitReason(ended.stderr), output };
+          return { status: 'done', exitStatus: ended.status, reason: parseExitReason(stderr), output };
         case 'timeout':
           return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time', output };
         case 'signalled':
@@ -80,4 +82,5 @@ const LEGACY_TRAITS: AgentTraits = {
 };
 
 /** The exit reason: the last line of the agent's stderr. */
-const parseExitReason = (stderr: string): string => stderr.trim().split('\n').at(-1)?.trim().slice(0, 200) ?? '';
+const parseExitReason = (stderr: string): string =>
+  printable(stderr.trim().split('\n').at(-1)?.trim() ?? '', MAX_REASON_LENGTH);

@@ -14,6 +14,10 @@ export interface AgentTraits {
   readonly onTarget: readonly string[];
   /** The parameter that names the target: `plug` or `port`. */
   readonly targetParameter: string | undefined;
+  /** Another name of that parameter. Some agents refuse to get both. */
+  readonly targetSynonym?: string | undefined;
+  /** The agent has the parameter `nodeid`, for the target's id in the cluster layer. */
+  readonly takesNodeId?: boolean;
 }
 
 /** An agent whose metadata has not been read. */
@@ -21,14 +25,21 @@ export const UNKNOWN_AGENT: AgentTraits = { actions: [], unfences: false, onTarg
 
 export function traitsOf(metadata: Element): AgentTraits {
   const actions = [...(metadata.child('actions')?.elements('action') ?? [])];
-  const parameters = [...(metadata.child('parameters')?.elements('parameter') ?? [])].map((one) => one.get('name'));
+  const parameters = metadata.child('parameters')?.elements('parameter') ?? [];
+  const [plug, port, nodeId] = ['plug', 'port', 'nodeid'].map((name) =>
+    parameters.find((parameter) => parameter.get('name') === name),
+  );
+  const areSynonyms = plug && port && (plug.get('obsoletes') === 'port' || isTrue(port.get('deprecated')));
   return {
     actions: actions.map((action) => action.get('name') ?? ''),
     unfences: actions.some(
       (action) => action.get('name') === 'on' && (isTrue(action.get('automatic')) || isTrue(action.get('required'))),
     ),
     onTarget: actions.filter((action) => isTrue(action.get('on_target'))).map((action) => action.get('name') ?? ''),
-    targetParameter: ['plug', 'port'].find((name) => parameters.includes(name)),
+    // Pacemaker 2.1 passes `port` even to an agent that declares neither.
+    targetParameter: plug && !areSynonyms ? 'plug' : 'port',
+    targetSynonym: areSynonyms ? 'plug' : undefined,
+    takesNodeId: nodeId !== undefined,
   };
 }
 
@@ -170,7 +181,9 @@ export function agentParameters(device: Device, action: string, target?: string)
     if (isUnset('nodename')) values['nodename'] = target;
     const name = parameters['pcmk_host_argument'] ?? traits.targetParameter;
     const isNamed = name !== undefined && name.toLowerCase() !== 'none' && agent !== 'fence_legacy';
-    if (isNamed && isUnset(name)) values[name] = aliases.get(target.toLowerCase()) ?? target;
+    const synonym = parameters['pcmk_host_argument'] === undefined ? traits.targetSynonym : undefined;
+    if (isNamed && isUnset(name) && isUnset(synonym ?? name))
+      values[name] = aliases.get(target.toLowerCase()) ?? target;
   }
   const hostArguments = ['nodename', 'plug', 'port', parameters['pcmk_host_argument']];
   for (const [name, value] of Object.entries(parameters)) {
@@ -211,6 +224,8 @@ export interface AgentRun {
   readonly action: string;
   readonly target?: string | undefined;
   readonly parameters: Readonly<Record<string, string>>;
+  /** The driver adds the target's `nodeid`, unless the parameters have one. */
+  readonly takesNodeId?: boolean | undefined;
   /** Milliseconds. */
   readonly timeout: number;
 }

@@ -12,7 +12,7 @@ t.test('the fencer can parse the metadata of the built-in agents', async (t) => 
   for (const agent of [fenceLab, fenceLegacy, fenceWatchdog]) {
     const { code, stdout } = await invoke(agent, ['-o', 'metadata']);
     t.equal(code, 0);
-    t.match(traitsOf(parseXml(stdout)), { actions: /off/, targetParameter: 'plug', unfences: false }, agent.name);
+    t.match(traitsOf(parseXml(stdout)), { actions: /off/, targetParameter: /plug|port/, unfences: false }, agent.name);
   }
 });
 

@@ -100,7 +100,7 @@ export async function runFencerCommand(
       await fencer.registerLevel({
         target: levelTarget(argument),
         index: indexOf(args),
-        devices: args.values('device'),
+        devices: args.values('device').flatMap((list) => list.split(',').filter(Boolean)),
       });
       return NOTHING;
     case 'deregister-level':

@@ -1,7 +1,10 @@
 import { Element, Text } from '../../cib/xml/element.js';
-import { FENCER_PARAMETERS, runFenceAgent } from '../../lib/agents/fence.js';
+import { runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
+import { parseAgentXml } from '../../lib/agents/metadata-xml.js';
+import { readMetadata } from '../../lib/agents/read.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
+import { agentParameters, makeDevice, traitsOf, UNKNOWN_AGENT } from '../../lib/fencing/device.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { isLabCopy } from '../../lib/os/lab.js';
 
@@ -31,24 +34,19 @@ export async function validate(
   if (file === undefined || !agent.startsWith('fence_')) {
     return { ...identity, verdict: 'no such agent', stdout: '', stderr: `Agent ${agent} not found` };
   }
-  const agentParameters = new Map([...parameters].filter(([name]) => !FENCER_PARAMETERS.test(name)));
+  const input = new Map<string, string>();
   if (parameters.size > 0) {
-    agentParameters.set('nodename', ANY_TARGET);
-    const plug = parameters.get('pcmk_host_argument') ?? (await targetParameter(agent, env));
-    if (plug !== undefined && plug !== 'none' && (agentParameters.get(plug) ?? 'dynamic') === 'dynamic')
-      agentParameters.set(plug, ANY_TARGET);
+    const needsMetadata = !parameters.has('pcmk_host_argument');
+    const metadata = needsMetadata ? await readMetadata({ standard: 'stonith', type: agent }, env) : undefined;
+    const traits = metadata === undefined ? UNKNOWN_AGENT : traitsOf(parseAgentXml(metadata));
+    const configured = makeDevice({ id: device ?? '', agent, parameters: Object.fromEntries(parameters) }, traits);
+    for (const [name, value] of Object.entries(agentParameters(configured, 'validate-all', ANY_TARGET)))
+      input.set(name, value);
     // A missing secret keeps its placeholder, which the agent may reject.
-    if (device !== undefined) revealSecrets(agentParameters, device, 'validate-all', env);
+    if (device !== undefined) revealSecrets(input, device, 'validate-all', env);
   }
-  const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', agentParameters, timeoutMs);
+  const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', input, timeoutMs);
   return { ...identity, verdict: exit === undefined ? 'timeout' : exit === 0 ? 'valid' : 'invalid', stdout, stderr };
-}
-
-/** The name of the agent's target parameter. */
-async function targetParameter(agent: string, env: Environment): Promise<string | undefined> {
-  const { readAgent } = await import('../../lib/agents/read.js');
-  const { parameters } = await readAgent({ standard: 'stonith', type: agent }, env);
-  return ['plug', 'port'].find((wanted) => parameters.some(({ name }) => name === wanted));
 }
 
 /** The result codes in XML output. */

@@ -52,3 +52,15 @@ t.test('an `on` is spared at shutdown under any name, and no other action is', a
   await run({ ...common, action: 'off', parameters: { action: 'on' } });
   t.equal(added().length, 1, 'pcmk_off_action=on');
 });
+
+t.test("an agent's output and exit reason are plain text", async (t) => {
+  const agent = install(
+    'fence_colour',
+    String.raw`printf '\033[1mn1\033[0m\001\r\n'; printf '\033[31mNo\033[0m\010\n' >&2`,
+  );
+  const { output, reason } = await agents.run({
+    ...{ kind: 'run', run: 1, device: 'd', agent },
+    ...{ action: 'list', parameters: {}, timeout: 60_000 },
+  });
+  t.same([output, reason], ['n1\ufffd\r\n', 'No\ufffd']);
+});

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
 import {
   agentParameters,
   configuredTimeout,
@@ -7,6 +8,7 @@ import {
   listsStatically,
   makeDevice,
   readTargets,
+  traitsOf,
   UNKNOWN_AGENT,
 } from '../../../lib/fencing/device.js';
 
@@ -74,4 +76,21 @@ t.test('per-device delays and timeouts', async (t) => {
   // It cannot reboot: that will be an off.
   const timeouts = device({ pcmk_off_timeout: '1500ms', pcmk_reboot_timeout: '99' });
   t.same([configuredTimeout(timeouts, 'reboot'), configuredTimeout(timeouts, 'on')], [2, undefined]);
+});
+
+t.test('an agent gets its target once, under a name that it knows', async (t) => {
+  const synonyms = '<parameter name="plug" obsoletes="port"/><parameter name="port"/>';
+  const rows: [declared: string, configured: Record<string, string>, passed: Record<string, string>][] = [
+    [synonyms, {}, { port: 'n1' }],
+    [synonyms, { port: 'vm1' }, { port: 'vm1' }],
+    [synonyms, { plug: 'vm1' }, { plug: 'vm1' }],
+    ['<parameter name="plug"/><parameter name="port"/>', { port: '22' }, { plug: 'n1', port: '22' }],
+    ['<parameter name="plug"/>', {}, { plug: 'n1' }],
+    ['', {}, { port: 'n1' }],
+  ];
+  for (const [declared, parameters, passed] of rows) {
+    const traits = traitsOf(parseXml(`<resource-agent><parameters>${declared}</parameters></resource-agent>`));
+    const found = agentParameters(makeDevice({ id: 'd', agent: 'fence_x', parameters }, traits), 'off', 'n1');
+    t.same(found, { action: 'off', nodename: 'n1', ...passed }, `${declared} ${JSON.stringify(parameters)}`);
+  }
 });

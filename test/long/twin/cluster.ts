@@ -25,6 +25,8 @@ export interface Stack {
   readonly remoted: string;
 }
 
+export type Layout = Pick<Configuration, 'nodes' | 'voters' | 'profile' | 'emptyCib' | 'resources' | 'constraints'>;
+
 export class CommandError extends Error {
   constructor(
     message: string,
@@ -55,7 +57,7 @@ export class Cluster {
   constructor(
     private readonly directory: string,
     private readonly stack: Stack,
-    private readonly configuration: Configuration,
+    private readonly configuration: Layout,
   ) {
     const { nodes, voters, profile } = configuration;
     for (const name of ['ocf/twin', 'requests']) fs.mkdirSync(this.path(name), { recursive: true });
