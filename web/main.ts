@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { isTrue } from '../cib/options/boolean.js';
 import { CibError } from '../cib/result/error.js';
 import { runPcsd as runApi } from '../daemon/pcsd/main.js';
 import { requestListener } from '../daemon/pcsd/server.js';
@@ -16,6 +17,7 @@ import { commandFor } from '../lib/os/processes/subdaemon.js';
 import { writeAll } from '../lib/os/stdio.js';
 import { systemClock } from '../lib/os/time/clock.js';
 import { isAllowed } from '../lib/pcsd/access.js';
+import type { Handlers } from '../lib/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../lib/pcsd/host.js';
 import { administratorNamed } from '../lib/pcsd/login.js';
 import { systemHost } from '../lib/pcsd/system.js';
@@ -57,20 +59,25 @@ const commonOptions = (): Pick<SiteOptions, 'access' | 'clock' | 'assets'> => ({
   assets: readAssets(),
 });
 
+function pcsdSite(): Handlers {
+  const { env } = process;
+  if (isTrue(env['PCSD_DISABLE_GUI'])) return {};
+  const lifetimeSeconds = Number(env['PCSD_SESSION_LIFETIME']);
+  return siteOf({
+    ...commonOptions(),
+    secure: true,
+    pcsWebUi: env['PCSD_PUBLIC_DIR'],
+    idleTimeoutMs: lifetimeSeconds > 0 ? 1000 * lifetimeSeconds : undefined,
+    identify: ({ user, password }, { logIn, address }) => logIn(String(user ?? ''), String(password ?? ''), address),
+    refresh: ({ name }) => administratorNamed(name),
+    actsAs: ({ name }) => name,
+    start: startNode,
+    may: (user, level, host) => isAllowed(user, level, host.read(PATHS.settings)?.toString('utf8')),
+  });
+}
+
 /** `pcsd` with the web UI. @returns the exit status */
-export const runPcsd = (args: readonly string[]): Promise<number> =>
-  runApi(args, () =>
-    siteOf({
-      ...commonOptions(),
-      secure: true,
-      pcsWebUi: process.env['PCSD_PUBLIC_DIR'],
-      identify: ({ user, password }, { logIn, address }) => logIn(String(user ?? ''), String(password ?? ''), address),
-      refresh: ({ name }) => administratorNamed(name),
-      actsAs: ({ name }) => name,
-      start: startNode,
-      may: (user, level, host) => isAllowed(user, level, host.read(PATHS.settings)?.toString('utf8')),
-    }),
-  );
+export const runPcsd = (args: readonly string[]): Promise<number> => runApi(args, pcsdSite);
 
 interface LoopbackSite extends Pick<SiteOptions, 'start'> {
   readonly host: PcsdHost;

@@ -1,13 +1,15 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { User } from '../lib/pcsd/access.js';
 
-const IDLE_TIMEOUT_MS = 12 * 3600 * 1000;
+const DEFAULT_IDLE_TIMEOUT_MS = 12 * 3600 * 1000;
 /** Beyond this limit, the least recently used session is evicted. */
 const MAX_SESSIONS = 1000;
 
 /** Login sessions, keyed by a digest of the secret in the cookie. */
 export class Sessions {
   private readonly known = new Map<string, { readonly user: User; used: number }>();
+
+  constructor(private readonly idleTimeoutMs = DEFAULT_IDLE_TIMEOUT_MS) {}
 
   /** @returns the secret */
   begin(user: User, now: number): string {
@@ -23,7 +25,7 @@ export class Sessions {
     const key = digest(secret);
     const found = this.known.get(key);
     this.known.delete(key);
-    if (!found || now - found.used > IDLE_TIMEOUT_MS) return undefined;
+    if (!found || now - found.used > this.idleTimeoutMs) return undefined;
     found.used = now;
     this.known.set(key, found);
     return found.user;

@@ -32,6 +32,8 @@ export interface SiteOptions {
   readonly secure: boolean;
   /** Overrides the directory of pcs-web-ui. */
   readonly pcsWebUi?: string | undefined;
+  /** Overrides the time after which an unused session expires. */
+  readonly idleTimeoutMs?: number | undefined;
   /** Authenticates a login form. */
   identify(form: LogInForm, exchange: Exchange): Promise<LogInResult>;
   /** A session's user with their current groups; undefined if they may no longer log in. */
@@ -59,13 +61,14 @@ interface Caller {
 }
 
 class Site {
-  private readonly sessions = new Sessions();
+  private readonly sessions: Sessions;
   private readonly document: Document;
   private readonly feeds: ClusterFeeds;
   private readonly previews = new Previews();
   private readonly cookie: SessionCookie;
 
   constructor(private readonly options: SiteOptions) {
+    this.sessions = new Sessions(options.idleTimeoutMs);
     this.document = new Document(options.assets);
     this.feeds = new ClusterFeeds(options.access, options.clock);
     this.cookie = new SessionCookie(options.secure);

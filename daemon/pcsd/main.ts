@@ -14,6 +14,7 @@ import { PCSD_CAPABILITIES } from './capabilities.js';
 import { HANDLERS } from './handlers.js';
 import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
 import { servePcsd } from './server.js';
+import { tlsSettings } from './tls.js';
 
 /** The host's certificate, generated on first use. */
 async function loadCertificate(host: PcsdHost): Promise<Certificate> {
@@ -32,11 +33,12 @@ const startWith =
     const host = systemHost(env, systemClock.now, log);
     const handlers = { ...HANDLERS, ...extraHandlers() };
     const certificate = await loadCertificate(host);
+    const tls = tlsSettings(env, (text) => log('warning', text));
     const addresses = env['PCSD_BIND_ADDR']?.match(/[^,\s]+/g) ?? [undefined];
     // Without `ipv6Only`, `::` would conflict with a listed IPv4 address.
     const options = { port: port ?? Number(env['PCSD_PORT'] || PORT), ipv6Only: addresses.length > 1 };
     const servers = addresses.map((address) =>
-      servePcsd(host, checkWithPam, certificate, handlers).listen({ ...options, host: address }),
+      servePcsd(host, checkWithPam, certificate, handlers, tls).listen({ ...options, host: address }),
     );
     await Promise.all(servers.map((server) => once(server, 'listening')));
     const local = isLab(env)

@@ -8,6 +8,7 @@ import type { PcsdHost } from '../../lib/pcsd/host.js';
 import { createLogin, type LogIn } from '../../lib/pcsd/login.js';
 import type { CheckPassword } from '../../lib/pcsd/passwords.js';
 import { HANDLERS } from './handlers.js';
+import { DEFAULT_TLS } from './tls.js';
 
 /** The largest requests contain configuration files. */
 const MAX_REQUEST_BYTES = 4 * 1024 * 1024;
@@ -35,10 +36,11 @@ export function servePcsd(
   checkPassword: CheckPassword,
   { certificate, key }: Certificate,
   handlers: Handlers = HANDLERS,
+  tls = DEFAULT_TLS,
 ): Server {
   const logIn = createLogin(host, checkPassword);
   const server = createServer(
-    { cert: certificate, key, minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
+    { ...tls, cert: certificate, key, handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
     requestListener(host, logIn, handlers),
   );
   Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: 2000 });

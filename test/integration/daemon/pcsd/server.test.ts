@@ -3,8 +3,10 @@ import { X509Certificate } from 'node:crypto';
 import { on, once } from 'node:events';
 import { request } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import t from 'tap';
 import { MAX_CONNECTIONS_PER_ADDRESS, servePcsd } from '../../../../daemon/pcsd/server.js';
+import { tlsSettings } from '../../../../daemon/pcsd/tls.js';
 import { type Attempts, recordFailure, retryDelaySeconds } from '../../../../lib/pcsd/attempts.js';
 import { selfSigned } from '../../../../lib/pcsd/certificate.js';
 import { PATHS, type PcsdHost } from '../../../../lib/pcsd/host.js';
@@ -224,4 +226,29 @@ t.test("only the tokens for this cluster's nodes are exported", async (t) => {
   host.files.set(PATHS.corosync, 'nodelist {\nnode {\nname: n1\n}\n}\n');
   host.files.set(PATHS.knownHosts, JSON.stringify({ known_hosts: { n1: {}, foreign: {} } }));
   t.same(await post('get_cluster_known_hosts', {}, 'token=super'), [200, '{"n1":{}}']);
+});
+
+t.test('the TLS settings apply, or are reported', async (t) => {
+  const cipher = 'ECDHE-RSA-CHACHA20-POLY1305';
+  const rows: [env: Record<string, string>, clientMax: 'TLSv1.2' | 'TLSv1.3', result: RegExp][] = [
+    [{ PCSD_SSL_OPTIONS: 'OP_NO_TLSv1,OP_NO_TLSv1_2' }, 'TLSv1.2', /^refused$/],
+    [{ PCSD_SSL_OPTIONS: 'OP_NO_TLSv1_3' }, 'TLSv1.3', /^TLSv1.2 /],
+    [{ PCSD_SSL_CIPHERS: `${cipher}:${cipher.replace('RSA', 'ECDSA')}` }, 'TLSv1.2', /^TLSv1.2 .*CHACHA20/],
+    [{ PCSD_SSL_OPTIONS: 'OP_TYPO', PCSD_SSL_CIPHERS: 'TYPO' }, 'TLSv1.3', /'OP_TYPO'.*'TYPO'.*TLSv1.3 /],
+  ];
+  for (const [env, maxVersion, result] of rows) {
+    const warnings: string[] = [];
+    const tls = tlsSettings(env, (text) => warnings.push(text));
+    const server = servePcsd(current, async () => false, generated, {}, tls).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    const socket = connectTls({ host: '127.0.0.1', port, maxVersion, rejectUnauthorized: false });
+    const agreed = await once(socket, 'secureConnect').then(
+      () => `${socket.getProtocol()} ${socket.getCipher().name}`,
+      () => 'refused',
+    );
+    t.match([...warnings, agreed].join(' '), result, JSON.stringify(env));
+    socket.destroy();
+    server.close();
+  }
 });
