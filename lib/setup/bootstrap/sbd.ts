@@ -20,14 +20,28 @@ export interface SbdOptions {
   readonly watchdog: string | undefined;
 }
 
-const watchdogOf = ({ watchdog }: SbdOptions): string => (watchdog?.startsWith('/') ? watchdog : WATCHDOG);
+/** @throws CibError `ENODEV` if the option names a driver that provides no device on this host */
+async function watchdogOf({ runner }: Setup, { watchdog = WATCHDOG }: SbdOptions): Promise<string> {
+  if (watchdog.startsWith('/')) return watchdog;
+  const { stdout } = await runner.run(undefined, ['sbd', 'query-watchdog']);
+  const found = [...stdout.matchAll(/^\[\d+\] (\S+)\nIdentity: .*\nDriver: (.*)/gm)];
+  // The kernel treats both characters alike in the name of a module.
+  const normalized = (driver = ''): string => driver.replaceAll('-', '_');
+  const device = found.find(([, , driver]) => normalized(driver) === normalized(watchdog))?.[1];
+  if (device !== undefined) return device;
+  throw new CibError(
+    'ENODEV',
+    `No watchdog device has the driver '${watchdog}': load it, or give a device that 'sbd query-watchdog' lists`,
+  );
+}
 
-export async function checkSbd({ hosts, context, note }: Setup, options: SbdOptions): Promise<void> {
+export async function checkSbd(setup: Setup, options: SbdOptions): Promise<void> {
+  const { hosts, context, note } = setup;
   const { devices: disks, diskless: isDiskless, watchdog } = options;
   checkDiskList(disks);
   if (watchdog === '/dev/null')
     note('/dev/null is not a watchdog: sbd cannot reset a hung host. Use it only for tests');
-  await hosts.checkSbd(context.host, { watchdog: watchdogOf(options), disks, isDiskless });
+  await hosts.checkSbd(context.host, { watchdog: await watchdogOf(setup, options), disks, isDiskless });
 }
 
 /** `SBD_DELAY_START`: a fenced virtual machine must not rejoin before its fencing is confirmed. */
@@ -63,7 +77,7 @@ export async function prepareSbdSteps(
     SBD_PACEMAKER: 'yes',
     SBD_STARTMODE: 'always',
     SBD_DELAY_START: (await virtualization(setup)) === 'vm' ? String(delay) : 'no',
-    SBD_WATCHDOG_DEV: watchdogOf(options),
+    SBD_WATCHDOG_DEV: await watchdogOf(setup, options),
     SBD_WATCHDOG_TIMEOUT: String(timeouts.watchdog),
   };
   return sbdSteps(setup, nodes, { settings, disks: disksToInitialize(devices, kept, timeouts), service: 'enable' });

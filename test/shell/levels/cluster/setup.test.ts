@@ -345,3 +345,14 @@ t.test('geo clusters', async (t) => {
   const bare = nodes(t.testdir());
   t.match(await bare.step(`cluster geo_init -y ${line}`), { ok: false, said: /Booth not installed/ });
 });
+
+t.test('a watchdog can be named by its driver', async (t) => {
+  const stdout =
+    '[1] /dev/watchdog\nIdentity: A\nDriver: softdog\n\n[2] /dev/watchdog1\nIdentity: B\nDriver: iTCO_wdt\n';
+  const program: Program = (argv, at, input) => (argv[1] === 'query-watchdog' ? { stdout } : willing(argv, at, input));
+  const { step, node } = nodes(t.testdir(), { conf: '', program });
+  install(node('host'), 'sbd');
+  t.match(await step('cluster init -y -S -w hpwdt'), { ok: false, said: /No watchdog device has the driver 'hpwdt'/ });
+  await step('cluster init -y -S -w iTCO_wdt');
+  t.match(String(node('host').files.get('/etc/sysconfig/sbd')), 'SBD_WATCHDOG_DEV=/dev/watchdog1\n');
+});
