@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import { isYes } from '../../lib/command/boolean.js';
-import { readUserValues, systemFile, writeUserValues } from '../../lib/command/crm-conf.js';
+import { readUserValues, systemFile, userFile, writeUserValues } from '../../lib/command/crm-conf.js';
 import { readValues, type Values } from '../../lib/command/ini-file.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
 import { validValues, withStandardNames } from './stored.js';
 import { PREFERENCES } from './table.js';
@@ -24,6 +26,9 @@ export class Preferences {
   /** @param onError called if a file is invalid. The defaults then apply, and the files are never overwritten. */
   static load(env: Environment, onError: (fault: CibError) => void, warn: (text: string) => void): Preferences {
     const file = systemFile(env);
+    for (const each of [file, userFile(env)])
+      if (each !== undefined && existsSync(each) && readIfReadable(each) === undefined)
+        warn(`cannot read ${each}: ignoring its options, including obscure_pattern`);
     try {
       const system = validValues(file === undefined ? new Map() : readValues(file), warn);
       return new Preferences(env, system, validValues(readUserValues(env), warn));

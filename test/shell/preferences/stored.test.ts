@@ -16,3 +16,10 @@ t.test('a snapshot masks the pattern of -o', async (t) => {
   t.ok(await run('snapshot - configured'));
   t.match(stdout(), 'name="ip" value="******"');
 });
+
+t.test('an unreadable crm.conf is reported', async (t) => {
+  const directory = t.testdir({ conf: {} });
+  const { run, output } = bench(directory, { env: { CRM_SYSTEM_CONFIG_FILE: `${directory}/conf` } });
+  t.ok(await run('resource param vip show ip'));
+  t.match(output(), `cannot read ${directory}/conf: ignoring its options`);
+});
