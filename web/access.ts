@@ -1,6 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
+import { queryCib, requireVisibleRoot } from '../lib/clients/cib/find.js';
 import type { Fencer } from '../lib/clients/fencer/fencer.js';
 import type { Clock } from '../lib/os/time/clock.js';
 
@@ -31,8 +32,5 @@ export function withTimeout<Result>(
 
 /** The CIB as the client's ACLs filter it. @throws CibError `EACCES` if they hide its root, which names the schema */
 export async function readCib(client: CibClient): Promise<Element> {
-  const { output } = await client.call({ operation: 'query' });
-  if (!output || (output.get('validate-with') ?? output.get('epoch')) === undefined)
-    throw new CibError('EACCES', 'permission denied: the web UI needs read access to /cib');
-  return output;
+  return requireVisibleRoot(await queryCib(client));
 }

@@ -33,6 +33,20 @@ export const equivalentRequests =
   (body, nodes) =>
     new Permissions(known, nodes).neededFor(checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS));
 
+/** Replaces the clearing of fail counts by the deletion of those that exist now. */
+export const narrowedRequest =
+  (known: KnownAttributes) =>
+  (body: unknown): unknown => {
+    const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
+    if (request.kind !== 'clear-failures') return body;
+    const updates = clearedFailures(known.table, request.filter).flatMap(({ name, node: selected }) =>
+      [...(known.table.get(name)?.values ?? [])]
+        .filter(([node, { value }]) => value !== undefined && isSameName(node, selected ?? node))
+        .map(([node, { remote }]) => ({ name, node, remote })),
+    );
+    return { kind: 'update', updates, wait: 'no' } satisfies AttributesRequest;
+  };
+
 class Permissions {
   constructor(
     private readonly known: KnownAttributes,

@@ -5,6 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
 import type { State } from '../../lib/editing/locations.js';
 import type { HistoryDaemons } from './history/cleaner.js';
@@ -48,6 +49,7 @@ export async function readInput({ client, context, report }: CibReader): Promise
   let cib: Element;
   try {
     cib = (await client.call({ operation: 'query' })).output as Element;
+    if (client.backend === 'live') requireVisibleRoot(cib);
   } catch (error) {
     if (error instanceof CibError) report.error(`Could not obtain the current CIB: ${error.rc.description}`);
     throw error;

@@ -2,9 +2,12 @@
 
 import { MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
+import { isKnown } from '../../cib/schema/versions.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { quoteWords } from '../../lib/command/quote.js';
+import { validate } from '../../lib/editing/checks.js';
 import { restoreSecrets } from '../../lib/editing/edits.js';
 import { editedCopy } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
@@ -122,7 +125,7 @@ async function draftOf(
   if (request.kind === 'undo')
     return { commands, remarks, edits: undoEdits(await readJournal(client), request.revision) };
   const base = await readCib(client);
-  const cib = await editedCopy(base, async (file) => {
+  const cib = await editedView(base, async (file) => {
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
       const printed = await runOn(file, words, now);
@@ -138,6 +141,13 @@ async function draftOf(
   if (request.lines.some((line) => MASK.test(line)))
     restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
   return { commands, remarks, edits: { base, cib } };
+}
+
+/** ACLs can hide an element that a visible one names. Such a view is invalid, so only the daemon can validate edits. */
+async function editedView(base: Element, edit: (file: string) => Promise<void>): Promise<Element> {
+  const schema = base.get('validate-with');
+  if (!isKnown(schema) || (await validate({ cib: base })).length === 0) return editedCopy(base, edit);
+  return (await editedCopy(base.clone().set('validate-with', 'none'), edit)).set('validate-with', schema);
 }
 
 /** The message, followed by one line for each detail. */

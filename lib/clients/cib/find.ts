@@ -17,6 +17,15 @@ export async function findElements(
 export const findReadable = async (client: CibClient, xpath: string): Promise<Element[]> =>
   (await findElements(client, xpath).catch(ignoreCode('EACCES'))) ?? [];
 
+/**
+ * For commands that unpack the CIB, which needs the schema that its root names.
+ * @throws CibError `EACCES` if ACLs have removed the root's attributes
+ */
+export function requireVisibleRoot(cib: Element): Element {
+  if (cib.has('validate-with') || cib.has('epoch')) return cib;
+  throw new CibError('EACCES', 'permission denied: read access to /cib is required');
+}
+
 /** The whole CIB, with its status. @throws CibError */
 export async function queryCib(client: Pick<CibClient, 'call'>): Promise<Element> {
   const { output } = await client.call({ operation: 'query' });

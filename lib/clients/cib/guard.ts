@@ -26,21 +26,32 @@ const MAX_QUEUED = 256;
 /**
  * Enforce the CIB's ACLs on another daemon's service, which would otherwise bypass them. Users to whom ACLs do not
  * apply are unaffected.
+ * @param narrow replaces a request by one that names what it affects now, which then cannot grow during the check
  */
-export function guarded(service: Service, equivalent: Equivalent, env: ClientEnvironment, program: string): Service {
+export function guarded(
+  service: Service,
+  equivalent: Equivalent,
+  env: ClientEnvironment,
+  program: string,
+  narrow = (body: unknown): unknown => body,
+): Service {
   const queues = new Map<string, Queue>();
-  const check = (body: unknown, user: string): Promise<void> =>
+  /** @returns the request to perform */
+  const check = (body: unknown, user: string): Promise<unknown> =>
     withClient(openLive({ ...env, CIB_user: user }, program, { command: program }), async (client) => {
       const isRestricted = await isSubjectToAcls(client);
       const nodes = isRestricted ? await readAllNodes(client, program) : [];
       // Even without ACLs, this rejects a request that is malformed or requires root.
       const requests = equivalent(body, nodes);
-      if (!isRestricted) return;
-      for (const request of requests)
-        for (const resolved of resolveNode(request, nodes)) await dryRun(client, resolved);
+      if (!isRestricted) return body;
+      const narrowed = narrow(body);
+      for (const needed of narrowed === body ? [requests] : [requests, equivalent(narrowed, nodes)])
+        for (const request of needed)
+          for (const resolved of resolveNode(request, nodes)) await dryRun(client, resolved);
+      return narrowed;
     });
   /** A user's checks run one at a time, because they open CIB connections that count as root's. */
-  const enqueue = (body: unknown, { user }: Caller): Promise<void> => {
+  const enqueue = (body: unknown, { user }: Caller): Promise<unknown> => {
     const queue = queues.get(user) ?? { length: 0, last: Promise.resolve() };
     if (queue.length >= MAX_QUEUED) throw new CibError('EBUSY', `too many pending requests from user ${user}`);
     queues.set(user, queue);
@@ -56,7 +67,7 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
     request: (body, caller) =>
       caller.privileged
         ? service.request(body, caller)
-        : enqueue(body, caller).then(() => service.request(body, caller)),
+        : enqueue(body, caller).then((checked) => service.request(checked, caller)),
     gone: (caller) => service.gone?.(caller),
   };
 }

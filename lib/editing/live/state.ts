@@ -6,11 +6,12 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { queryCib } from '../../clients/cib/find.js';
+import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
 
 /** The CIB, and the cluster that it describes. */
 export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
   const cib = await queryCib(client);
+  if (client.backend === 'live') requireVisibleRoot(cib);
   const { root } = await upgradeConfigured(cib);
   return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
 }

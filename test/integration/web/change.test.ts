@@ -1,5 +1,5 @@
 /** Previewing and applying changes in the web UI. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -270,4 +270,22 @@ t.test('fencing is previewed as disruptive even while it is disabled', async (t)
     effects: [{ what: 'Fence', subject: 'n2' }],
     unknown: /cannot simulate/,
   });
+});
+
+t.test('a user can edit although the ACLs hide a resource that a constraint names', async (t) => {
+  const cib = cibWith({
+    crm_config: pairs('cluster_property_set', 'options', { 'enable-acl': 'true', 'stonith-enabled': 'false' }),
+    resources: primitive('a') + primitive('hidden'),
+    constraints: '<rsc_order id="o" first="hidden" then="a"/>',
+    acls: `<acl_role id="r"><acl_permission id="all" kind="write" xpath="/cib"/>
+      <acl_permission id="none" kind="deny" reference="hidden"/></acl_role><acl_target id="ann"><role id="r"/></acl_target>`,
+  });
+  const file = `${t.testdir({ cib })}/cib`;
+  const client = (await openCib({ CIB_file: file, CIB_user: 'ann' }, 'test')) as LiveClient;
+  const request = commands('resource meta a priority=7');
+  const { problem, remarks, digest } = await plan(client, request, planner);
+  t.same([problem, remarks], [undefined, []]);
+  await applyChange(client, request, { digest }, planner);
+  await client.close();
+  t.match(readFileSync(file, 'utf8'), /validate-with="pacemaker-.*name="priority" value="7".*<primitive id="hidden"/s);
 });

@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../../cib/xml/parse.js';
 import { type AttributeTable, applyUpdate } from '../../../../../daemon/attributes/attribute.js';
-import { equivalentRequests as attributes } from '../../../../../daemon/attributes/permission.js';
+import { equivalentRequests as attributes, narrowedRequest } from '../../../../../daemon/attributes/permission.js';
 import { equivalentRequests as controllerOn } from '../../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
 import { type Equivalent, guarded } from '../../../../../lib/clients/cib/guard.js';
 import { openLive } from '../../../../../lib/clients/cib/live.js';
+import { currentState } from '../../../../../lib/editing/live/state.js';
 import type { Caller } from '../../../../../lib/ipc/service.js';
 import { checkOperation } from '../../../../../web/change/operations.js';
 import { DaemonProcess } from '../../../../daemon/cib/process.js';
@@ -182,6 +183,17 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
   });
   t.ok(await may(ATTRIBUTES, utilization('cpu'), 'planner'));
   t.notOk(await may(ATTRIBUTES, utilization('ping'), 'planner'), 'an existing attribute is checked in its own set');
+  const narrow = narrowedRequest({ table, idOf: () => undefined });
+  t.strictSame(
+    await guarded({ request: (body) => body }, ATTRIBUTES, env, 'test', narrow).request(clear({ node: 'node2' }), {
+      user: 'not-db',
+    } as Caller),
+    { kind: 'update', wait: 'no', updates: [{ name: 'fail-count-web#start_0', node: 'node2', remote: false }] },
+    'a fail count that appears after the check is not cleared',
+  );
+  const partial = await openLive({ ...env, CIB_user: 'node1-admin' }, 'test');
+  await t.rejects(currentState(partial, new Date(0)), { code: 'EACCES' }, 'a hidden root is not a corrupt CIB');
+  await partial.close();
   await t.rejects(ask(controller, { kind: 'shutdown' }, 'admin'), { code: 'EACCES' });
   await t.rejects(ask(fencer, { kind: 'nonsense' }, 'admin'), { code: 'EPROTO' });
   const unwritable = { kind: 'update', wait: 'no', updates: [{ name: 'ping', value: '\u0001' }] };
