@@ -99,7 +99,10 @@ const ALERT_USER = 'hacluster';
 
 function runAlert({ path, timeout, variables }: AlertRun, sequence: number, env: Environment): Promise<ProgramEnd> {
   const user = process.getuid?.() === 0 ? systemAccounts().byName(ALERT_USER) : undefined;
-  const alertEnv = { ...env, ...variables, CRM_alert_node_sequence: String(sequence) };
+  const given = { ...variables, CRM_alert_node_sequence: String(sequence) };
+  // Pacemaker 2.1 also sets each variable under its former name, which older scripts read.
+  const former = Object.entries(given).map(([name, value]) => [name.replace(/^CRM_alert_/, 'CRM_notify_'), value]);
+  const alertEnv = { ...env, ...Object.fromEntries(former), ...given };
   return startProgram(path, [], {
     env: alertEnv,
     timeout,

@@ -38,16 +38,23 @@ export function drawAlerts(random: Random): string {
   return `cibadmin -M -c -o configuration -X '<configuration><alerts>${alerts.join('')}</alerts></configuration>'`;
 }
 
-const primitive = (id: string, agent: string, content: string): string => `
-  cibadmin -C -o resources -X '<primitive id="${id}" ${agent}>${content}</primitive>'`;
+/** Creates a resource that may run only on node1. The constraint is part of the same change. */
+function create(id: string, agent: string, content = ''): string {
+  const ban = `<rsc_location id="ban-${id}" rsc="${id}" node="node2" score="-INFINITY"/>`;
+  const resource = `<primitive id="${id}" ${agent}>${content}</primitive>`;
+  const sections = `<resources>${resource}</resources><constraints>${ban}</constraints>`;
+  return `cibadmin -M -o configuration -X '<configuration>${sections}</configuration>'`;
+}
+
+const SERVICE = 'class="ocf" provider="twin" type="Service"';
 
 /** Commands that cause alerts. The device is in the CIB, so its start shows what an agent gets from there. */
 export const EVENTS: Readonly<Record<string, string>> = {
-  'a start': `${primitive('r', 'class="ocf" provider="twin" type="Service"', '')}
-    ${primitive('d', 'class="stonith" type="fence_both"', pair('instance_attributes', 'd', 'pcmk_host_map', 'beta:vm1'))}
-    crm_attribute -n symmetric-cluster -v false
-    for id in r d; do cibadmin -C -o constraints -X "<rsc_location id='on-$id' rsc='$id' node='node1' score='1'/>"; done`,
+  'a start': `${create('r', SERVICE)}
+    ${create('d', 'class="stonith" type="fence_both"', pair('instance_attributes', 'd', 'pcmk_host_map', 'beta:vm1'))}`,
   'attributes and a fencing': `attrd_updater -n colour -U red; attrd_updater -n size -N node2 -U 3
     try stonith_admin -B beta -t 20`,
   'a stop and a deleted attribute': 'crm_resource -r r --meta -p target-role -v Stopped; attrd_updater -n colour -D',
+  'a failed start': `echo 'exit 1' > /run/twin/faults/node1.bad.start; ${create('bad', SERVICE)}`,
+  'a failed fencing': 'try stonith_admin -B unknown -t 20',
 };

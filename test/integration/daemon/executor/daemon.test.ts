@@ -147,7 +147,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
   // Alert agents run as another user, if there is one.
   const out = join(directory, 'alerts');
   writeFileSync(out, '');
-  writeFileSync(join(directory, 'mail'), '#!/bin/sh\necho "$CRM_alert_rsc $CRM_alert_node_sequence" >> "$out"\n');
+  writeFileSync(join(directory, 'mail'), '#!/bin/sh\necho "$CRM_notify_rsc $CRM_alert_node_sequence" >> "$out"\n');
   for (const path of [out, join(directory, 'mail'), directory]) chmodSync(path, 0o777);
   for (const CRM_alert_rsc of ['a', 'b']) {
     const done = new Promise<void>((resolve) => (alerted = resolve));
