@@ -1,4 +1,4 @@
-import { CibError, type ErrorCode } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
 import { ctime } from '../../cib/time/ctime.js';
 import { formatDate } from '../../cib/time/format.js';
 import { parseInterval } from '../../cib/time/interval.js';
@@ -12,6 +12,7 @@ import type {
   FencingActionName,
   LevelTarget,
 } from '../../lib/clients/fencer/fencer.js';
+import { codeOf } from '../../lib/clients/fencer/result-code.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
@@ -128,19 +129,6 @@ function levelTarget(text: string): LevelTarget {
   if (name !== undefined && value !== undefined) return { kind: 'attribute', name, value };
   return text.startsWith('@') ? { kind: 'pattern', pattern: text.slice(1) } : { kind: 'name', name: text };
 }
-
-/** Maps an execution status to the result code that gives the exit status. */
-const CODES: Readonly<Partial<Record<ExecutionStatus, ErrorCode>>> = {
-  cancelled: 'ECANCELED',
-  timeout: 'ETIME',
-  notInstalled: 'ENOENT',
-  notSupported: 'ENOTSUP',
-  notConnected: 'ENOTCONN',
-  noFenceDevice: 'ENODEV',
-  noSecrets: 'EACCES',
-  invalid: 'EHOSTUNREACH',
-};
-const codeOf = (status: ExecutionStatus): ErrorCode => CODES[status] ?? 'ENODATA';
 
 function failed(
   what: string,

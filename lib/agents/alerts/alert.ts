@@ -1,10 +1,12 @@
 import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import { PACEMAKER_VERSION } from '../../../cib/document/product.js';
+import { CibError } from '../../../cib/result/error.js';
 import { localTime } from '../../../cib/time/local.js';
 import { strftime } from '../../../cib/time/strftime.js';
 import type { ActionResult, AlertRun } from '../../clients/executor/executor.js';
 import type { FencingAction } from '../../clients/fencer/fencer.js';
+import { codeOf } from '../../clients/fencer/result-code.js';
 import type { AlertKind, Recipient } from './recipients.js';
 
 /** An event that can trigger alerts. */
@@ -79,7 +81,7 @@ function fencingVariables(action: FencingAction): Record<string, string> {
     // Pacemaker gives the name of its notification, not that of the action.
     CRM_alert_task: 'st_notify_fence',
     CRM_alert_desc: `Operation ${action.action} of ${target} by ${delegate} for ${client}@${origin}: ${outcome} (ref=${id})`,
-    CRM_alert_rc: state === 'success' ? '0' : '1',
+    CRM_alert_rc: state === 'success' ? '0' : String(new CibError(codeOf(status)).rc.legacy),
   };
 }
 

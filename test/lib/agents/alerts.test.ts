@@ -101,6 +101,8 @@ t.test('alerts select their recipients, and pass the event as variables', async 
   t.match(told({ kind: 'fencing', action: { ...action, delegate: 'n3' } as never }), [
     { CRM_alert_desc: 'Operation off of n2 by n3 for pacemaker-controld@n1: OK (ref=f00)', CRM_alert_rc: '0' },
   ]);
+  const failed = { ...action, state: 'failed', status: 'noFenceDevice' };
+  t.match(told({ kind: 'fencing', action: failed as never }), [{ CRM_alert_rc: '-19' }]);
 });
 
 t.test('timestamp formats', async (t) => {

@@ -56,5 +56,7 @@ export const EVENTS: Readonly<Record<string, string>> = {
     try stonith_admin -B beta -t 20`,
   'a stop and a deleted attribute': 'crm_resource -r r --meta -p target-role -v Stopped; attrd_updater -n colour -D',
   'a failed start': `echo 'exit 1' > /run/twin/faults/node1.bad.start; ${create('bad', SERVICE)}`,
-  'a failed fencing': 'try stonith_admin -B unknown -t 20',
+  'a target without a device': 'try stonith_admin -B unknown -t 20',
+  'a failed fence agent': `stonith_admin -R broken -a fence_port -o pcmk_host_list=gamma -o broken=1
+    try stonith_admin -B gamma -t 20`,
 };

@@ -23,6 +23,7 @@ case "|$input" in *'|action=metadata|'*)
 esac
 echo "input $input" >> /run/twin/received
 case "|$input" in
+  *'|broken=1|'*) exit 1 ;;
   *'|action=list|'*) printf 'alpha,first\\nvm1,\\n' ;;
   *'|action=status|'*) case $input in *=alpha* | *=vm1*) ;; *) exit 1 ;; esac ;;
 esac
