@@ -105,7 +105,8 @@ async function setOne(
       for (const remark of unshareMeta(editor, element, attribute)) session.say('info', remark);
       removePairs(element, attribute);
     }
-    if (!wasHeld) dropEmptySets(editor, target);
+    // A set that was already empty is reused, because an ACL may forbid replacing it.
+    if (!wasHeld && cleared.length > 0) dropEmptySets(editor, target);
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
   });

@@ -85,6 +85,12 @@ const OUTPUTS: Readonly<Record<string, RegExp>> = {
   'constraint location --output-format=cmd': /^Warning: .*'by-param'.*\nWarning: .*'by-ref'.*\n$/,
   'constraint location tagged prefers n1; constraint location': /'tagged' prefers/,
   'constraint location g rule id=location-g defined x; constraint ref g': /location-g-1/,
+  'constraint location regexp%a( prefers n1': /Invalid pattern 'a\(' matches nothing/,
+  'constraint location regexp%![ rule defined x': /Invalid pattern '\[' matches nothing/,
+  'stonith level add 1 regexp%n[ f --force': /Invalid pattern 'n\[' matches nothing/,
+  'stonith create f x --force; resource clone f; stonith config': /^Resource: f /,
+  'stonith create f x --force --group fs; resource clone fs; stonith config --output-format=cmd':
+    /^pcs stonith create .* f x.*group add fs \\\n {2}f;\npcs resource clone --force fs fs-clone\n$/s,
   'property config batch-limit': /batch-limit=3\n/,
 };
 
@@ -117,4 +123,12 @@ t.test('the status warns of a fence method that comes from a template', async (t
   const device = `<template id="F" class="stonith" type="fence_x">
     ${set('instance_attributes', 'F-params', 'method', 'cycle')}</template><primitive id="f" template="F"/>`;
   t.match(warningsOf(parseXml(CIB.replace('<resources>', `$&${device}`)), new Date(0)), [/'cycle'.*'f'/]);
+});
+
+t.test('crm reuses the empty set that pcs leaves, which an ACL may not let it replace', async (t) => {
+  const { file, run, saved } = bench(t.testdir(), { cib: CIB });
+  for (const verb of ['disable', 'enable']) await pcs(`-f ${file} resource ${verb} site`);
+  t.match(saved(), /<meta_attributes id="site-meta_attributes"\/>/);
+  t.ok(await run('resource stop site'));
+  t.match(saved(), /<meta_attributes id="site-meta_attributes">\s*<nvpair [^>]*"Stopped"/);
 });

@@ -96,8 +96,13 @@ export function alertCommands(alert: AlertData, reports: Reports): string[] {
   return [
     commandFor(`pcs -- alert create path=${shellWord(alert.path)} id=${shellWord(alert.id)}`, alert, reports),
     ...alert.recipients.map((recipient) => {
+      const isRepeated = alert.recipients.find(({ value }) => value === recipient.value) !== recipient;
       const names = `value=${shellWord(recipient.value)} id=${shellWord(recipient.id)}`;
-      return commandFor(`pcs -- alert recipient add ${shellWord(alert.id)} ${names}`, recipient, reports);
+      return commandFor(
+        `pcs ${isRepeated ? '--force ' : ''}-- alert recipient add ${shellWord(alert.id)} ${names}`,
+        recipient,
+        reports,
+      );
     }),
   ];
 }

@@ -22,14 +22,15 @@ async function readConstraints(context: PcsContext): Promise<Constraints> {
   };
 }
 
-function renderConstraints(constraints: Constraints, context: PcsContext): Answer {
+async function renderConstraints(constraints: Constraints, context: PcsContext): Promise<Answer> {
+  const { cib } = await context.workspace();
   const full = context.has('full');
   if (full && context.value('output-format') === 'json') {
     throw new CommandLineError("Option '--full' is not compatible with 'json' output format.");
   }
   return {
     text: () => constraintLines(constraints, full),
-    cmd: () => constraintCommands(constraints, context.reports).map((lines) => lines.join(' \\\n')),
+    cmd: () => constraintCommands(constraints, cib, context.reports).map((lines) => lines.join(' \\\n')),
     json: () => constraints,
     pretty: true,
   };

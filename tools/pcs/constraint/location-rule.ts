@@ -16,6 +16,7 @@ import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
 import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
+import { warnIfInvalidPattern } from '../validation/patterns.js';
 import { translateRole } from '../validation/roles.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
@@ -82,6 +83,7 @@ export const locationByRule: PcsCommand = {
     const { reports } = context;
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, reports);
     if (target.attribute === 'rsc') findConstrainable(reports, finderIn(workspace.cib), target.value);
+    else warnIfInvalidPattern(reports, target.value.replace(/^!/, ''));
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);

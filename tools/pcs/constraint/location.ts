@@ -9,6 +9,7 @@ import { idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { invalidScore, isScore } from '../validation/forms.js';
 import { fullPair, STANDALONE_SCORE } from '../validation/ids.js';
+import { warnIfInvalidPattern } from '../validation/patterns.js';
 import { checkResource, parseTarget, type Target } from './resources.js';
 
 export const DISCOVERIES = ['always', 'exclusive', 'never'];
@@ -40,6 +41,7 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
     if (problem !== undefined) throw new Refused(problem);
   }
   if (target.attribute === 'rsc') checkResource(context, workspace.cib, target.value);
+  else warnIfInvalidPattern(reports, target.value.replace(/^!/, ''));
   await context.commitEdit(workspace, (editor) => {
     const section = editor.section('constraints');
     return preferences.map(({ id: given, node, score, more = [] }) => {

@@ -1,7 +1,9 @@
+import type { Element } from '../../../cib/xml/element.js';
 import { isExportable, warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
+import { needingForce, withoutUnresolvable } from './script-limits.js';
 import {
   colocationOptions,
   locationOptions,
@@ -17,8 +19,9 @@ const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
 const ORDER_SET_OPTIONS = ['id', 'symmetrical', 'kind'];
 
 /** Commands that recreate the constraints, each as a list of lines. Unsupported ones are omitted with a warning. */
-export function constraintCommands(constraints: Constraints, reports: Reports): string[][] {
-  const script = new Script(reports);
+export function constraintCommands(all: Constraints, cib: Element, reports: Reports): string[][] {
+  const constraints = withoutUnresolvable(all, cib, reports);
+  const script = new Script(reports, needingForce(cib));
   for (const { attributes } of constraints.location_set) {
     reports.warning(
       `Location set constraint with id '${attributes.constraint_id}' configured but it's not supported by this command. Command for creating the constraint is omitted.`,
@@ -45,20 +48,29 @@ export function constraintCommands(constraints: Constraints, reports: Reports): 
 }
 
 class Script {
-  constructor(private readonly reports: Reports) {}
+  /** @param forced the ids of the constraints that pcs creates only with --force */
+  constructor(
+    private readonly reports: Reports,
+    private readonly forced: ReadonlySet<string>,
+  ) {}
+
+  private prefix({ constraint_id }: { readonly constraint_id: string }): string {
+    return `pcs ${this.forced.has(constraint_id) ? '--force ' : ''}-- constraint`;
+  }
 
   location(location: Location): string[][] {
     const { attributes, resource_id, resource_pattern, role } = location;
     const { constraint_id: id, rules, node } = attributes;
     if (attributes.lifetime.length > 0) this.omitted('Lifetime configuration', id);
     else if (role) this.omitted('Resource role', id);
-    else if (!rules.every(isExportable)) warnOmitted(this.reports, `constraint '${id}' with its rule`);
+    else if (!rules.every((rule) => isExportable(rule, ['attribute'])))
+      warnOmitted(this.reports, `constraint '${id}' with its rule`);
     else {
       const resource = shellWord(resource_id ? `resource%${resource_id}` : `regexp%${resource_pattern}`);
       if (rules.length > 0) return this.locationRules(location, resource);
       const score = shellWord(`score=${attributes.score || 'INFINITY'}`);
       const options = locationOptions(attributes);
-      const firstLine = `pcs -- constraint location add ${shellWord(id)} ${resource} ${shellWord(`${node}`)} ${score}`;
+      const firstLine = `${this.prefix(attributes)} location add ${shellWord(id)} ${resource} ${shellWord(`${node}`)} ${score}`;
       return [[firstLine, ...indented(options.length === 0 ? [] : [shellPairs(options)])]];
     }
     return [];
@@ -81,7 +93,7 @@ class Script {
         ...(score ? [['score', score] as const] : attribute ? [['score-attribute', attribute] as const] : []),
       ];
       const lines = [shellPairs(pairs), shellWord(rule.as_string)];
-      return [`pcs -- constraint location ${resource} rule`, ...indented(lines)];
+      return [`${this.prefix(attributes)} location ${resource} rule`, ...indented(lines)];
     });
   }
 
@@ -92,19 +104,19 @@ class Script {
       return this.omitted('Resource instance(s)', id);
     }
     if (colocation.node_attribute !== null) return this.omitted("Option 'node-attribute'", id);
-    // The default score is 0 in the CIB, but INFINITY in pcs.
-    const pairs = this.colocationPairs({ ...attributes, score: attributes.score ?? '0' });
+    const pairs = this.colocationPairs(attributes);
     if (!pairs) return undefined;
     const first = `${optionalWord(colocation.resource_role)}${shellWord(resource_id)}`;
     const second = `${optionalWord(colocation.with_resource_role)}${shellWord(with_resource_id)}`;
-    return [`pcs -- constraint colocation add ${first} with ${second}`, ...indented([shellPairs(pairs)])];
+    return [`${this.prefix(attributes)} colocation add ${first} with ${second}`, ...indented([shellPairs(pairs)])];
   }
 
   colocationPairs(attributes: Colocation['attributes']): Pair[] | undefined {
     const id = attributes.constraint_id;
     if (attributes.lifetime.length > 0) return this.omitted('Lifetime configuration', id);
     if (attributes.influence) return this.omitted("Option 'influence'", id);
-    return [['id', id], ...colocationOptions(attributes)];
+    // The default score is 0 in the CIB, but INFINITY in pcs.
+    return [['id', id], ...colocationOptions({ ...attributes, score: attributes.score ?? '0' })];
   }
 
   order(order: Order): string[] | undefined {
@@ -116,7 +128,7 @@ class Script {
     // The default `then` action is the `first` action in the CIB, but `start` in pcs.
     const then = `${optionalWord(order.then_action ?? order.first_action)}${shellWord(order.then_resource_id)}`;
     const pairs: Pair[] = [['id', attributes.constraint_id], ...orderOptions(attributes)];
-    return [`pcs -- constraint order ${first} then ${then}`, ...indented([shellPairs(pairs)])];
+    return [`${this.prefix(attributes)} order ${first} then ${then}`, ...indented([shellPairs(pairs)])];
   }
 
   orderSetPairs(attributes: Order['attributes']): Pair[] | undefined {
@@ -128,19 +140,26 @@ class Script {
   ticket({ attributes, role, resource_id }: Ticket): string[] {
     const what = `${shellWord(attributes.ticket)} ${optionalWord(role)}${shellWord(resource_id)}`;
     const pairs: Pair[] = [['id', attributes.constraint_id], ...ticketOptions(attributes)];
-    return [`pcs -- constraint ticket add ${what}`, ...indented([shellPairs(pairs)])];
+    return [`${this.prefix(attributes)} ticket add ${what}`, ...indented([shellPairs(pairs)])];
   }
 
   /** @param options returns the constraint-level options, or undefined if the command cannot set them */
   withSets(kind: string, constraint: WithSets, options: () => Pair[] | undefined): string[] | undefined {
     const lines: string[] = [];
     for (const set of constraint.resource_sets) {
+      if (set.resources_ids.length === 0)
+        return this.omitted('A reference to a resource set', constraint.attributes.constraint_id);
       const line = this.set(set);
       if (line === undefined) return undefined;
       lines.push(line);
     }
     const pairs = options();
-    return pairs && [`pcs -- constraint ${kind}`, ...indented([...lines, `setoptions ${shellPairs(pairs)}`])];
+    return (
+      pairs && [
+        `${this.prefix(constraint.attributes)} ${kind}`,
+        ...indented([...lines, `setoptions ${shellPairs(pairs)}`]),
+      ]
+    );
   }
 
   private set(set: SetOfResources): string | undefined {

@@ -34,18 +34,22 @@ const config = (defaults: Defaults): PcsCommand => ({
     const meta = all('meta_attributes');
     return {
       text: () => meta.flatMap((set) => setLines(set, 'Meta Attrs', full)),
-      cmd: () => meta.flatMap((set) => commandsFor(defaults, set, context.reports)),
+      cmd() {
+        for (const { id, options } of all('instance_attributes'))
+          warnOmitted(context.reports, `instance_attributes '${options['id-ref'] ?? id}'`);
+        return meta.flatMap((set) => commandsFor(defaults, set, context.reports));
+      },
       json: () => ({ instance_attributes: all('instance_attributes'), meta_attributes: meta }),
     };
   }),
 });
 
-function commandsFor({ command }: Defaults, set: SetData, reports: Reports): string[] {
+function commandsFor({ command, allowed }: Defaults, set: SetData, reports: Reports): string[] {
   const { id, options, rule } = set;
   const setOptions = sortedPairs([['id', id] as const, ...Object.entries(options)]);
   const values = ownPairs(set, reports);
   if (options['id-ref']) return [];
-  if (rule && !isExportable(rule)) {
+  if (rule && !isExportable(rule, allowed)) {
     warnOmitted(reports, `set '${id}' with its rule`);
     return [];
   }

@@ -1,8 +1,10 @@
 /** Attribute sets and rules for `--output-format=cmd`. Unsupported settings are omitted with a warning. */
 
 import { parseScore } from '../../../cib/number/score.js';
-import type { Reports } from '../output/reports.js';
+import { Reports } from '../output/reports.js';
+import { checkRule, type ExpressionKind } from '../rules/check.js';
 import type { RuleData } from '../rules/data.js';
+import { parseRule } from '../rules/parse.js';
 import type { SetData } from './nvset-text.js';
 
 export function warnOmitted(reports: Reports, subject: string): void {
@@ -15,7 +17,13 @@ export function ownPairs({ id, options, nvpairs }: SetData, reports: Reports): [
   // References have no id. Neither does the implicit `promotable` pair of a legacy master, but it has a value.
   const own = nvpairs.filter((pair) => pair.id !== '' || pair.value !== '');
   if (own.length < nvpairs.length) warnOmitted(reports, `a reference to another attribute in set '${id}'`);
-  return own.map(({ name, value }) => [name, value]);
+  const values = new Map<string, string>();
+  for (const { name, value } of own) {
+    if (value === '') warnOmitted(reports, `the empty value of ${name} in set '${id}'`);
+    // The first pair with a name counts.
+    else if (!values.has(name)) values.set(name, value);
+  }
+  return [...values];
 }
 
 /**
@@ -36,9 +44,17 @@ export function exportedValues(sets: readonly SetData[], reports: Reports, first
   return [...winners].map(([name, { value }]) => [name, value]);
 }
 
+/** Whether pcs accepts the rule's text. @param allowed the expression types that the command takes */
+export function isExportable(rule: RuleData, allowed: readonly ExpressionKind[]): boolean {
+  const reports = new Reports(false, () => {});
+  const parsed = hasSyntax(rule) ? parseRule(rule.as_string, reports) : undefined;
+  if (parsed) checkRule(reports, parsed, allowed);
+  return parsed !== undefined && !reports.failed;
+}
+
 /** pcs's rule syntax has no references, no `value-source` and no quoting. */
-export const isExportable = ({ options, expressions }: RuleData): boolean =>
+const hasSyntax = ({ options, expressions }: RuleData): boolean =>
   options['id-ref'] === undefined &&
   (options['value-source'] ?? 'literal') === 'literal' &&
   [options['attribute'], options['value']].every((word) => word === undefined || /^[^\s()]+$/.test(word)) &&
-  expressions.every(isExportable);
+  expressions.every(hasSyntax);

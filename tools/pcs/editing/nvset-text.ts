@@ -1,3 +1,4 @@
+import { groupBy } from '../../../cib/order/lists.js';
 import { nameOfPair, resolved } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { byCharacters, indented, pairText, sortedPairs } from '../output/text.js';
@@ -30,7 +31,10 @@ export function setData(given: Element, evaluate: RuleEvaluator): SetData {
     id: set.id ?? '',
     options: Object.fromEntries(set.attributes().filter(([name]) => name !== 'id')),
     rule: rule ? ruleData(rule, evaluate) : null,
-    nvpairs: pairs.sort((a, b) => byCharacters(a.id, b.id)),
+    // Sorted by id, but pairs with the same name keep their order, which decides the value in effect.
+    nvpairs: [...groupBy(pairs, ({ name }) => name).values()]
+      .sort(([a], [b]) => byCharacters(a?.id ?? '', b?.id ?? ''))
+      .flat(),
   };
 }
 

@@ -124,9 +124,9 @@ export const STONITH: Noun = {
     show: {
       ...config,
       hidden: true,
-      options: ['f', 'hide-inactive'],
+      options: ['f', 'full', 'hide-inactive'],
       run: (words, context) =>
-        words.length === 0 && (context.value('output-format') ?? 'text') === 'text'
+        words.length === 0 && !context.has('full') && (context.value('output-format') ?? 'text') === 'text'
           ? deprecatedAlias('stonith status', status).run(words, context)
           : deprecatedAlias('stonith config', config).run(words, context),
     },

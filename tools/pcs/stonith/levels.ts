@@ -12,6 +12,7 @@ import { missingNode } from '../node/edit.js';
 import { alreadyExists, idProblems, missingOptions, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { findResources } from '../resource/find.js';
+import { warnIfInvalidPattern } from '../validation/patterns.js';
 import { isInteger } from '../validation/values.js';
 import { isFenceDevice } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';
@@ -104,6 +105,7 @@ const add: PcsCommand = {
     if (!isInteger(index, 1, 9)) reports.error(wrongValue('level', index, '1..9'));
     const node = target.get('target');
     if (node !== undefined && !nodeNamesIn(cib).includes(node)) reports.forceableError(missingNode(node));
+    warnIfInvalidPattern(reports, target.get('target-pattern'));
     checkDevices(context, cib, devices);
     reports.check();
     if (fencingLevels(cib).some(matches({ index, target, devices }))) {

@@ -1,3 +1,4 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
@@ -6,7 +7,9 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { byUniqueKeyword } from '../cli/words.js';
-import { searchProblem } from '../editing/elements.js';
+import { type Finder, finderIn, searchProblem } from '../editing/elements.js';
+import { warnOmitted } from '../editing/export.js';
+import type { Reports } from '../output/reports.js';
 import { indented, shellWord } from '../output/text.js';
 import { checkNew, checkRemoval, checkUpdate, type TagUpdate } from './check.js';
 
@@ -43,6 +46,16 @@ function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]
   });
 }
 
+/** pcs can tag only resources. */
+function tagCommand(tag: Element, find: Finder, reports: Reports): string[] {
+  const members = membersOf(tag).filter((id) => {
+    const isResource = RESOURCES.has(find(id)?.name ?? '');
+    if (!isResource) warnOmitted(reports, `member '${id}' of tag '${tag.id}'`);
+    return isResource;
+  });
+  return members.length === 0 ? [] : [`pcs -- tag create ${[tag.id ?? '', ...members].map(shellWord).join(' ')}`];
+}
+
 const config: PcsCommand = {
   syntax: '[<tag id>...] [--output-format text|cmd|json]',
   help: 'Show tags and their members.',
@@ -52,10 +65,11 @@ const config: PcsCommand = {
     const { cib } = await context.workspace();
     const found = words.length === 0 ? sectionEntries(cib, 'tags', 'tag') : tagsNamed(context, cib, words);
     context.reports.check();
+    const find = finderIn(cib);
     const tags = found.map((tag) => ({ id: tag.id ?? '', idref_list: membersOf(tag) }));
     return {
       text: () => tags.flatMap(({ id, idref_list }) => [id, ...indented(idref_list)]),
-      cmd: () => tags.map(({ id, idref_list }) => `pcs -- tag create ${[id, ...idref_list].map(shellWord).join(' ')}`),
+      cmd: () => found.flatMap((tag) => tagCommand(tag, find, context.reports)),
       json: () => ({ tags }),
       pretty: true,
     };

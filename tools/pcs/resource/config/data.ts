@@ -150,7 +150,9 @@ const cloneData = (element: Element): CloneData => ({
 function masterData(element: Element): CloneData {
   const clone = cloneData(element);
   const promotable = { id: '', name: 'promotable', value: 'true' };
-  const [first = { id: '', options: {}, rule: null, nvpairs: [] }, ...others] = clone.meta_attributes;
+  const empty = { id: '', options: {}, rule: null, nvpairs: [] };
+  // A rule must not apply to the implicit pair.
+  const [first = empty, ...others] = [...(clone.meta_attributes[0]?.rule ? [empty] : []), ...clone.meta_attributes];
   return { ...clone, meta_attributes: [{ ...first, nvpairs: [...first.nvpairs, promotable] }, ...others] };
 }
 

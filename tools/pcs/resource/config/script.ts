@@ -1,7 +1,9 @@
-import { exportedValues } from '../../editing/export.js';
+import { groupBy } from '../../../../cib/order/lists.js';
+import { exportedValues, warnOmitted } from '../../editing/export.js';
 import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
+import { secondsIn } from '../../validation/values.js';
 import type {
   BundleData,
   CloneData,
@@ -76,7 +78,10 @@ export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string
       return [];
     }
     const meta = values('meta ', resource.meta_attributes, reports);
-    return [command(['pcs', 'resource', 'clone', resource.member_id, resource.id], meta), ...description(resource)];
+    return [
+      command(['pcs', 'resource', 'clone', '--force', resource.member_id, resource.id], meta),
+      ...description(resource),
+    ];
   }
 
   const bundles = data.bundles.flatMap(bundle);
@@ -106,7 +111,7 @@ function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: 
     standard === 'stonith' ? ['stonith', type] : ['resource', [standard, provider, type].filter(Boolean).join(':')];
   const lines = [
     ...values('', primitive.instance_attributes, reports),
-    ...operationLines(primitive.operations),
+    ...operationLines(distinctOperations(primitive.operations, reports)),
     ...values('meta ', primitive.meta_attributes, reports),
     ...(bundle === undefined ? [] : [`bundle ${bundle}`]),
   ];
@@ -116,6 +121,14 @@ function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: 
     ...(utilization.length === 0 ? [] : [command(['pcs', 'resource', 'utilization', primitive.id], utilization)]),
     ...description(primitive),
   ];
+}
+
+/** Pacemaker identifies an operation by its name and interval, and pcs refuses a second one. */
+function distinctOperations(operations: readonly OperationData[], reports: Reports): OperationData[] {
+  const alike = groupBy(operations, ({ name, interval }) => `${name} ${secondsIn(interval)}`);
+  const repeated = new Set([...alike.values()].flatMap((each) => each.slice(1)));
+  for (const { id } of repeated) warnOmitted(reports, `operation '${id}', which repeats a name and interval`);
+  return operations.filter((each) => !repeated.has(each));
 }
 
 const operationLines = (operations: readonly OperationData[]): string[] =>
@@ -132,5 +145,6 @@ function bundleCommands(bundle: BundleData, reports: Reports): string[] {
     ...bundle.storage_mappings.flatMap((mapping) => options('storage-map ', storageOptions(mapping))),
     ...values('meta ', bundle.meta_attributes, reports),
   ];
-  return [command(['pcs', 'resource', 'bundle', 'create', bundle.id], lines), ...description(bundle)];
+  const force = networkOptions(bundle).some(([name]) => name === 'add-host') ? ['--force'] : [];
+  return [command(['pcs', 'resource', 'bundle', 'create', ...force, bundle.id], lines), ...description(bundle)];
 }

@@ -1,0 +1,55 @@
+/** Finds the constraints that the exported commands cannot create, or only with --force. */
+
+import { groupBy } from '../../../cib/order/lists.js';
+import { resourcesOf } from '../../../cib/references/constraints.js';
+import { sectionEntries } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { finderIn } from '../editing/elements.js';
+import { warnOmitted } from '../editing/export.js';
+import type { Reports } from '../output/reports.js';
+import { cloneOrBundleOf } from '../resource/find.js';
+import { ruleText } from '../rules/text.js';
+import type { Constraints } from './data.js';
+
+/** Leave out, with a warning, the constraints on templates, which are not exported. Also warn of an order's lifetime. */
+export function withoutUnresolvable(constraints: Constraints, cib: Element, reports: Reports): Constraints {
+  const find = finderIn(cib);
+  const isKept = ({ attributes: { constraint_id: id } }: Constraints[keyof Constraints][number]): boolean => {
+    const constraint = find(id) as Element;
+    if (constraint.name === 'rsc_order' && constraint.child('lifetime'))
+      warnOmitted(reports, `the lifetime of constraint '${id}'`);
+    const template = resourcesOf(constraint).find((each) => find(each)?.name === 'template');
+    if (template !== undefined) warnOmitted(reports, `constraint '${id}' on template '${template}'`);
+    return template === undefined;
+  };
+  return {
+    location: constraints.location.filter(isKept),
+    location_set: constraints.location_set,
+    colocation: constraints.colocation.filter(isKept),
+    colocation_set: constraints.colocation_set.filter(isKept),
+    order: constraints.order.filter(isKept),
+    order_set: constraints.order_set.filter(isKept),
+    ticket: constraints.ticket.filter(isKept),
+    ticket_set: constraints.ticket_set.filter(isKept),
+  };
+}
+
+/** The ids of the constraints that name a member of a clone or bundle, or that pcs may take for duplicates. */
+export function needingForce(cib: Element): Set<string> {
+  const find = finderIn(cib);
+  const isMember = (id: string): boolean => {
+    const resource = find(id);
+    return resource !== undefined && cloneOrBundleOf(resource) !== undefined;
+  };
+  const keyOf = (each: Element): string =>
+    JSON.stringify([
+      each.name,
+      resourcesOf(each),
+      each.get('node'),
+      each.elements('rule').map((rule) => ruleText(rule, true)),
+    ]);
+  const found = [...groupBy(sectionEntries(cib, 'constraints'), keyOf).values()].flatMap((alike) =>
+    alike.filter((each, at) => at > 0 || resourcesOf(each).some(isMember)),
+  );
+  return new Set(found.map(({ id = '' }) => id));
+}
