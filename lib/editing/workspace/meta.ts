@@ -49,8 +49,9 @@ export function unshareMeta(editor: ConfigurationEditor, resource: Element, name
 }
 
 /** Remove the empty sets of a resource and its members, unless they are referenced. */
-export function dropEmptySets(configuration: Configuration, resource: Element): void {
+export function dropEmptySets(configuration: Configuration, resource: Element, kept?: Element): void {
   for (const element of [...resource.walk()]) {
+    if (element === kept) continue;
     const isEmpty = ATTRIBUTE_SETS.has(element.name) && element.children.length === 0 && !element.has('id-ref');
     if (isEmpty && configuration.referrersOf(element.id ?? '').length === 0) element.remove();
   }

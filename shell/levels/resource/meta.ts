@@ -99,14 +99,15 @@ async function setOne(
     // A removed id is not reused in the same edit, as in crmsh.
     const used = editor.ids;
     const target = editor.findResource(id)?.element as Element;
+    // pcs leaves an empty set behind, and an ACL may forbid replacing it.
+    const reused = target.elements('meta_attributes').find(({ children }) => children.length === 0);
     for (const [owner, attribute] of cleared) {
       const element = editor.findResource(owner)?.element;
       if (!element) continue;
       for (const remark of unshareMeta(editor, element, attribute)) session.say('info', remark);
       removePairs(element, attribute);
     }
-    // A set that was already empty is reused, because an ACL may forbid replacing it.
-    if (!wasHeld && cleared.length > 0) dropEmptySets(editor, target);
+    if (!wasHeld) dropEmptySets(editor, target, reused);
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
   });

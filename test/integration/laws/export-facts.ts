@@ -37,7 +37,8 @@ function attributesOf(element: Element): string {
 }
 
 function describe(element: Element): string {
-  const all = element.elements();
+  // The scheduler ignores the lifetime of an order.
+  const all = element.elements().filter(({ name }) => name !== 'lifetime' || element.name !== 'rsc_order');
   const isHidden = (pair: Element): boolean => all.find((each) => each.get('name') === pair.get('name')) !== pair;
   const pairs = all.filter((each) => each.name === 'nvpair' && !isHidden(each));
   const children = [...all.filter(({ name }) => name !== 'nvpair').map(describe), ...pairs.map(describe).sort()];

@@ -118,7 +118,7 @@ const STORIES: Readonly<Record<string, readonly [lines: readonly string[], cmd: 
   ],
   'clone and unclone': [
     ['resource create a Plain', 'resource clone a many meta interleave=true', 'resource meta many interleave= x=1'],
-    'pcs resource clone a many \\\n  meta x=1',
+    'pcs resource clone --force a many \\\n  meta x=1',
   ],
   'bundle update': [
     [
@@ -189,4 +189,15 @@ t.test('unique parameters include primitives with a template', async (t) => {
   const file = join(t.testdir({ 'cib.xml': cibWith({ resources }) }), 'cib.xml');
   await runPcs(`-f ${file} resource update a ip=1`, { env });
   t.match(await runPcs(`-f ${file} resource create b ocf:test:Needy ip=1`, { env }), { stderr: /not unique.*'a'/ });
+});
+
+t.test('an agent that rejects the dummy value of a secret does not call the resource misconfigured', async (t) => {
+  const parameters = ['key', 'port'].map((name) => `<parameter name="${name}"><content type="string"/></parameter>`);
+  const metadata = `<resource-agent name="Keyed"><parameters>${parameters.join('')}</parameters>
+    <actions><action name="validate-all"/></actions></resource-agent>`;
+  const script = `#!/bin/sh\n[ "$1" = meta-data ] || exit 6\ncat <<'END'\n${metadata}\nEND\n`;
+  writeFileSync(join(provider, 'Keyed'), script, { mode: 0o755 });
+  await pcs('resource create a ocf:test:Keyed key=lrm://');
+  const { code, stderr } = await pcs('resource update a port=1');
+  t.match({ code, stderr }, { code: 0, stderr: /^Warning: Skipping agent self-validation: .* dummy values/ });
 });

@@ -9,7 +9,7 @@ import { deprecatedOption, missingOptions } from '../output/messages.js';
 import { listed, plural, quoted } from '../output/text.js';
 import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
-import { runValidateAll, type Validation, validationText } from './validate.js';
+import { runValidateAll, SECRET, type Validation, validationText } from './validate.js';
 
 /** Validates a resource's parameters against its agent's metadata and against other resources. */
 
@@ -63,6 +63,12 @@ export async function checkChangedParameters(
   if (reports.count > before || !canValidate(context, agent)) return;
   const original = await runValidateAll(context, agent, current);
   if (original.valid) return selfValidation(context, agent, final);
+  if ([...current.values()].includes(SECRET)) {
+    reports.warning(
+      `Skipping agent self-validation: the agent rejects '${resource.id}' with dummy values in place of its secrets. To validate with the secrets, run 'crm configure validate-all ${resource.id}'`,
+    );
+    return;
+  }
   reports.warning(
     original.valid === undefined
       ? `Invalid validation data from agent: ${original.reason}`

@@ -18,7 +18,7 @@ export const validationText = ({ reason }: Validation): string =>
   indented(reason === '' ? [] : reason.split('\n')).join('\n');
 
 /** The CIB's placeholder for a secret. The agent gets a dummy value instead. */
-const SECRET = 'lrm://';
+export const SECRET = 'lrm://';
 
 export async function runValidateAll(context: PcsContext, { name }: Agent, parameters: Options): Promise<Validation> {
   const options = sortedPairs(parameters).flatMap(([key, value]) => [

@@ -11,14 +11,11 @@ import { cloneOrBundleOf } from '../resource/find.js';
 import { ruleText } from '../rules/text.js';
 import type { Constraints } from './data.js';
 
-/** Leave out, with a warning, the constraints on templates, which are not exported. Also warn of an order's lifetime. */
+/** Leave out, with a warning, the constraints on templates, which are not exported. */
 export function withoutUnresolvable(constraints: Constraints, cib: Element, reports: Reports): Constraints {
   const find = finderIn(cib);
   const isKept = ({ attributes: { constraint_id: id } }: Constraints[keyof Constraints][number]): boolean => {
-    const constraint = find(id) as Element;
-    if (constraint.name === 'rsc_order' && constraint.child('lifetime'))
-      warnOmitted(reports, `the lifetime of constraint '${id}'`);
-    const template = resourcesOf(constraint).find((each) => find(each)?.name === 'template');
+    const template = resourcesOf(find(id) as Element).find((each) => find(each)?.name === 'template');
     if (template !== undefined) warnOmitted(reports, `constraint '${id}' on template '${template}'`);
     return template === undefined;
   };
