@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
+import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { asData } from '../../lib/command/data.js';
@@ -24,7 +25,11 @@ interface Value extends Status {
 /** Read --xml-file, or else the CIB in use. */
 async function readCib(args: Args<Name>, context: Context): Promise<Element> {
   const file = args.value('xml-file');
-  if (file === undefined) return (await (await context.cib()).call({ operation: 'query' })).output as Element;
+  if (file === undefined) {
+    const client = await context.cib();
+    const cib = (await client.call({ operation: 'query' })).output as Element;
+    return client.backend === 'live' ? requireVisibleRoot(cib) : cib;
+  }
   const { openCib } = await import('../../lib/clients/cib/open.js');
   const client = await openCib({ ...context.env, CIB_file: file }, context.program);
   return (await client.call({ operation: 'query' })).output as Element;
