@@ -7,9 +7,15 @@ export const ROOT_ROWS: LevelRows = {
     status: [{ run: 'status', prints: /vip\t\(ocf:heartbeat:Thing\):\t Started alpha/ }],
     verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
+    get: [{ run: 'get resources vip', prints: /^vip\tStarted\talpha\t/ }],
+    expect: [
+      { run: 'expect vip started on alpha', prints: '' },
+      { run: 'expect vip stopped', fails: true, prints: /expectation not met/ },
+    ],
     check: [
       { run: 'check DIR/none', fails: true, prints: /DIR\/none: No such file/ },
-      { run: 'check DIR/cib.xml', prints: /cib.xml:\d+:1: note: .* not checked/ },
+      { run: 'check DIR/cib.xml', fails: true, prints: /cib.xml:13:1: error: a: required parameter "ip" not defined/ },
+      { run: ['configure save type:node DIR/a.crm', 'check DIR'], prints: '' },
     ],
     lsp: [{ run: 'lsp --snapshot DIR/none', fails: true, prints: /^ERROR: lsp: / }],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
