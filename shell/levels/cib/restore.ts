@@ -48,7 +48,7 @@ export const RESTORE = command({
     const dropped = await droppedConfiguration(client, when);
     const revision = dropped ? when : await revisionFor(session, journal, when);
     const { cib, kept } = dropped
-      ? restored(journal.cib, await inSchemaOf(journal.cib, dropped.cib), () => false)
+      ? restored(journal.cib, await inSchemaOf(journal.cib, dropped.cib), [], () => false)
       : await restoredAt(journal, revision);
     const changes = await planOf(journal.cib, cib, await secretNames(session));
     if (kept.length > 0)
