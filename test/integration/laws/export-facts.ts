@@ -22,7 +22,9 @@ const idsIn = (element: Element): string[] => [...element.walk()].flatMap(idsOf)
 function attributesOf(element: Element): string {
   const values = new Map(element.attributes());
   if (element.name !== 'resource_ref' && element.name !== 'obj_ref') values.delete('id');
-  if (element.name === 'rsc_colocation' && !values.has('score')) values.set('score', '0');
+  // As in upstream's pcs, a colocation of sets is exported with another default score (docs/limits.md).
+  if (element.name === 'rsc_colocation' && !values.has('score'))
+    values.set('score', element.child('resource_set') ? 'INFINITY' : '0');
   if (element.name === 'rsc_order' && values.has('first')) {
     values.set('first-action', values.get('first-action') ?? 'start');
     values.set('then-action', values.get('then-action') ?? (values.get('first-action') as string));

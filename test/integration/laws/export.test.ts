@@ -26,7 +26,7 @@ const EXPORTS = [
 
 /** pcs refuses these mistakes in a configuration, and so the command fails with a message. */
 const UNSUPPORTED =
-  /^Error: (?:Clone option 'promotable' is not compatible|Cannot create an order constraint for resources in the same group|Value of utilization attribute must be integer|'\S*_attributes\d*' already exists)/m;
+  /^Error: (?:duplicate constraint|Duplicate constraint|Clone option 'promotable' is not compatible|Cannot create an order constraint for resources in the same group|Value of utilization attribute must be integer|'\S*_attributes\d*' already exists)/m;
 
 /** Split a script as a POSIX shell does. */
 function commandsIn(script: string): string[][] {

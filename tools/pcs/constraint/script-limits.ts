@@ -1,6 +1,5 @@
 /** Finds the constraints that the exported commands cannot create, or only with --force. */
 
-import { groupBy } from '../../../cib/order/lists.js';
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -8,7 +7,6 @@ import { finderIn } from '../editing/elements.js';
 import { warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { cloneOrBundleOf } from '../resource/find.js';
-import { ruleText } from '../rules/text.js';
 import type { Constraints } from './data.js';
 
 /** Leave out, with a warning, the constraints on templates, which are not exported. */
@@ -31,22 +29,13 @@ export function withoutUnresolvable(constraints: Constraints, cib: Element, repo
   };
 }
 
-/** The ids of the constraints that name a member of a clone or bundle, or that pcs may take for duplicates. */
+/** The ids of the constraints that name a member of a clone or bundle. */
 export function needingForce(cib: Element): Set<string> {
   const find = finderIn(cib);
   const isMember = (id: string): boolean => {
     const resource = find(id);
     return resource !== undefined && cloneOrBundleOf(resource) !== undefined;
   };
-  const keyOf = (each: Element): string =>
-    JSON.stringify([
-      each.name,
-      resourcesOf(each),
-      each.get('node'),
-      each.elements('rule').map((rule) => ruleText(rule, true)),
-    ]);
-  const found = [...groupBy(sectionEntries(cib, 'constraints'), keyOf).values()].flatMap((alike) =>
-    alike.filter((each, at) => at > 0 || resourcesOf(each).some(isMember)),
-  );
+  const found = sectionEntries(cib, 'constraints').filter((each) => resourcesOf(each).some(isMember));
   return new Set(found.map(({ id = '' }) => id));
 }

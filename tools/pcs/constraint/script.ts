@@ -104,7 +104,8 @@ class Script {
       return this.omitted('Resource instance(s)', id);
     }
     if (colocation.node_attribute !== null) return this.omitted("Option 'node-attribute'", id);
-    const pairs = this.colocationPairs(attributes);
+    // The default score is 0 in the CIB, but INFINITY in pcs.
+    const pairs = this.colocationPairs({ ...attributes, score: attributes.score ?? '0' });
     if (!pairs) return undefined;
     const first = `${optionalWord(colocation.resource_role)}${shellWord(resource_id)}`;
     const second = `${optionalWord(colocation.with_resource_role)}${shellWord(with_resource_id)}`;
@@ -115,8 +116,7 @@ class Script {
     const id = attributes.constraint_id;
     if (attributes.lifetime.length > 0) return this.omitted('Lifetime configuration', id);
     if (attributes.influence) return this.omitted("Option 'influence'", id);
-    // The default score is 0 in the CIB, but INFINITY in pcs.
-    return [['id', id], ...colocationOptions({ ...attributes, score: attributes.score ?? '0' })];
+    return [['id', id], ...colocationOptions(attributes)];
   }
 
   order(order: Order): string[] | undefined {
