@@ -1,6 +1,7 @@
 /** What operators do to a running cluster is stored in its configuration, but is not part of a file. */
 import { restoresDefault } from '../../cib/merge/equivalence.js';
 import { booleanValue } from '../../cib/options/boolean.js';
+import { addTo, groupBy } from '../../cib/order/lists.js';
 import { namesOf } from '../../cib/references/names.js';
 import { isBan, isRelocation } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
@@ -8,6 +9,7 @@ import {
   clusterOptions,
   nodeAttributes,
   plainPairs,
+  type ResourceView,
   resourcesIn,
   resourceView,
   type SetKind,
@@ -103,6 +105,9 @@ function ownersIn(current: Element, desired: Element): Owner[] {
  */
 export function reconcileOperations(current: Element, desired: Element, keeps: boolean): string[] {
   const operations: string[] = [];
+  const kept = new Map<Element, string[]>();
+  const isInKept = ({ parent }: Element, name: string): boolean =>
+    parent !== null && (kept.get(parent)?.includes(name) === true || isInKept(parent, name));
   for (const owner of ownersIn(current, desired)) {
     for (const { name, describe } of owner.switches) {
       const isStored = (element: Element): boolean => plainPairs(element, owner.kind, name).length > 0;
@@ -110,18 +115,22 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
       const [present, wanted] = [owner.current, owner.desired].map((element) =>
         describe(owner.settingsOf(element).usual(name) ?? '', owner.name),
       );
-      // An operator has started a member of a stopped group, or the like.
-      if (keeps && present === undefined && !isStored(owner.desired) && isInherited(owner, owner.current, name))
+      // An operator has started a member of a group that they had stopped, or the like.
+      const isException = present === undefined && !isStored(owner.desired) && isInKept(owner.desired, name);
+      if (isException) {
+        operations.push(`${name} of ${owner.name}`);
         carry(owner, name);
+      }
       if (wanted !== undefined) continue;
       if (present !== undefined && isStored(owner.current)) operations.push(present);
+      if (present !== undefined && keeps) addTo(kept, owner.desired, name);
       if (present === undefined ? isLeftover(owner, name) : keeps) carry(owner, name);
     }
     keepEmptySets(owner);
   }
   const lost = lostOperations(current, desired, keeps);
   if (keeps && lost.length > 0) {
-    const advice = 'end that first; to rename a resource, use `crm configure rename` before the files are applied';
+    const advice = 'make that part of the change by hand first, as with `crm configure rename` or `delete`';
     throw new CibError('EBUSY', `this change cannot keep ${lost.join(', ')}: ${advice}`);
   }
   return [...operations, ...lost, ...reconcileMoves(current, desired, keeps)];
@@ -129,24 +138,32 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
 
 /**
  * The operations that no pair can carry over: a resource leaves the container that has them, is deleted while the
- * cluster must not touch it, or is deleted while another is created, which may be a rename.
+ * cluster must not touch it, or gives way to a new one like it, which may be a rename.
  */
 function lostOperations(current: Element, desired: Element, withSurvivors: boolean): string[] {
   const byId = (cib: Element) => new Map(resourcesIn(cib).map((each) => [each.id, each]));
   const [present, wanted] = [byId(current), byId(desired)];
-  const createdKinds = new Set([...wanted.values()].flatMap(({ id, kind }) => (present.has(id) ? [] : kind)));
+  const created = groupBy(
+    [...wanted.values()].filter(({ id }) => !present.has(id)),
+    likeness,
+  );
   const moves = sectionEntries(current, 'constraints', 'rsc_location').filter(isRelocation);
-  return [...present.values()].flatMap(({ id, kind, meta }) => {
-    const later = wanted.get(id);
-    if (later && !withSurvivors) return [];
-    const mayBeRenamed = !later && createdKinds.has(kind);
-    const switches = OF_RESOURCE.filter(({ name }) => later || mayBeRenamed || name !== 'target-role');
+  return [...present.values()].flatMap((resource) => {
+    const { id, meta } = resource;
+    if (wanted.has(id) && !withSurvivors) return [];
+    const successor = wanted.has(id) ? undefined : created.get(likeness(resource))?.[0];
+    const later = wanted.get(id) ?? successor;
+    const switches = OF_RESOURCE.filter(({ name }) => later || name !== 'target-role');
     const ended = switches.flatMap(({ name, describe }) =>
       describe(later?.meta.usual(name) ?? '', id) === undefined ? (describe(meta.usual(name) ?? '', id) ?? []) : [],
     );
-    return [...ended, ...moves.filter((each) => mayBeRenamed && each.get('rsc') === id).map(moveText)];
+    return [...ended, ...moves.filter((each) => successor && each.get('rsc') === id).map(moveText)];
   });
 }
+
+/** The same for a resource and its renamed version: its kind, and the agents within it. */
+const likeness = (resource: ResourceView): string =>
+  JSON.stringify([resource.kind, resource.within().map(({ agent }) => agent)]);
 
 const moveText = (constraint: Element): string =>
   `the ${isBan(constraint) ? 'ban' : 'move'} of ${constraint.get('rsc')} (${constraint.id})`;

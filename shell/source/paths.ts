@@ -1,6 +1,6 @@
 /** The files that a list of paths stands for. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { CibError, onFile, tryOrUndefined } from '../../cib/result/error.js';
 import { listDirectory } from '../../lib/os/fs/read.js';
 
@@ -23,34 +23,35 @@ export const sourcesIn = (directory: string): string[] =>
     .filter((file) => !isDirectory(file))
     .sort();
 
-const subdirectoriesOf = (directory: string): string[] =>
-  listDirectory(directory)
+/** Bounds the search below a directory such as the user's home. */
+const MAX_DEPTH = 4;
+
+/** The `*.crm` files in the subdirectories of a directory. */
+const sourcesBelow = (directory: string, depth = MAX_DEPTH): string[] =>
+  (depth === 0 ? [] : listDirectory(directory))
     .filter((name) => !name.startsWith('.'))
     .map((name) => join(directory, name))
-    .filter(isDirectory);
+    .filter(isDirectory)
+    .flatMap((each) => [...(tryOrUndefined(() => sourcesIn(each)) ?? []), ...sourcesBelow(each, depth - 1)]);
 
 /**
  * Each file once, and sorted, so that the order of the arguments has no effect.
- * @throws CibError for a directory without such files, or with a subdirectory whose files would be left out
+ * @throws CibError for a directory without such files, or with one in a subdirectory that would be left out
  */
 export function sourceFiles(paths: readonly string[]): string[] {
-  const named = new Set(paths.map(identityOf));
-  const files = paths.flatMap((path) => {
-    const found = isDirectory(path) ? sourcesIn(path) : [path];
-    const skipped = isDirectory(path)
-      ? subdirectoriesOf(path).find(
-          (each) => !named.has(identityOf(each)) && tryOrUndefined(() => sourcesIn(each))?.length,
-        )
-      : undefined;
-    if (skipped !== undefined)
-      throw new CibError(
-        'EINVAL',
-        `${skipped} has *.crm files too: name it as well, or name only ${join(path, '*.crm')}`,
-      );
-    if (found.length === 0) throw new CibError('ENOENT', `${path} has no *.crm files`);
-    return found;
-  });
-  return [...new Map(files.sort().map((file) => [identityOf(file), file])).values()];
+  const found = paths.flatMap((path) => (isDirectory(path) ? sourcesIn(path) : [path]));
+  const files = new Map(found.sort().map((file) => [identityOf(file), file]));
+  for (const directory of paths.filter(isDirectory)) {
+    const below = sourcesBelow(directory);
+    const skipped = below.find((file) => !files.has(identityOf(file)));
+    if (skipped !== undefined) {
+      const advice = `name it as well, or name only ${join(directory, '*.crm')}`;
+      throw new CibError('EINVAL', `${dirname(skipped)} has *.crm files too: ${advice}`);
+    }
+    if (below.length + sourcesIn(directory).length === 0)
+      throw new CibError('ENOENT', `${directory} has no *.crm files`);
+  }
+  return [...files.values()];
 }
 
 /** Whoever reads a missing file reports it. */

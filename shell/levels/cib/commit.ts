@@ -73,9 +73,11 @@ export const COMMIT = command({
     }
     for (const warning of committed.warnings) session.say('warning', warning);
     if (session.previews) return undefined;
-    // Scripts expect to continue on the live CIB. Keep the copy if a rollback may follow, or if edits are staged on it.
-    const isNeeded = words.confirmWithin || hasStagedEdits(session, shadow);
-    if (session.temporaryShadow && isInUse(session, shadow) && !isNeeded) await switchCib(session, undefined);
+    // Keep the copy if a rollback may follow. Otherwise scripts expect to continue on the live CIB.
+    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin) {
+      await switchCib(session, undefined);
+      if (session.openWorkspace?.isChanged) session.commitWithheld = 'was not run for them';
+    }
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);
     if (committed.revision !== undefined) reportDeadline(session, words);

@@ -1,5 +1,6 @@
 /** The arguments of `apply`. */
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import { isValidId, OBJECT_KINDS } from '../../../lib/editing/objects.js';
@@ -45,6 +46,27 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
 const hasSources = (path: string): boolean =>
   isDirectory(path) && (tryOrUndefined(() => sourcesIn(path)) ?? []).length > 0;
 
+/** Whether a word names a directory with files in crm syntax, none of which is among the paths. */
+const isOtherSource = (paths: readonly string[], word: string): boolean =>
+  hasSources(word) && !paths.some((path) => `${resolve(path)}/`.startsWith(`${resolve(word)}/`));
+
+/**
+ * A selector that names no object may be the id of one that an earlier run has deleted, or a mistyped path.
+ * @returns a warning for the former
+ * @throws CibError for the latter
+ */
+export function unknownWord(paths: readonly string[], word: string): string {
+  const isFile = existsSync(word) && !isDirectory(word);
+  const near = isFile
+    ? `./${word}`
+    : nearest(
+        word,
+        listDirectory('.').filter((name) => isOtherSource(paths, name)),
+      )?.concat('/');
+  if (near !== undefined) throw new CibError('EINVAL', `${word} selects no object (did you mean ${near}?)`);
+  return `${word} is no file, and selects no object`;
+}
+
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
 const PATH = /\/|\.(?:crm|xml)$/;
 
@@ -59,10 +81,15 @@ export function pathsAndSelectors(
   const [paths, selectors] = [[first], [] as string[]];
   for (const word of words) {
     const isKnown = PREFIXED.test(word) || workspace.named(word).length > 0;
-    if ((PATH.test(word) && !isKnown) || (isDirectory(first) && hasSources(word))) paths.push(word);
-    else if (hasSources(word) || (!isKnown && existsSync(word) && !isDirectory(word)))
-      throw new CibError('EINVAL', `${word} could be a path or a selector: write ./${word} for the path`);
+    if (PATH.test(word) && !isKnown) paths.push(word);
     else selectors.push(checkSelector(word, isKnown));
+  }
+  for (const word of selectors.filter((each) => isOtherSource(paths, each))) {
+    const pattern = `[${word.charAt(0)}]${word.slice(1)}`;
+    throw new CibError(
+      'EINVAL',
+      `${word} could be a path or a selector: write ${word}/ for the directory, or '${pattern}' for the object`,
+    );
   }
   return { paths, selectors };
 }
@@ -73,13 +100,7 @@ function checkSelector(word: string, isKnown: boolean): string {
   const isValid = word.startsWith('type:')
     ? kinds.includes(word)
     : isKnown || isValidId(word.replace(/[*?[\]!^]/g, 'x'));
-  const path = isKnown
-    ? undefined
-    : nearest(
-        word,
-        listDirectory('.').filter((name) => PATH.test(name) || hasSources(name)),
-      );
-  if (isValid && path === undefined) return word;
-  const near = path ?? nearest(word, kinds);
+  if (isValid) return word;
+  const near = nearest(word, kinds);
   throw new CibError('EINVAL', `${word} is neither a file nor a selector${near ? ` (did you mean ${near}?)` : ''}`);
 }

@@ -14,7 +14,7 @@ import { sourceFiles } from '../../source/paths.js';
 import { impactNow, isAtPrompt } from '../edits.js';
 import { checkSettings, Declined, isInteractive, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
-import { APPLY_GRAMMAR, type Apply, pathsAndSelectors } from './apply-words.js';
+import { APPLY_GRAMMAR, type Apply, pathsAndSelectors, unknownWord } from './apply-words.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
 import { selectExisting } from './selection.js';
@@ -37,7 +37,7 @@ export const APPLY = command({
   summary: 'Apply files as the desired configuration',
   help:
     'The files contain the desired configuration in crm syntax or XML, in any order. A directory stands for its ' +
-    '*.crm files, and - for standard input. Objects missing from the files are deleted, except nodes and the ' +
+    '*.crm files, and - for standard input. After the first path, write a directory with a slash. Objects missing from the files are deleted, except nodes and the ' +
     'attributes and constraints that the cluster and its agents maintain. Selectors limit the deletions to the ' +
     'matching objects; every statement is applied. It is idempotent: nothing is written if nothing differs. Input ' +
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
@@ -86,18 +86,20 @@ export const APPLY = command({
 });
 
 const endingText = (operations: readonly string[]): string =>
-  `ends ${operations.join(', ')}; --keep-operations leaves ${operations.length === 1 ? 'it' : 'them'} in place`;
+  `ends ${operations.join(', ')}; --keep-operations prevents that`;
 
 async function applyFiles(session: Session, { words, plan, test, keepsOperations }: Apply): Promise<Result> {
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
   const sources = await Promise.all(files.map(sourceOf));
-  for (const { file, text } of sources) if (text.trim() === '') refuseEmpty(session, [], file);
+  // A generator that fails leaves an empty file.
+  const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
+  if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
   const drafts = await readSources(session, workspace, sources);
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, paths.join(', '));
-  warnOfUnknown(session, workspace, selectors, drafts);
+  for (const word of unknownIds(workspace, selectors, drafts)) session.say('warning', unknownWord(paths, word));
   await warnOfOrder(session, workspace, drafts);
   const { declare } = await import('../../plan/declare.js');
   const unstated = unstatedAttributes(workspace, drafts);
@@ -129,18 +131,10 @@ async function sourceOf(file: string): Promise<{ file: string; text: string; xml
   return { file, text, xml: /^\s*</.test(text) };
 }
 
-/** Such a word may be a mistyped file name, or the id of an object that an earlier run has deleted. */
-function warnOfUnknown(
-  session: Session,
-  workspace: Workspace,
-  selectors: readonly string[],
-  drafts: readonly PlacedDraft[],
-): void {
-  for (const word of selectors.filter((each) => isValidId(each) && !['changed', 'and', 'or'].includes(each))) {
-    if (workspace.named(word).length === 0 && !drafts.some(({ element }) => element.id === word))
-      session.say('warning', `${word} is no file, and selects no object`);
-  }
-}
+const unknownIds = (workspace: Workspace, selectors: readonly string[], drafts: readonly PlacedDraft[]): string[] =>
+  selectors
+    .filter((word) => isValidId(word) && !['changed', 'and', 'or'].includes(word))
+    .filter((word) => workspace.named(word).length === 0 && !drafts.some(({ element }) => element.id === word));
 
 async function planChanges(
   session: Session,

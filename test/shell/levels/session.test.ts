@@ -137,14 +137,15 @@ t.test('an unnamed shadow copy is deleted on leaving it', async (t) => {
   t.notOk(existsSync(join(directory, `shadow.${name}`)));
 });
 
-t.test('an unnamed shadow copy keeps its staged edits at a commit, and is deleted at the exit', async (t) => {
+t.test('edits that were staged on an unnamed copy need a commit, and such a copy is deleted at the exit', async (t) => {
   const directory = t.testdir();
-  const { run, session, saved } = bench(directory);
-  for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit'])
+  const { run, session, saved, output } = bench(directory);
+  for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit', 'up'])
     t.ok(await run(line), line);
-  t.ok(await run('commit'));
+  t.match(output(), /the staged edits were not committed/);
   t.match(saved(), 'id="a"');
   t.notMatch(saved(), 'id="b"');
+  await run('cib new');
   const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
   t.ok(existsSync(file));
   await session.close();

@@ -54,7 +54,10 @@ t.test('apply keeps what the cluster and its agents maintain', async (t) => {
   );
   const current = await show();
   t.ok(await feed('apply', exported));
-  t.equal(output(), 'Nothing to change.\n');
+  t.match(
+    output(),
+    /^WARNING: node attributes that the files lack stay.*: own-agent-state of beta\nNothing to change.\n$/,
+  );
   t.equal(await show(), current);
   t.ok(await feed('apply', 'node 1: alpha\nnode 2: beta\n'), output());
   t.match(await show(), /DISCONNECT.*own-agent-state=7.*options: \\\n\tdc-version=2.*cluster-name=two.*db_REPL_INFO/s);

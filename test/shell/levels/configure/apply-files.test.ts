@@ -71,7 +71,7 @@ for (const [begin, end, name] of OPERATIONS) {
     const operated = saved();
     await run(`${apply} --plan`);
     t.equal(result().status, 2);
-    t.match(output(), `This ends ${name}; --keep-operations leaves it in place.`);
+    t.match(output(), `This ends ${name}; --keep-operations prevents that.`);
     t.ok(await run(`${apply} --keep-operations`));
     t.equal(output(), `Nothing to change.\nLeft in place: ${name}.\n`);
     t.equal(saved(), operated);
@@ -108,6 +108,18 @@ t.test("--keep-operations keeps a member's start and a newer move", async (t) =>
   t.equal(saved(), before);
 });
 
+t.test('--keep-operations deletes a stopped resource, and obeys a stop in the files', async (t) => {
+  const replaced = WANTED.replace('primitive db Dummy', 'primitive ip IPaddr').replace(
+    'g vip web',
+    '$& meta target-role=Stopped',
+  );
+  const directory = t.testdir({ 'a.crm': WANTED, 'b.crm': replaced.replace(' meta target-role=Started', '') });
+  const { run, output, saved } = bench(directory);
+  await run(`configure apply ${directory}/a.crm`, 'resource stop db g', 'resource start vip');
+  t.ok(await run(`configure apply ${directory}/b.crm --keep-operations`), output());
+  t.notMatch(saved(), /id="db"|Started/);
+});
+
 t.test('a word means the same in every run', async (t) => {
   const [start, directory] = [
     process.cwd(),
@@ -116,24 +128,25 @@ t.test('a word means the same in every run', async (t) => {
   process.chdir(directory);
   t.teardown(() => process.chdir(start));
   const { run, output, saved } = bench(directory);
-  t.ok(await run('configure apply base more', 'configure apply base more'), output());
+  t.ok(await run('configure apply base more/', 'configure apply base more/', 'configure apply more more'), output());
   for (const [words, error] of [
-    ['base/a.crm more', /could be a path or a selector/],
+    ['base more', /write more\/ for the directory, or '\[m]ore' for the object/],
     ['base mroe', /did you mean more/],
-    ['base empty.crm', /empty.crm has no statements/],
+    ['base empty.crm', /empty.crm is empty/],
   ] as const) {
     t.notOk(await run(`configure apply ${words}`));
     t.match(output(), error);
   }
-  t.match(saved(), 'id="more"');
+  t.ok(await run("configure apply more/b.crm more 'more*'"), output());
+  t.match(saved(), /id="db"[\s\S]*id="more"/);
 });
 
 t.test('nothing is left out in silence', async (t) => {
-  const directory = t.testdir({ conf: { 'a.crm': WANTED, more: { 'b.crm': 'primitive more Dummy\n' } } });
+  const directory = t.testdir({ conf: { 'a.crm': WANTED, x: { more: { 'b.crm': 'primitive more Dummy\n' } } } });
   const { run, output } = bench(directory);
   t.notOk(await run(`configure apply ${directory}/conf`));
   t.match(output(), /more has \*.crm files too/);
-  const apply = `configure apply ${directory}/conf ${directory}/conf/more`;
+  const apply = `configure apply ${directory}/conf ${directory}/conf/x/more/b.crm`;
   t.ok(await run(apply, 'node attribute alpha set site east', apply));
   t.match(output(), /attributes that the files lack stay.*: site of alpha\nNothing to change/);
 });
