@@ -1214,12 +1214,12 @@ export const BREAKS: readonly Break[] = [
     seed: 1,
   },
   {
-    name: 'CIB: an edit loses to the nodes that started first',
+    name: 'CIB: an edit beats a running cluster',
     story: 'operator',
     file: `${REPLICATION}/choose.js`,
-    from: 'edits(a) - edits(b) ||',
-    to: '',
-    violation: /an edit of the latest configuration takes effect/,
+    from: 'a.establishedTerm - b.establishedTerm ||',
+    to: 'edits(a) - edits(b) || a.establishedTerm - b.establishedTerm ||',
+    violation: /an edit does not replace a running cluster/,
     seed: 8,
   },
   {

@@ -43,6 +43,10 @@ interface Episode {
   readonly later: string[];
   /** A node that the operator left alone has accepted one of those. */
   isLaterOnRealCib: boolean;
+  /** A node has kept running, or a majority has started without a touched node that had the latest configuration. */
+  isLate: boolean;
+  /** Such a touched node was running whenever two nodes were. */
+  isEarly: boolean;
 }
 
 const objectsIn = (text: string): string[] => text.match(/(?<=")(?:resource|setting)-\d+(?=\\?")/g) ?? [];
@@ -187,7 +191,17 @@ export class OperatorStory {
     this.note(`${action} on ${touched}`);
     const oldFile = cibFileOf(backups.get(touched[0]!)!);
     for (const id of touched) this.disks.set(id, await this.act(action, id, edit, backups.get(id)!, oldFile));
-    const episode: Episode = { action, touched, current, before, edit, later: [], isLaterOnRealCib: false };
+    const episode: Episode = {
+      action,
+      touched,
+      current,
+      before,
+      edit,
+      later: [],
+      isLaterOnRealCib: false,
+      isLate: this.running.size > 0,
+      isEarly: this.running.size === 0,
+    };
     await this.startAll(episode);
     return episode;
   }
@@ -216,6 +230,12 @@ export class OperatorStory {
     const { random } = this;
     const order = new Set([...(random.chance(0.5) ? episode.touched : []), ...random.shuffle(IDS)]);
     for (const id of [...order].filter((each) => !this.running.has(each))) {
+      const isEditRunning = episode.touched.some((each) => episode.current.includes(each) && this.running.has(each));
+      episode.isLate ||= this.running.size === 2 && !isEditRunning;
+      episode.isEarly &&=
+        this.running.size === 0 ||
+        isEditRunning ||
+        (this.running.size === 1 && episode.touched.includes(id) && episode.current.includes(id));
       if (this.running.size === 2 && random.chance(0.5)) {
         episode.isLaterOnRealCib = [...this.running.keys()].some((each) => !episode.touched.includes(each));
         episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']))));
@@ -251,7 +271,7 @@ export class OperatorStory {
 
 /** The oracle's rules. */
 function judge(episode: Episode, active: string[], recoverable: string[], notices: readonly string[]): void {
-  const { action, touched, current, before, edit, later, isLaterOnRealCib } = episode;
+  const { action, touched, current, before, edit, later, isLaterOnRealCib, isLate, isEarly } = episode;
   const isEdit = action.startsWith('edit');
   const isWipe = action === 'wipe the directory' || action === 'delete cib*';
   const isHarmless = isEdit || action === 'nothing';
@@ -260,7 +280,9 @@ function judge(episode: Episode, active: string[], recoverable: string[], notice
 
   if (isHarmless)
     assert.deepEqual(missingFrom(active, [...before, ...later]), [], 'an edit loses no acknowledged change');
-  if (isEdit && later.length === 0 && touched.some((id) => current.includes(id)))
+  if (isEdit && isLate && touched.length === 1)
+    assert.ok(!active.includes(edit), 'an edit does not replace a running cluster');
+  if (isEdit && isEarly && later.length === 0 && touched.some((id) => current.includes(id)))
     assert.ok(active.includes(edit), 'an edit of the latest configuration takes effect');
   if (survives && later.length === 0) assert.deepEqual(lost, [], 'an old or empty CIB does not displace the latest');
   // The new configuration has no resources, or fewer changes than the real one has objects.

@@ -56,8 +56,8 @@ const compareHistories: Order = (a, b) =>
  * 1. `admin_epoch`, as in Pacemaker.
  * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
  *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
- * 3. An edit of a stopped node's file, whichever nodes have started first.
- * 4. The partition that had quorum last, so that a returning node brings back no revoked ticket.
+ * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
+ * 4. An edit of a stopped node's file. It must not beat a running cluster: its empty status would get nodes fenced.
  * 5. Provisional changes, made without quorum.
  * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
  * 7. The status that more nodes have shared, then the one with more updates.
@@ -75,8 +75,8 @@ function orderWithinHistory(states: readonly ReplicaState[]): Order {
     a.version.adminEpoch - b.version.adminEpoch ||
     a.configurationTerm - b.configurationTerm ||
     epochOf(a) - epochOf(b) ||
-    edits(a) - edits(b) ||
     a.establishedTerm - b.establishedTerm ||
+    edits(a) - edits(b) ||
     a.version.epoch - b.version.epoch ||
     trials(b) - trials(a) ||
     a.companions - b.companions ||
