@@ -383,8 +383,8 @@ export class Session implements SetupContext {
     await this.previews?.close();
     const temporary = this.temporaryShadow && this.env['CIB_shadow'];
     if (!temporary) return;
-    const { deleteTemporary } = await import('./levels/cib/shadow.js');
-    await deleteTemporary(this, temporary).catch(({ message }: Error) => this.say('warning', message));
+    const { deleteIfUnedited } = await import('./levels/cib/shadow.js');
+    await deleteIfUnedited(this, temporary).catch(({ message }: Error) => this.say('warning', message));
   }
 
   async disconnect(): Promise<void> {

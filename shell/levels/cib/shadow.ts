@@ -1,4 +1,5 @@
 import { accessSync } from 'node:fs';
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { shadowFile } from '../../../lib/clients/cib/shadow.js';
@@ -46,7 +47,13 @@ export async function switchCib(session: Session, target: string | undefined): P
   if (session.temporaryShadow && name && name !== target) await deleteTemporary(session, name);
 }
 
-export async function deleteTemporary(session: Session, name: string): Promise<void> {
+/** At the exit, a temporary copy stays only if it has edits that would be lost. */
+export async function deleteIfUnedited(session: Session, name: string): Promise<void> {
+  const { base, cib } = await readShadow(session, name);
+  if (base && isSameConfiguration(base.cib, cib)) await deleteTemporary(session, name);
+}
+
+async function deleteTemporary(session: Session, name: string): Promise<void> {
   session.temporaryShadow = false;
   await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
 }

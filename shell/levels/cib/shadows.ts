@@ -23,7 +23,7 @@ export const NEW = command({
   summary: 'Create a shadow copy and switch to it',
   help:
     'Copies the configuration of the cluster, or creates an empty one with `empty`. Without a name the copy is ' +
-    'temporary, and is deleted when you commit it, switch to another CIB or exit. An existing copy is ' +
+    'temporary, and is deleted when you commit it, switch to another CIB, or exit without having edited it. An existing copy is ' +
     'overwritten only with `force`.',
   examples: ['new test', 'new test empty', 'new'],
   grammar: {
