@@ -7,7 +7,7 @@ import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import type { CommitWords } from '../commit-words.js';
 import { conflictPolicy, reviewerFor } from '../review.js';
-import { exposureFinder, warnIfRestricted } from '../schedule.js';
+import { warnIfRestricted } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { commitShadow, nameAndOptions } from './commit.js';
 import { readShadow, withCluster } from './shadow.js';
@@ -16,7 +16,7 @@ export const PLAN = command({
   name: 'plan',
   later: true,
   summary: 'Preview the commit of a shadow copy: its diff, findings and actions',
-  help: "Merges the copy (by default the one in use) with the cluster's present configuration, verifies the result, and lists what the cluster would start, stop or move in its present state. Nothing is changed, so anyone can review a colleague's copy. The options are those of `commit`.\n\nThe exit status is 0 without changes, 2 with changes, and 1 if the commit would be refused.",
+  help: "Merges the copy (by default the one in use) with the cluster's present configuration, verifies the result, and lists what the cluster would start, stop or move in its present state. On a terminal it also warns of a new single point of failure. Nothing is changed, so anyone can review a colleague's copy. The options are those of `commit`.\n\nThe exit status is 0 without changes, 2 with changes, and 1 if the commit would be refused.",
   examples: ['plan', 'plan test', 'plan test theirs'],
   grammar: nameAndOptions('[merge|replace] [mine|theirs] [force] [test <file>]', [
     'merge',
@@ -45,7 +45,7 @@ export const PLAN = command({
 async function planFor(session: Session, words: CommitWords & { name: string | undefined }): Promise<CommitPlan> {
   const shadow = await readShadow(session, words.name);
   const policy = await conflictPolicy(session, `cib commit ${shadow.store.name}`, words.prefer);
-  const settings = { ...(await reviewerFor(session, words)), findExposures: exposureFinder(session) };
+  const settings = await reviewerFor(session, words);
   const call = { dryRun: true, withoutQuorum: words.force };
   return withCluster(session, (client) =>
     planCommit(settings, async (reviewer) => {

@@ -44,7 +44,7 @@ await copy('configure location away web -inf: n2');
 
 t.test('the plan of a copy is for the present status, and changes nothing', async (t) => {
   const diff = '+ location away web -inf: n2\n';
-  t.same(await shell('cib plan s'), {
+  t.same(await shell('cib plan s', { answers: [] }), {
     status: 2,
     output: `${diff}Nothing will be started, stopped or moved.\nWARNING: new single point of failure: if n1 fails, web would not be recovered\n`,
   });
