@@ -116,7 +116,10 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
         describe(owner.settingsOf(element).usual(name) ?? '', owner.name),
       );
       // An operator has started a member of a group that they had stopped, or the like.
-      const isException = present === undefined && !isStored(owner.desired) && isInKept(owner.desired, name);
+      const isException =
+        present === undefined &&
+        !isStored(owner.desired) &&
+        (isInKept(owner.desired, name) || (keeps && overridesDefault(owner, name)));
       if (isException) {
         operations.push(`${name} of ${owner.name}`);
         carry(owner, name);
@@ -151,13 +154,18 @@ function lostOperations(current: Element, desired: Element, withSurvivors: boole
   return [...present.values()].flatMap((resource) => {
     const { id, meta } = resource;
     if (wanted.has(id) && !withSurvivors) return [];
-    const successor = wanted.has(id) ? undefined : created.get(likeness(resource))?.[0];
-    const later = wanted.get(id) ?? successor;
-    const switches = OF_RESOURCE.filter(({ name }) => later || name !== 'target-role');
-    const ended = switches.flatMap(({ name, describe }) =>
-      describe(later?.meta.usual(name) ?? '', id) === undefined ? (describe(meta.usual(name) ?? '', id) ?? []) : [],
-    );
-    return [...ended, ...moves.filter((each) => successor && each.get('rsc') === id).map(moveText)];
+    const members = resource.members.flatMap((member) => wanted.get(member.id)?.parent ?? []);
+    const successors = wanted.has(id)
+      ? []
+      : [...(created.get(likeness(resource)) ?? []), ...members.filter((each) => !present.has(each.id))];
+    const ended = OF_RESOURCE.flatMap(({ name, describe }) => {
+      const lacks = (later: ResourceView): boolean => describe(later.meta.usual(name) ?? '', id) === undefined;
+      const survivor = wanted.get(id);
+      // A deleted resource is stopped, which only an operator's stop allows.
+      const isLost = survivor ? lacks(survivor) : name !== 'target-role' || successors.some(lacks);
+      return isLost ? (describe(meta.usual(name) ?? '', id) ?? []) : [];
+    });
+    return [...ended, ...moves.filter((each) => successors.length > 0 && each.get('rsc') === id).map(moveText)];
   });
 }
 
@@ -172,6 +180,15 @@ const moveText = (constraint: Element): string =>
 function isLeftover(owner: Owner, name: string): boolean {
   const pairs = [owner.current, owner.desired].flatMap((element) => plainPairs(element, owner.kind, name));
   return pairs.every(restoresDefault) && !isInherited(owner, owner.desired, name);
+}
+
+/** Whether a resource is an exception from `rsc_defaults`, which the files leave as it is. */
+function overridesDefault(owner: Owner, name: string): boolean {
+  const isFromDefaults = (element: Element): boolean => {
+    const [first] = (owner.inheritedBy?.(element) ?? []).flatMap((settings) => settings.get(name).definitions);
+    return first?.set.parent?.name === 'rsc_defaults' && !restoresDefault(first.pair);
+  };
+  return isFromDefaults(owner.current) && isFromDefaults(owner.desired);
 }
 
 /** Whether a version of the owner inherits another value than the default. */

@@ -43,12 +43,15 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
   },
 };
 
-const hasSources = (path: string): boolean =>
-  isDirectory(path) && (tryOrUndefined(() => sourcesIn(path)) ?? []).length > 0;
+const filesOf = (path: string): string[] =>
+  (isDirectory(path) ? (tryOrUndefined(() => sourcesIn(path)) ?? []) : [path]).map((file) => resolve(file));
 
-/** Whether a word names a directory with files in crm syntax, none of which is among the paths. */
-const isOtherSource = (paths: readonly string[], word: string): boolean =>
-  hasSources(word) && !paths.some((path) => `${resolve(path)}/`.startsWith(`${resolve(word)}/`));
+/** Whether a word names files in crm syntax that the paths leave out. */
+function isOtherSource(paths: readonly string[], word: string): boolean {
+  if (!isDirectory(word) && !word.endsWith('.crm')) return false;
+  const read = new Set(paths.flatMap(filesOf));
+  return filesOf(word).some((file) => !read.has(file));
+}
 
 /**
  * A selector that names no object may be the id of one that an earlier run has deleted, or a mistyped path.
@@ -62,13 +65,14 @@ export function unknownWord(paths: readonly string[], word: string): string {
     : nearest(
         word,
         listDirectory('.').filter((name) => isOtherSource(paths, name)),
-      )?.concat('/');
-  if (near !== undefined) throw new CibError('EINVAL', `${word} selects no object (did you mean ${near}?)`);
+      );
+  if (near !== undefined)
+    throw new CibError('EINVAL', `${word} selects no object (did you mean ${near}${isDirectory(near) ? '/' : ''}?)`);
   return `${word} is no file, and selects no object`;
 }
 
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
-const PATH = /\/|\.(?:crm|xml)$/;
+const PATH = /\/|^\.\.?$|\.(?:crm|xml)$/;
 
 /**
  * A word must mean the same whether or not its object exists, or a second run would delete what the first one made.
@@ -84,7 +88,7 @@ export function pathsAndSelectors(
     if (PATH.test(word) && !isKnown) paths.push(word);
     else selectors.push(checkSelector(word, isKnown));
   }
-  for (const word of selectors.filter((each) => isOtherSource(paths, each))) {
+  for (const word of selectors.filter((each) => isDirectory(each) && isOtherSource(paths, each))) {
     const pattern = `[${word.charAt(0)}]${word.slice(1)}`;
     throw new CibError(
       'EINVAL',

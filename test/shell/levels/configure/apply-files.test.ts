@@ -83,6 +83,14 @@ for (const [begin, end, name] of OPERATIONS) {
 for (const [operation, from, to, lost] of [
   ['resource stop g', 'group g', 'group h', 'the stop of g, the stop of vip'],
   ['resource stop db', 'primitive db', 'primitive data', 'the stop of db'],
+  ['resource stop db', 'primitive db', 'primitive x Dummy meta target-role=Stopped\nprimitive y', 'the stop of db'],
+  [
+    'resource maintenance db on',
+    'primitive db Dummy',
+    'primitive x Dummy meta maintenance=true',
+    'the maintenance of db',
+  ],
+  ['resource ban g beta', 'group g', 'group h db', 'the ban of g'],
   ['resource ban db beta', 'primitive db', 'primitive data', 'the ban of db'],
   ['resource maintenance db on', 'primitive db Dummy', '', 'the maintenance of db'],
 ] as const) {
@@ -120,6 +128,14 @@ t.test('--keep-operations deletes a stopped resource, and obeys a stop in the fi
   t.notMatch(saved(), /id="db"|Started/);
 });
 
+t.test('--keep-operations keeps a start against an unchanged default', async (t) => {
+  const directory = t.testdir({ 'a.crm': `${WANTED}rsc_defaults target-role=Stopped\n` });
+  const { run, output } = bench(directory);
+  const apply = `configure apply ${directory}/a.crm --keep-operations`;
+  t.ok(await run(apply, 'resource start db', apply));
+  t.match(output(), /Nothing to change.\nLeft in place: target-role of db.\n$/);
+});
+
 t.test('a word means the same in every run', async (t) => {
   const [start, directory] = [
     process.cwd(),
@@ -131,6 +147,7 @@ t.test('a word means the same in every run', async (t) => {
   t.ok(await run('configure apply base more/', 'configure apply base more/', 'configure apply more more'), output());
   for (const [words, error] of [
     ['base more', /write more\/ for the directory, or '\[m]ore' for the object/],
+    ['base empty.cmr', /did you mean empty.crm/],
     ['base mroe', /did you mean more/],
     ['base empty.crm', /empty.crm is empty/],
   ] as const) {
