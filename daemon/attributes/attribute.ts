@@ -58,6 +58,10 @@ export const unsetNames = (table: AttributeTable): string[] =>
 export const keyOf = ({ values }: Attribute, node: string): string =>
   values.has(node) ? node : ([...values.keys()].find((known) => isSameName(known, node)) ?? node);
 
+/** The attributes that have a value on this node. */
+export const namesSetOn = (table: AttributeTable, node: string): string[] =>
+  [...table.values()].filter((each) => each.values.get(keyOf(each, node))?.value !== undefined).map(({ name }) => name);
+
 /** Applies an update. @returns the resulting changes */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {

@@ -43,6 +43,7 @@ export class ClientRequests {
           node: this.host.hostOf(request.node),
           source: client,
           purge: request.purge,
+          ...(request.only && { only: request.only }),
         });
         break;
       case 'refresh':

@@ -9,6 +9,7 @@ import {
   applyUpdate,
   clearedFailures,
   keyOf,
+  namesSetOn,
   toSent,
   unsetNames,
 } from './attribute.js';
@@ -282,8 +283,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
           this.recordChanges(applyUpdate(this.table, update), from, now);
         break;
       case 'forget-node':
-        this.removeNodeValues(message.node, message.source);
-        if (message.purge && !this.present.has(Number(this.idOf(message.node)))) this.nodes.purge(message.node);
+        this.forgetNode(message, from, now);
         break;
       case 'lost':
         if (!this.departed.delete(message.node)) return;
@@ -315,6 +315,16 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.log(change.kind === 'value' ? 'notice' : 'info', changeText(change, source, this.idOf), event);
       this.writer.changed(change, now);
     }
+  }
+
+  private forgetNode(message: Extract<ChangeMessage, { kind: 'forget-node' }>, from: GroupMember, now: number): void {
+    const { node, source, purge, only } = message;
+    if (only && namesSetOn(this.table, node).some((name) => !only.includes(name))) {
+      for (const name of only) this.recordChanges(applyUpdate(this.table, { name, node }), from, now);
+      return;
+    }
+    this.removeNodeValues(node, source);
+    if (purge && !this.present.has(Number(this.idOf(node)))) this.nodes.purge(node);
   }
 
   private removeNodeValues(node: string, source: string): void {

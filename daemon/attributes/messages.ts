@@ -19,6 +19,7 @@ export type ChangeMessage =
       readonly node: string;
       readonly source: string;
       readonly purge?: boolean;
+      readonly only?: readonly string[];
     } & Awaited)
   | { readonly kind: 'lost'; readonly node: number }
   /** Makes the writer rewrite all attributes. If `replaces` names the current writer, the sender takes over. */

@@ -6,7 +6,7 @@ import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
 import { type Equivalent, WRITING_STATUS } from '../../lib/clients/cib/guard.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
-import { type Attribute, type AttributeTable, clearedFailures, namesOf } from './attribute.js';
+import { type Attribute, type AttributeTable, clearedFailures, namesOf, namesSetOn } from './attribute.js';
 import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 
@@ -33,11 +33,12 @@ export const equivalentRequests =
   (body, nodes) =>
     new Permissions(known, nodes).neededFor(checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS));
 
-/** Replaces the clearing of fail counts by the deletion of those that exist now. */
+/** Limits the clearing of fail counts, or of a node's attributes, to those that exist now. */
 export const narrowedRequest =
   (known: KnownAttributes) =>
   (body: unknown): unknown => {
     const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
+    if (request.kind === 'forget-node') return { ...request, only: namesSetOn(known.table, request.node) };
     if (request.kind !== 'clear-failures') return body;
     const updates = clearedFailures(known.table, request.filter).flatMap(({ name, node: selected }) =>
       [...(known.table.get(name)?.values ?? [])]

@@ -25,7 +25,7 @@ export const ATTRIBUTES_REQUESTS: Readonly<Record<AttributesRequest['kind'], Che
   update: record({ updates: listOf(UPDATE), wait: oneOf('no', 'local', 'cluster') }),
   query: record({ name: isName, node: optional(isName) }),
   'clear-failures': record({ filter: FILTER }),
-  'forget-node': record({ node: isName, purge: isFlag }),
+  'forget-node': record({ node: isName, purge: isFlag, only: optional(listOf(isName)) }),
   refresh: () => true,
 };
 

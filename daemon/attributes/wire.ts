@@ -48,7 +48,7 @@ export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
           interval: maybe('number'),
         },
       },
-      'forget-node': { ...AWAITED, node: 'string', source: 'string', purge: maybe('boolean') },
+      'forget-node': { ...AWAITED, node: 'string', source: 'string', purge: maybe('boolean'), only: maybe(['string']) },
       lost: { node: 'number' },
       refresh: { replaces: maybe('string'), keepsDelays: maybe('boolean') },
       erased: { nodes: ['string'], writtenUpTo: maybe('number') },

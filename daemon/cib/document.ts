@@ -71,7 +71,8 @@ const changesConfiguration = ({ edits, from, version }: OperationOutput): boolea
 
 /** The CIB in memory. It performs requests, and turns their edits into journal records. */
 export class LiveDocument {
-  private term: number;
+  /** Read-only. */
+  term: number;
   /** Read-only. */
   rank: Rank;
   private readonly serialized: SerializedCache;
@@ -228,6 +229,7 @@ export class LiveDocument {
       term: this.term,
       epoch: outcome.from.epoch,
       changesConfiguration: changesConfiguration(outcome),
+      cib: this.cib.root,
     };
     const performed = this.buildResult(outcome, request, now, rankAfter(this.rank, step));
     const change = performed.kind === 'ok' ? performed.change : undefined;

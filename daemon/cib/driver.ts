@@ -17,6 +17,7 @@ import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
+import { EDITS_SINCE } from './late-edit.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, STANDALONE } from './ordering.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
@@ -24,6 +25,9 @@ import { storageNotices } from './storage-notices.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
+const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit of cib.xml' };
+/** The client id of this daemon's own changes that are resubmitted if the term does not allow them yet. */
+const OWN_CLIENT = -3;
 const TOO_FEW_DISKS =
   'the configuration cannot be changed: too few nodes can write the CIB to disk, and some run an older release';
 
@@ -157,9 +161,17 @@ export class Driver {
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);
+    this.applyEdit();
     this.publishNotices(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
+  }
+
+  private applyEdit(): void {
+    if (!this.ordering.peers || this.ordering.protocol < EDITS_SINCE) return;
+    const request = this.dropped.takeEdit(this.document);
+    const node = this.ordering.peers.self;
+    if (request) this.submit(OWN_CLIENT, 0, { ...request, origin: { ...EDIT_ORIGIN, node } });
   }
 
   /** Publishes notices in the status section. Runs at every tick, because a merge or cluster restart erases them. */

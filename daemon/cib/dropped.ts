@@ -3,6 +3,7 @@ import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/d
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
+import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -10,6 +11,7 @@ import { type JournalEntry, type Lineage, verbOf } from '../../lib/store/entry.j
 import { areRelated, countMissing, lacksSequence } from '../../lib/store/lineage.js';
 import { versionText } from '../../lib/store/record.js';
 import type { LiveDocument } from './document.js';
+import { configurationKey, editedConfiguration, editRequest } from './late-edit.js';
 import { NoticeFile, type NoticeKind } from './notice-file.js';
 import type { ReplicaDocument } from './replication/message.js';
 import type { WriterOptions } from './writer.js';
@@ -28,6 +30,8 @@ export class Losses {
   readonly changes: NoticeFile<JournalEntry>;
   readonly configurations: NoticeFile<JournalEntry>;
   private readonly unexamined: Loss[] = [];
+  /** The term in which an edit was last submitted. */
+  private editTerm: number | undefined;
 
   constructor(private readonly host: Omit<WriterOptions, 'historyBytes'>) {
     this.changes = new NoticeFile(noticeKind('dropped-changes'), host);
@@ -56,9 +60,20 @@ export class Losses {
     if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return;
     const author = { time: this.host.now(), user: 'root', client: 'cluster', node };
     const configuration = serialize(configurationOf(element));
-    const whole = { ...author, from: version, to: { ...version, numUpdates: 0 }, patch: '', configuration };
+    const editOf = editedConfiguration(rank, version);
+    const to = { ...version, numUpdates: 0 };
+    const whole = { ...author, from: version, to, patch: '', configuration, ...(editOf && { editOf }) };
     const isSame = isSameConfiguration(element, parseXml(text));
     this.unexamined.push({ own, winner, isDisplaced, whole: isSame ? undefined : whole });
+  }
+
+  /** The request that applies a dropped edit of the present configuration. It is returned once in each term. */
+  takeEdit({ rank, version, term }: LiveDocument): Request | undefined {
+    const edit = this.configurations.entries.find(({ editOf }) => editOf === configurationKey(rank, version));
+    if (!edit || term === this.editTerm) return undefined;
+    this.editTerm = term;
+    this.host.log('notice', "Applying the edit of this node's cib.xml to the cluster's configuration");
+    return editRequest(edit, changeOf(edit).id, version);
   }
 
   /** Keep the lost changes one by one, and the whole configuration unless the journal has them all. */

@@ -2,7 +2,7 @@
 import { hasResources } from '../../cib/document/empty.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Lineage } from '../../lib/store/entry.js';
-import { foundationOf, withChange, withFoundation } from '../../lib/store/lineage.js';
+import { foundationOf, hadResources, withChange, withFoundation, withResources } from '../../lib/store/lineage.js';
 import type { Entry } from './ordering.js';
 import type { Provenance } from './replication/message.js';
 
@@ -18,6 +18,8 @@ interface Step {
   /** The epoch before the request. */
   readonly epoch: number;
   readonly changesConfiguration: boolean;
+  /** The CIB after the request. */
+  readonly cib: Element;
 }
 
 /** @returns undefined if the rank is unchanged */
@@ -45,7 +47,7 @@ function recordChange(changes: Lineage['lastChanges'], step: Step): Lineage['las
   const recorded = { ...changes, [node]: sequence };
   // The daemons repeat their own changes as needed.
   if (!setsMarks(step) || client.startsWith('pacemaker-')) return recorded;
-  return withChange(recorded, step.term, `${job.now}@${node}`);
+  return withChange(hasResources(step.cib) ? withResources(recorded) : recorded, step.term, `${job.now}@${node}`);
 }
 
 /** @param quorateEpoch the epoch without provisional changes */
@@ -55,7 +57,7 @@ export function provenanceOf(cib: Element, rank: Rank, quorateEpoch: number): Om
   const beganEmpty = !isFounded || foundation?.epoch === 0;
   return {
     history: isFounded ? historyOf(foundation) : 'none',
-    isEmpty: (!isFounded && quorateEpoch === 0) || (beganEmpty && !hasResources(cib)),
+    isEmpty: (!isFounded && quorateEpoch === 0) || (beganEmpty && !hasResources(cib) && !hadResources(rank.lineage)),
     isEdited: rank.lineage.isEdited === true,
   };
 }

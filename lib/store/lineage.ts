@@ -9,6 +9,8 @@ import type { Lineage } from './entry.js';
 /** When a cluster first changed this configuration with quorum, and which epoch it had before. */
 const FOUNDED_AT = '#founded-at';
 const FOUNDED_ON = '#founded-on';
+/** The configuration has had a resource, even if it has none now. */
+const HAD_RESOURCES = '#had-resources';
 /** `#term NUMBER ID`: how many changes users have made in that term. */
 const TERM = '#term ';
 /** `#file DIGEST`: the epoch of a configuration that an operator put on disk. */
@@ -53,8 +55,13 @@ export function withChange(changes: Changes, term: number, id: string): Changes 
 export const withFile = (changes: Changes, digest: string, epoch: number): Changes =>
   withLastMark(changes, FILE + digest, epoch);
 
-export const endsWithFile = ({ lastChanges }: Lineage, digest: string): boolean =>
-  marksIn(lastChanges).at(-1) === FILE + digest;
+/** @param digest by default, any file counts */
+export const endsWithFile = ({ lastChanges }: Lineage, digest = ''): boolean =>
+  (marksIn(lastChanges).at(-1) ?? '').startsWith(FILE + digest);
+
+export const withResources = (changes: Changes): Changes => ({ ...changes, [HAD_RESOURCES]: 1 });
+
+export const hadResources = ({ lastChanges }: Lineage): boolean => HAD_RESOURCES in lastChanges;
 
 /** How many of a configuration's changes another lacks. A file counts as infinitely many, since no journal has them. */
 export function countMissing(own: Lineage, other: Lineage): number {

@@ -1214,12 +1214,21 @@ export const BREAKS: readonly Break[] = [
     seed: 1,
   },
   {
+    name: 'CIB: an edit that meets a running cluster is not applied',
+    story: 'operator',
+    file: 'daemon/cib/driver.js',
+    from: 'this.applyEdit();',
+    to: '',
+    violation: /an edit of the latest configuration takes effect/,
+    seed: 14,
+  },
+  {
     name: 'CIB: an edit beats a running cluster',
     story: 'operator',
     file: `${REPLICATION}/choose.js`,
     from: 'a.establishedTerm - b.establishedTerm ||',
     to: 'edits(a) - edits(b) || a.establishedTerm - b.establishedTerm ||',
-    violation: /an edit does not replace a running cluster/,
+    violation: /an edit does not replace the status of a running cluster/,
     seed: 8,
   },
   {

@@ -15,6 +15,7 @@ import { Timeline } from './timeline.js';
 
 const IDS = [1, 2, 3];
 const EPISODES = 3;
+const TICKET = 'the-ticket';
 /** Long enough for a round, a checkpoint and the notices. */
 const SETTLE_MS = 8000;
 
@@ -43,10 +44,8 @@ interface Episode {
   readonly later: string[];
   /** A node that the operator left alone has accepted one of those. */
   isLaterOnRealCib: boolean;
-  /** A node has kept running, or a majority has started without a touched node that had the latest configuration. */
-  isLate: boolean;
-  /** Such a touched node was running whenever two nodes were. */
-  isEarly: boolean;
+  /** A node has kept running, so the status must survive. */
+  readonly keepsRunning: boolean;
 }
 
 const objectsIn = (text: string): string[] => text.match(/(?<=")(?:resource|setting)-\d+(?=\\?")/g) ?? [];
@@ -166,6 +165,12 @@ export class OperatorStory {
     return added;
   }
 
+  private async grantTicket(): Promise<void> {
+    const input = parseXml(`<status><tickets><ticket_state id="${TICKET}" granted="true"/></tickets></status>`);
+    const [id] = this.running.keys();
+    await this.ask(id!, { operation: 'modify', section: 'status', input, options: { canCreate: true } });
+  }
+
   private async query(id: number): Promise<string> {
     return (await this.ask(id, { operation: 'query' })) ?? '';
   }
@@ -180,6 +185,7 @@ export class OperatorStory {
     const stale = random.chance(0.5) ? [random.pick(IDS)] : [];
     for (const id of stale) await this.stop(id, isClean);
     await this.addSome(2, 'resource');
+    await this.grantTicket();
     // Only two nodes need to have a change when it is acknowledged.
     await this.timeline.play(SETTLE_MS);
     const current = [...this.running.keys()];
@@ -199,8 +205,7 @@ export class OperatorStory {
       edit,
       later: [],
       isLaterOnRealCib: false,
-      isLate: this.running.size > 0,
-      isEarly: this.running.size === 0,
+      keepsRunning: this.running.size > 0,
     };
     await this.startAll(episode);
     return episode;
@@ -230,12 +235,6 @@ export class OperatorStory {
     const { random } = this;
     const order = new Set([...(random.chance(0.5) ? episode.touched : []), ...random.shuffle(IDS)]);
     for (const id of [...order].filter((each) => !this.running.has(each))) {
-      const isEditRunning = episode.touched.some((each) => episode.current.includes(each) && this.running.has(each));
-      episode.isLate ||= this.running.size === 2 && !isEditRunning;
-      episode.isEarly &&=
-        this.running.size === 0 ||
-        isEditRunning ||
-        (this.running.size === 1 && episode.touched.includes(id) && episode.current.includes(id));
       if (this.running.size === 2 && random.chance(0.5)) {
         episode.isLaterOnRealCib = [...this.running.keys()].some((each) => !episode.touched.includes(each));
         episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']))));
@@ -262,6 +261,8 @@ export class OperatorStory {
     const notices = (parseXml(texts[0]!).child('status')?.elements('dropped_change') ?? [])
       .filter((notice) => !notice.has('resolved'))
       .map(({ id }) => id!);
+    if (episode.action.startsWith('edit') && episode.keepsRunning && episode.touched.length === 1)
+      assert.ok(texts[0]!.includes(TICKET), 'an edit does not replace the status of a running cluster');
     judge(episode, objectsIn(texts[0]!), await this.recoverable(notices), notices);
     const dismissals = notices.map((id) => `<dropped_change id="${id}" resolved="dismissed"/>`).join('');
     await this.ask(1, { operation: 'modify', section: 'status', input: parseXml(`<status>${dismissals}</status>`) });
@@ -271,7 +272,7 @@ export class OperatorStory {
 
 /** The oracle's rules. */
 function judge(episode: Episode, active: string[], recoverable: string[], notices: readonly string[]): void {
-  const { action, touched, current, before, edit, later, isLaterOnRealCib, isLate, isEarly } = episode;
+  const { action, touched, current, before, edit, later, isLaterOnRealCib } = episode;
   const isEdit = action.startsWith('edit');
   const isWipe = action === 'wipe the directory' || action === 'delete cib*';
   const isHarmless = isEdit || action === 'nothing';
@@ -280,9 +281,7 @@ function judge(episode: Episode, active: string[], recoverable: string[], notice
 
   if (isHarmless)
     assert.deepEqual(missingFrom(active, [...before, ...later]), [], 'an edit loses no acknowledged change');
-  if (isEdit && isLate && touched.length === 1)
-    assert.ok(!active.includes(edit), 'an edit does not replace a running cluster');
-  if (isEdit && isEarly && later.length === 0 && touched.some((id) => current.includes(id)))
+  if (isEdit && later.length === 0 && touched.some((id) => current.includes(id)))
     assert.ok(active.includes(edit), 'an edit of the latest configuration takes effect');
   if (survives && later.length === 0) assert.deepEqual(lost, [], 'an old or empty CIB does not displace the latest');
   // The new configuration has no resources, or fewer changes than the real one has objects.

@@ -49,6 +49,8 @@ export class StartState {
   private isStored = false;
   /** The DC was asked to assume the value. */
   private isAssumed = false;
+  /** The values that the CIB had when it was last read, unless a merge has replaced it since. */
+  private known: string | undefined;
   private stamp = 0;
   private writes = 0;
   private hadMajority = false;
@@ -92,6 +94,7 @@ export class StartState {
     if (isMerge) {
       this.stamp++;
       this.isStored = false;
+      this.known = undefined;
     }
     this.read();
   }
@@ -122,10 +125,12 @@ export class StartState {
     this.host.emit({ kind: 'read-standby', stamp: this.stamp });
   }
 
-  /** A write can take effect and still fail, if quorum is lost meanwhile. A value that disappears was changed by an operator. */
+  /** A write can take effect and still fail, if quorum is lost meanwhile. Any other change is an operator's. */
   private handleValues(values: readonly string[]): void {
+    const hasChanged = values.length > 0 && this.known !== undefined && this.known !== values.join();
+    this.known = values.join();
     if (values.length > 0 && values.every((value) => value === this.value)) this.isStored = true;
-    else if (this.isStored) this.finish();
+    else if (this.isStored || hasChanged) this.finish();
   }
 
   private handleError({ code, message }: CibError): void {
@@ -133,6 +138,7 @@ export class StartState {
     if (code !== 'no_quorum' && code !== this.lastError)
       this.host.log('warning', `Could not store the start state of this node (will retry): ${message}`);
     this.lastError = code;
+    if (this.known === undefined) this.read();
   }
 
   private finish(): void {

@@ -8,7 +8,13 @@ export type AttributesRequest =
   | { readonly kind: 'update'; readonly updates: readonly AttributeUpdate[]; readonly wait: SyncPoint }
   | { readonly kind: 'query'; readonly name: string; readonly node?: string | undefined }
   | { readonly kind: 'clear-failures'; readonly filter: FailureFilter }
-  | { readonly kind: 'forget-node'; readonly node: string; readonly purge: boolean }
+  | {
+      readonly kind: 'forget-node';
+      readonly node: string;
+      readonly purge: boolean;
+      /** Attributes with other names are kept. */
+      readonly only?: readonly string[];
+    }
   | { readonly kind: 'refresh' };
 
 /** The attribute manager of this host. @throws CibError as `connectDaemon` */

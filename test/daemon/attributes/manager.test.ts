@@ -7,9 +7,11 @@ import { type AttributeTable, applyUpdate } from '../../../daemon/attributes/att
 import { Delays } from '../../../daemon/attributes/delays.js';
 import { AttributesDriver } from '../../../daemon/attributes/driver.js';
 import { KnownNodes } from '../../../daemon/attributes/nodes.js';
+import { narrowedRequest } from '../../../daemon/attributes/permission.js';
 import { writeRequest } from '../../../daemon/attributes/status.js';
 import { Writes } from '../../../daemon/attributes/writes.js';
 import type { AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
+import type { AttributesRequest } from '../../../lib/clients/attributes/live.js';
 import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
 
@@ -59,6 +61,23 @@ t.test('values are written to the CIB, and deleted when they are unset', async (
   t.notMatch(status(), 'stranger');
   await set({ name: 'pgsql-status' }, { name: '^p.ng$', pattern: true, node: 'far' });
   t.notMatch(status(), /PRI|100/);
+  driver.stop();
+});
+
+t.test("removing a node's attributes keeps one that appears while the user's rights are checked", async (t) => {
+  const { driver, set, status } = await start();
+  const forget = () =>
+    narrowedRequest(driver)({ kind: 'forget-node', node: 'node7', purge: true }) as AttributesRequest;
+  await set({ name: 'checked', value: '1' });
+  const request = forget();
+  await set({ name: 'late', value: '1' });
+  await driver.ask(request, 'test');
+  await set();
+  t.notMatch(status(), 'checked');
+  t.match(status(), 'late');
+  await driver.ask(forget(), 'test');
+  await set();
+  t.notMatch(status(), 'late');
   driver.stop();
 });
 

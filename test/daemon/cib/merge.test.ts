@@ -5,14 +5,14 @@ import { failedRollbacksIn } from '../../../cib/document/trial.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadMerge } from '../../../daemon/cib/rollback.js';
-import { editWithTool } from '../../simulator/cib-files.js';
+import { editWithTool, restoreFile } from '../../simulator/cib-files.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
 import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import { Timeline } from '../../simulator/timeline.js';
-import type { Disk } from './disk.js';
+import { Disk } from './disk.js';
 import { freshDisk, START } from './simulation.js';
 
 const IDS = [1, 2, 3];
@@ -353,4 +353,35 @@ t.test('a saved CIB that is installed as cib.xml loses its status, and gets miss
   t.match(text, 'validate-with="none"');
   t.match(text, 'admin_epoch="0"');
   t.notMatch(text, 'granted');
+});
+
+t.test('an older file does not displace a cluster whose resources were all deleted', async (t) => {
+  const cluster = new Replicas();
+  for (const id of IDS) cluster.disks.set(id, new Disk());
+  await cluster.start(1, 2, 3);
+  const origin = { user: 'root', client: 'test', node: 'node1' };
+  const input = parseXml('<primitive id="db" class="ocf" provider="test" type="Dummy"/>');
+  await cluster.ask(1, { operation: 'create', section: 'resources', input, origin });
+  const older = await cluster.ask(1, { operation: 'query' });
+  await cluster.ask(1, { operation: 'delete', section: 'resources', input, origin });
+  await cluster.add(1, 'later');
+  await cluster.crash(3);
+  cluster.disks.set(3, restoreFile(new Disk(), older, false));
+  await cluster.start(3);
+  t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="db"');
+  t.same((await cluster.state(1)).kept, ['later']);
+});
+
+t.test('an edit of a stopped node is applied to the running cluster once', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'before');
+  await cluster.crash(3);
+  cluster.disks.set(3, await editWithTool(cluster.disks.get(3)!, 'edited'));
+  await cluster.start(3);
+  t.match(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
+  t.same(await cluster.state(1), { kept: ['before'], dropped: [] });
+  await cluster.ask(1, { operation: 'delete', xpath: '//primitive[@id="edited"]' });
+  await cluster.crash(3);
+  await cluster.start(3);
+  t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
 });

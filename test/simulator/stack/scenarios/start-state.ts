@@ -71,6 +71,7 @@ const keepsChoice = (state: string): Scenario => ({
   },
 });
 
+const FORCE = { canCreate: true, withoutQuorum: true };
 const IGNORES_QUORUM: Partial<Features> = { fencing: 'none', options: { 'no-quorum-policy': 'ignore' } };
 
 export const START_STATE: Readonly<Record<string, Scenario>> = {
@@ -92,6 +93,9 @@ export const START_STATE: Readonly<Record<string, Scenario>> = {
       site.boot(first, false);
       await run.pass(30_000);
       assert.equal(await standbyOn(run, node), 'on');
+      site.bootAll();
+      // A fencing that was requested before the boot may still complete.
+      await run.pass(30_000);
       site.bootAll();
       await merge(run);
       assert.equal(await standbyOn(run, node), 'on');
@@ -122,6 +126,23 @@ export const START_STATE: Readonly<Record<string, Scenario>> = {
       run.faults.kill(node, 'controller', 0);
       await run.pass(30_000);
       assert.equal(await standbyOn(run, node), 'false', "the operator's choice holds");
+    },
+  },
+  'a standby that was forced before the node had quorum outlasts its start state': {
+    async play(run) {
+      const { site } = run;
+      const [, , node] = rolesOf(site);
+      for (const other of site.nodelist) site.machines.get(other.id)?.shutDown();
+      await run.until('all nodes have stopped', () => site.machines.size === 0);
+      site.settings.set(node.name, { PCMK_node_start_state: 'online' });
+      site.boot(node);
+      await run.pass(30_000);
+      void site.change(site.machines.get(node.id), { ...standby(node, true), options: FORCE });
+      await run.pass(5000);
+      site.bootAll();
+      await merge(run);
+      assert.match(site.log.join('\n'), /Forcing node \w+ to join in online state/);
+      assert.equal(await standbyOn(run, node), 'true', "the operator's choice holds");
     },
   },
   'an unknown start state changes nothing': {
