@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { NODE_PATHS, type NodeAccess, type NodeUnit } from '../clients/node/access.js';
 import { type KnownHosts, parseKnownHosts } from '../clients/pcsd/known-hosts.js';
+import type { Caller } from '../clients/pcsd/request.js';
 import type { Log } from '../os/logging/log.js';
 
 /**
@@ -31,6 +32,10 @@ export interface RunOptions {
   readonly input?: string | Uint8Array;
   /** The user whose ACLs apply to the program. */
   readonly user?: string;
+  /** The user for whom `pcs` sends its requests to other hosts. */
+  readonly caller?: Caller;
+  /** The CIB file that the program uses instead of the live CIB. */
+  readonly cibFile?: string;
 }
 
 /** The host on which requests run. Tests use a fake. Methods throw CibError. */

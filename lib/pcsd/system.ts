@@ -2,6 +2,7 @@ import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, st
 import { dirname } from 'node:path';
 import { PACEMAKER_VERSION } from '../../cib/document/product.js';
 import { CibError, onFile } from '../../cib/result/error.js';
+import { callerVariables } from '../clients/pcsd/caller.js';
 import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
 import { systemAccounts } from '../os/accounts.js';
 import type { Environment } from '../os/environment.js';
@@ -21,10 +22,16 @@ const listDirectory = (directory: string): string[] =>
 
 /** This host, or the lab node that the environment selects. */
 export function systemHost(env: Environment, now: () => number, log: Log): PcsdHost {
-  const spawn = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
+  const spawn = async (program: string, args: readonly string[], { input, user, caller, cibFile }: RunOptions = {}) => {
     const problem = labRestriction(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
-    const childEnv = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
+    const childEnv = {
+      ...env,
+      LC_ALL: 'C',
+      ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }),
+      ...(caller && callerVariables(caller)),
+      ...(cibFile !== undefined && { CIB_file: nodeFile(env, cibFile) }),
+    };
     const end = await startProgram(program, args, { env: childEnv, timeout: COMMAND_TIMEOUT_MS, input }).ended;
     if (end.kind === 'exited') return end;
     const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;

@@ -25,12 +25,23 @@ export type Form = Readonly<Record<string, string | Uint8Array>>;
 const encoded = (value: string | Uint8Array): string =>
   typeof value === 'string' ? encodeURIComponent(value) : Buffer.from(value).toString('hex').replace(/../g, '%$&');
 
+/** The user on whose behalf a request is sent. */
+export interface Caller {
+  readonly name: string;
+  readonly groups: readonly string[];
+}
+
+const cookiesOf = ({ name, groups }: Caller): string[] => [
+  `CIB_user=${name}`,
+  `CIB_user_groups=${Buffer.from(groups.join(' ')).toString('base64')}`,
+];
+
 /** Sends nothing to a host whose certificate differs from the pinned ones. */
 export async function requestPcsd(
   { addr, port }: Destination,
   action: string,
   form: Form,
-  { token, fingerprints, seconds }: Partial<KnownHost> & { readonly seconds: number },
+  { token, fingerprints, seconds, caller }: Partial<KnownHost> & { readonly seconds: number; readonly caller?: Caller },
 ): Promise<Reply> {
   // API requests have a full path and a JSON body.
   const isApi = action.startsWith('api/');
@@ -45,7 +56,7 @@ export async function requestPcsd(
       'Content-Type': isApi ? 'application/json' : 'application/x-www-form-urlencoded',
       'Content-Length': Buffer.byteLength(content),
     }),
-    ...(token !== undefined && { Cookie: `token=${token}` }),
+    ...(token !== undefined && { Cookie: [`token=${token}`, ...(caller ? cookiesOf(caller) : [])].join(';') }),
   };
   const signal = AbortSignal.timeout(Math.min(seconds * 1000, LONGEST_TIMER_MS));
   try {

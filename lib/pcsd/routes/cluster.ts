@@ -1,11 +1,8 @@
-import { isHostName, ownNameIn } from '../../clients/node/own-name.js';
 import { mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
 import {
-  configurationOf,
   destroyCluster,
   disableCluster,
   enableCluster,
-  nodeNamesOf,
   refuseQuorumLoss,
   startCluster,
   stopCluster,
@@ -13,7 +10,8 @@ import {
 import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
 import { PATHS, type PcsdHost, type ProgramResult, type ServiceName } from '../host.js';
-import { type Form, itemsOf, json, ok, type Route, type Routes, refused, results } from './route.js';
+import { forwardable } from './forwarding.js';
+import { type Form, itemsOf, json, type Routes, refused, results } from './route.js';
 
 /** Routes that query and control the cluster services on this host. */
 
@@ -88,30 +86,6 @@ async function clusterLock(form: Form, host: PcsdHost): Promise<HttpResponse> {
   return status === 0 && stdout !== undefined ? json(stdout.trim()) : refused(output);
 }
 
-function targetsOnlyThisNode(form: Form, host: PcsdHost): boolean {
-  if (form.get('all') === '1' && nodeNamesOf(host).length !== 1) return false;
-  const name = form.get('name');
-  return name === undefined || isHostName(name) || name === (host.labNode ?? ownNameIn(configurationOf(host)));
-}
-
-/** After a 5xx status, unlike 400, upstream's pcsd tries the cluster's next node, and so reaches the named one. */
-const NO_FORWARDING: HttpResponse = {
-  status: 501,
-  body: "Forwarding is not supported: send the request to each node, without 'name' and 'all'",
-};
-
-/** Upstream's pcsd forwards a request with `name` or `all`. Ignoring them would act on the wrong node. */
-const localOnly =
-  (action: (host: PcsdHost, form: Form) => Promise<ProgramResult>): Route['run'] =>
-  async (form, host) => {
-    if (!targetsOnlyThisNode(form, host)) {
-      const name = form.get('name');
-      return name === undefined || nodeNamesOf(host).includes(name) ? NO_FORWARDING : refused('Unknown node name');
-    }
-    const { status, output } = await action(host, form);
-    return status === 0 ? ok(output) : refused(output);
-  };
-
 async function stop(host: PcsdHost, form: Form): Promise<ProgramResult> {
   if (!form.has('force')) await refuseQuorumLoss(host);
   return stopCluster(host, form.get('component')?.toLowerCase());
@@ -119,12 +93,15 @@ async function stop(host: PcsdHost, form: Form): Promise<ProgramResult> {
 
 export const CLUSTER_ROUTES: Routes = {
   check_host: { needs: 'read', run: (_, host) => checkHost(host) },
-  cluster_destroy: { needs: 'full', run: localOnly((host, form) => destroyCluster(host, form.get('reason'))) },
-  cluster_disable: { needs: 'write', run: localOnly(disableCluster) },
-  cluster_enable: { needs: 'write', run: localOnly(enableCluster) },
+  cluster_destroy: {
+    needs: 'full',
+    run: forwardable('destroy', (host, form) => destroyCluster(host, form.get('reason'))),
+  },
+  cluster_disable: { needs: 'write', run: forwardable('disable', disableCluster) },
+  cluster_enable: { needs: 'write', run: forwardable('enable', enableCluster) },
   cluster_lock: { needs: 'full', run: clusterLock },
-  cluster_start: { needs: 'write', run: localOnly(startCluster) },
-  cluster_stop: { needs: 'write', run: localOnly(stop) },
+  cluster_start: { needs: 'write', run: forwardable('start', startCluster) },
+  cluster_stop: { needs: 'write', run: forwardable('stop', stop) },
   get_sw_versions: { needs: 'read', run: (_, host) => versions(host) },
   manage_services: { needs: 'write', run: manageServices },
   status: { needs: 'read', run: (_, host) => hostStatus(host) },

@@ -1,7 +1,10 @@
+import { EXIT } from '../../../cib/result/codes.js';
+import { CIB_FILE } from '../../../cib/store/disk.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { SUPERUSER, type User } from '../access.js';
 import type { HttpResponse } from '../exchange.js';
 import { BadRequest, result } from '../files.js';
-import type { PcsdHost } from '../host.js';
+import { PATHS, type PcsdHost, type ProgramResult } from '../host.js';
 import { dataOf, type Form, json, ok, type Routes, refused, runPcs } from './route.js';
 
 /** Routes for Pacemaker's status and for node removal. */
@@ -49,6 +52,17 @@ async function pacemakerStatus(host: PcsdHost): Promise<HttpResponse> {
   });
 }
 
+/** On a stopped node, edits the CIB file. A daemon that is starting or stopping would overwrite that. */
+async function removeNode(host: PcsdHost, name: string): Promise<ProgramResult> {
+  const purged = await host.run('crm_node', ['--force', '--remove', name]);
+  if (purged.status !== EXIT.DISCONNECT.number) return purged;
+  if (await (host.needsStop?.('pacemaker') ?? (await host.state('pacemaker')).running)) return purged;
+  const xpath = `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`;
+  return host.run('cibadmin', ['--delete-all', '--force', `--xpath=${xpath}`], {
+    cibFile: `${PATHS.state}/${CIB_FILE}`,
+  });
+}
+
 /** Purges removed nodes from the CIB and the daemons' caches. */
 async function removeNodes(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const { node_list: names } = dataOf(form);
@@ -56,7 +70,7 @@ async function removeNodes(form: Form, host: PcsdHost): Promise<HttpResponse> {
     throw new BadRequest("node_list should be 'Array'");
   }
   for (const name of names) {
-    const { status, output } = await host.run('crm_node', ['--force', '--remove', name]);
+    const { status, output } = await removeNode(host, name);
     if (status !== 0) return json(result('failed', output.trim()));
   }
   return json(result('success'));

@@ -4,7 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { PATHS, type PcsdHost } from '../../../lib/pcsd/host.js';
+import { cibadmin } from '../../../tools/cibadmin/main.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+import { invoke } from '../../harness/invoke.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
 import { CERTIFICATE, install } from '../../lib/hosts/fake.js';
@@ -233,6 +235,28 @@ t.test('remove_nodes_from_cib purges each node, and stops at a failure', async (
     commands,
     ['gamma', 'delta', 'beta'].map((name) => `crm_node --force --remove ${name}`),
   );
+});
+
+t.test('remove_nodes_from_cib edits the CIB file, but only on a stopped node', async (t) => {
+  const nodes = `<node id="1" uname="alpha"/><node id="2" uname="o'beta"/>`;
+  const file = `${HOME}/stopped.xml`;
+  writeFileSync(
+    file,
+    `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
+      <crm_config/><nodes>${nodes}</nodes><resources/><constraints/></configuration></cib>`,
+  );
+  const run: PcsdHost['run'] = async (program, args, { cibFile } = {}) => {
+    if (program !== 'cibadmin' || cibFile !== '/var/lib/pacemaker/cib/cib.xml')
+      return { status: 102, output: 'refused' };
+    const { code, stderr } = await invoke(cibadmin, args, { env: { CIB_file: file } });
+    return { status: code, output: stderr };
+  };
+  const host = new FakeHost();
+  const remove = (names: string) => pcs(`cluster remove_nodes_from_cib ${names}`, { pcsdHost: { ...host, run } });
+  t.match(await remove("o'beta absent"), { code: 0 });
+  host.running.add('pacemaker');
+  t.match(await remove('alpha'), { code: 1, stderr: /refused/ });
+  t.same(readFileSync(file, 'utf8').match(/uname="[^"]*"/g), ['uname="alpha"']);
 });
 
 t.test("local_config_in_json prints this host's SBD settings", async (t) => {

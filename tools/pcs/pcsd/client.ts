@@ -1,3 +1,4 @@
+import { callerIn, onBehalfOf } from '../../../lib/clients/pcsd/caller.js';
 import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { errorMessageOf, type Form, type Reply, requestPcsd } from '../../../lib/clients/pcsd/request.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
@@ -37,16 +38,14 @@ export async function requestHosts(
   checkKnown(context, names);
   const lab = labOf(context);
   const known = lab ? {} : readKnownHosts(context).known_hosts;
+  const [caller, request] = [callerIn(context.env), context.world.requestPcsd ?? requestPcsd];
+  const send = caller ? onBehalfOf(caller, request) : request;
   const replies = names.map(async (name) => {
     if (lab) return [name, await requestLabNode(context, lab, name, action, form, seconds)] as const;
     const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
     let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
     for (const destination of destinations) {
-      reply = await (context.world.requestPcsd ?? requestPcsd)(destination, action, form, {
-        token,
-        fingerprints,
-        seconds,
-      });
+      reply = await send(destination, action, form, { token, fingerprints, seconds });
       if (reply.kind === 'answered' || reply.kind === 'untrusted') break;
     }
     return [name, reply] as const;

@@ -199,8 +199,8 @@ t.test('a request for another node or all nodes is not applied to this one', asy
   host.files.set(PATHS.corosync, 'totem {\n}\n');
   host.running.add('pacemaker');
   for (const verb of ['start', 'enable', 'disable', 'stop', 'destroy'])
-    for (const [form, status] of Object.entries({ 'name=unknown': 400, 'all=1': 501 }))
-      t.equal((await post(`cluster_${verb}`, form, 'token=super'))[0], status, `${verb} ${form}`);
+    for (const form of ['name=unknown', 'all=1'])
+      t.equal((await post(`cluster_${verb}`, form, 'token=super'))[0], 400, `${verb} ${form}`);
   t.same([...host.running], ['pacemaker']);
 });
 
@@ -208,9 +208,9 @@ t.test('a request may name this node, although its host has another name', async
   const node = (name: string, address: string) => `node {\nname: ${name}\nring0_addr: ${address}\n}\n`;
   host.files.set(PATHS.corosync, `nodelist {\n${node('far', '198.51.100.77')}${node('near', '127.0.0.1')}}\n`);
   host.running.clear();
-  t.same([(await post('cluster_start', 'name=far', 'token=super'))[0], host.running.size], [501, 0]);
+  t.same([(await post('cluster_start', 'name=far', 'token=super'))[0], host.running.size], [400, 0]);
   t.same([(await post('cluster_start', 'name=near', 'token=super'))[0], host.running.size], [200, 2]);
-  t.equal((await post('cluster_stop', 'all=1&force=1', 'token=super'))[0], 501);
+  t.equal((await post('cluster_stop', 'all=1&force=1', 'token=super'))[0], 400);
   host.files.set(PATHS.corosync, `nodelist {\n${node('near', '127.0.0.1')}}\n`);
   t.same([(await post('cluster_stop', 'all=1&force=1', 'token=super'))[0], host.running.size], [200, 0], 'only node');
 });
