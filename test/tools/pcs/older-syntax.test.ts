@@ -16,8 +16,10 @@ const CIB = `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_
     <clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>
       <primitive id="db" ${AGENT}><operations><op id="o" name="monitor" interval="5" role="Slave"/></operations></primitive>
     </clone>
+    <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+    <primitive id="vm" ${AGENT}><meta_attributes id="g"><nvpair id="g1" name="remote-node" value="guest"/></meta_attributes></primitive>
     <bundle id="box"><docker image="x" masters="1"/></bundle>
-  </resources><constraints/>
+  </resources><constraints><rsc_location id="on-guest" rsc="app" node="guest" score="5"/></constraints>
   <fencing-topology>
     <fencing-level id="l1" index="1" target="n1" devices="left,right"/>
     <fencing-level id="l2" index="2" target="n1" devices="left"/>
@@ -35,6 +37,8 @@ const LINES = [
     `{resource|stonith} op add ${id} monitor interval=9`,
   ]),
   '{resource create new stonith:|stonith create new }fence --force',
+  '{resource delete|cluster node remove-remote} far',
+  'constraint colocation add app {|with} dbs',
   '{stonith|resource} disable app',
   '{stonith|resource} delete app',
   'stonith level add 3 n1 {left,right|left right}',
@@ -59,6 +63,7 @@ const LINES = [
   'constraint ticket add site {master|Promoted} dbs',
   'constraint ticket set dbs role={Master|Promoted} setoptions ticket=site',
   'constraint location dbs rule role={master|Promoted} defined_a',
+  'constraint location app rule {score|score-attribute}=pingd defined_pingd',
   'constraint location app rule {date start=2030-01-01 gt|date_gt_2030-01-01}',
   'constraint location app rule {date end=2030-01-01 lt|date_lt_2030-01-01}',
   'constraint location app rule {date gt 2030-01-01_12:00|date_gt_2030-01-01T12:00}',
@@ -91,17 +96,20 @@ for (const line of LINES) {
 const EFFECTS: Readonly<Record<string, RegExp>> = {
   'resource show heir': /^Resource: heir \(class=stonith/,
   'resource ban heir n1': /<rsc_location id="cli-ban-heir-on-n1"/,
+  'resource delete vm': /^(?!.*(?:"vm"|"guest"))/s,
   'resource clone left': /<clone id="left-clone">\s*<primitive id="left"/,
   'resource unmanage left': /name="is-managed" value="false"/,
   'resource group add pdus left right': /<group id="pdus">\s*<primitive id="left"/,
   'stonith create new fence --group pdus --force': /<group id="pdus">\s*<primitive id="new" class="stonith"/,
+  'constraint location app rule site eq hall_(1) or site ne string a_b': /value="hall \(1\)".*value="a b"/s,
+  'constraint location app rule a eq 1_or_b_eq_2': /value="1".*value="2"/s,
   'stonith level clear n9': /id="l1".*id="l2".*id="l3"/s,
 };
 
 for (const [line, expected] of Object.entries(EFFECTS)) {
   t.test(line, async (t) => {
     const { file, saved } = bench(t.testdir(), { cib: CIB });
-    const { code, stdout, stderr } = await pcs(`-f ${file} ${line}`);
+    const { code, stdout, stderr } = await pcs(['-f', file, ...argumentsOf(line, '')]);
     t.match({ code, stderr }, { code: 0, stderr: /Deprecation Warning/ });
     t.match(stdout + saved(), expected);
   });

@@ -53,14 +53,14 @@ const nodeProperty: Translation = (rest) => {
 
 const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
-/**
- * Translates the legacy form `a b INFINITY`, which had no roles. The score is required, because current pcs reads two
- * words alone as a role and a resource.
- */
+const ROLE = /^(?:stopped|started|promoted|unpromoted|master|slave)$/i;
+
+/** Translates the legacy form `a b [score]`, which had no roles. Without a score, a role means an incomplete line. */
 const insertWithKeyword: Translation = (rest) => {
   if (rest.includes('with')) return undefined;
   const nameIndexes = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) ? at : []));
-  return nameIndexes.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
+  const hasScore = rest.some((word) => SCORE.test(word.replace(/^score=/, '')));
+  return nameIndexes.length === 2 && (hasScore || !rest.some((word) => ROLE.test(word)))
     ? ['constraint', 'colocation', 'add', ...rest.toSpliced(nameIndexes[1] as number, 0, 'with')]
     : undefined;
 };

@@ -1,6 +1,5 @@
 import { configuredPrimitives, guestSettings, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
 import { readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
 import type { PcsContext } from '../cli/context.js';
@@ -14,9 +13,9 @@ import { listed, plural } from '../output/text.js';
 import { parsePrimitive } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
 import { checkGuestConflicts, knownNodes } from '../resource/remote.js';
+import { checkResourcesStop, purgeNodes } from '../resource/remote-removal.js';
 import { checkStopped } from '../resource/removal.js';
 import { removalPolicy } from '../resource/stop-before-removal.js';
-import { runTool } from '../system/tool.js';
 import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { addressOf, prepareHost, releaseHosts, reportSkippedConflictCheck } from './remote-hosts.js';
 
@@ -108,14 +107,6 @@ function checkFound({ reports }: PcsContext, found: readonly Element[], type: st
   reports.check();
 }
 
-async function checkResourcesStop(context: PcsContext, names: readonly string[]): Promise<void> {
-  if (!context.isAboutCluster) return;
-  const { currentState } = await import('../../../lib/editing/live.js');
-  const { cluster } = await currentState(await context.cib(), context.world.now());
-  const found = resourcesLeftRunning(cluster, names);
-  if (found) context.reports.forceableError(`${found.problem}: ${found.remedy}`);
-}
-
 /** `pcs cluster node remove-remote` */
 export async function removeRemote(words: readonly string[], context: PcsContext): Promise<void> {
   const [identifier = ''] = words;
@@ -171,25 +162,6 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
   });
   await purgeNodes(context, names);
   await wait.done();
-}
-
-/** Purges nodes from the CIB and the daemons' caches. @param severity how a failure is reported */
-async function purgeNodes(
-  context: PcsContext,
-  names: readonly string[],
-  severity: 'warning' | 'error' = 'warning',
-): Promise<void> {
-  if (!context.isLive) {
-    context.reports.warning(
-      `Skipping removal of ${plural(names, 'node')} ${listed(names)} from pacemaker because the command does not run on a live cluster`,
-    );
-    return;
-  }
-  for (const name of names) {
-    const { status, errorOutput } = await runTool(context, 'crm_node', ['--force', '--remove', name]);
-    if (status !== 0)
-      context.reports[severity](`Unable to remove node(s) '${name}' from pacemaker: ${errorOutput.trim()}`);
-  }
 }
 
 /** `pcs cluster node clear`: purges a removed node. */

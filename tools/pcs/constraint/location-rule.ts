@@ -4,6 +4,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { warnOfOlderWords } from '../cli/older.js';
 import { finderIn } from '../editing/elements.js';
 import { freeId, sanitizeId } from '../editing/nvset.js';
 import { exclusiveOptions } from '../output/messages.js';
@@ -12,7 +13,7 @@ import { checkRule } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
 import { type CompoundCondition, parseRule } from '../rules/parse.js';
 import { ruleText } from '../rules/text.js';
-import { ruleIn } from '../rules/words.js';
+import { quotedValuesIn, ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
 import { checkScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
@@ -33,17 +34,27 @@ type Options = ReadonlyMap<string, string>;
 
 /** Split the leading options from the rule expression. */
 function splitOptions(
+  { reports }: PcsContext,
   words: readonly string[],
   known: readonly string[],
 ): { options: Options; rest: readonly string[] } {
   const end = words.findIndex((word) => !word.includes('=') || !known.includes(word.split('=')[0] as string));
-  const leading = end < 0 ? words : words.slice(0, end);
+  const typed = end < 0 ? words : words.slice(0, end);
+  // pcs 0.10 read every invalid score as this attribute. Any other is more likely a mistake.
+  const leading = typed.map((word) => (word === 'score=pingd' ? 'score-attribute=pingd' : word));
+  if (typed.includes('score=pingd')) warnOfOlderWords(reports, typed, leading);
   const pairs = leading.map((word) => [word.split('=')[0] as string, word.slice(word.indexOf('=') + 1)] as const);
   return { options: new Map(pairs), rest: words.slice(leading.length) };
 }
 
 /** Parse and validate a rule and its options. @throws Refused after reporting the errors */
-function checkedRule({ reports }: PcsContext, cib: Element, options: Options, text: string): CompoundCondition {
+function checkedRule(
+  { reports }: PcsContext,
+  cib: Element,
+  options: Options,
+  text: string,
+  values: readonly string[],
+): CompoundCondition {
   if (options.has('score') && options.has('score-attribute')) {
     reports.error(exclusiveOptions(['score', 'score-attribute'], 'rule'));
   }
@@ -53,7 +64,7 @@ function checkedRule({ reports }: PcsContext, cib: Element, options: Options, te
   const roles = new Map(role === undefined ? [] : [['role', capitalized(translateRole(reports, role))]]);
   checkValue(reports, roles, 'role', oneOf(['Promoted', 'Unpromoted']), { typed: role });
   if (text.trim() === '') reports.error('No rule expression was specified');
-  const rule = text.trim() === '' ? undefined : parseRule(text, reports);
+  const rule = text.trim() === '' ? undefined : parseRule(text, reports, values);
   if (rule) checkRule(reports, rule, ['attribute']);
   reports.check();
   return rule as CompoundCondition;
@@ -78,7 +89,7 @@ export const locationByRule: PcsCommand = {
   async run([resource = '', ...words], context) {
     if (words.length === 0) throw new CommandLineError();
     const target = parseTarget(resource);
-    const { options, rest } = splitOptions(words, [...RULE_OPTIONS, ...CONSTRAINT_OPTIONS]);
+    const { options, rest } = splitOptions(context, words, [...RULE_OPTIONS, ...CONSTRAINT_OPTIONS]);
     const text = ruleIn(rest, context);
     const { reports } = context;
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, reports);
@@ -86,7 +97,7 @@ export const locationByRule: PcsCommand = {
     else warnIfInvalidPattern(reports, target.value.replace(/^!/, ''));
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
-    const rule = checkedRule(context, workspace.cib, options, text);
+    const rule = checkedRule(context, workspace.cib, options, text, quotedValuesIn(rest));
     await context.commitEdit(workspace, (editor) => {
       // Reserve the rule's id, so that the generated constraint id cannot collide with it.
       editor.ids.add(options.get('id') ?? '');
@@ -111,12 +122,12 @@ export const addRule: PcsCommand = {
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined || words.length === 0) throw new CommandLineError();
-    const { options, rest } = splitOptions(words, RULE_OPTIONS);
+    const { options, rest } = splitOptions(context, words, RULE_OPTIONS);
     const text = ruleIn(rest, context);
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
     const find = (cib: Element): Element | undefined => sectionIn(cib, 'constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);
-    const rule = checkedRule(context, workspace.cib, options, text);
+    const rule = checkedRule(context, workspace.cib, options, text, quotedValuesIn(rest));
     await context.commitEdit(workspace, (editor) => {
       const constraint = find(editor.cib) as Element;
       for (const name of ['node', 'score']) constraint.unset(name);

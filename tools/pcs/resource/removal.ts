@@ -1,5 +1,4 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { agentText } from '../../../cib/view/agent.js';
 import { clusterOptions, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
@@ -12,7 +11,7 @@ import { removalPolicy } from './stop-before-removal.js';
 
 /**
  * Remove resources or fence devices with their dependants, and commit.
- * @throws Refused if one is missing, still runs, or needs another command
+ * @throws Refused if one is missing or still runs
  */
 export async function removeResources(
   context: PcsContext,
@@ -30,28 +29,29 @@ export async function removeResources(
   // Look up the removed resources in the original CIB, where their templates can still be resolved.
   const find = (id: string): Element | undefined => workspace.original.findResource(id)?.element;
   const resources = [...removal.removed].flatMap(([id, { name }]) => (RESOURCES.has(name) && find(id)) || []);
-  for (const resource of resources) checkNotRemoteNode(context, resource);
+  const nodes = resources.flatMap((resource) => providedNode(context, resource) ?? []);
+  const remote = nodes.length > 0 ? await import('./remote-removal.js') : undefined;
+  await remote?.checkResourcesStop(context, nodes);
   checkFencingRemains(context, before, resources);
   const ordinaryResources = resources.filter((resource) => !isFenceDevice(resource));
   await checkStopped(context, ordinaryResources.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
   reports.check();
   reportRemoval(reports, removal);
+  remote?.removeLocationsOn(context, workspace, nodes);
   await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);
+  await remote?.purgeNodes(context, nodes);
 }
 
-function checkNotRemoteNode({ reports }: PcsContext, primitive: Element): void {
-  if (primitive.name !== 'primitive') return;
-
-  if (resourceView(primitive).guestNode !== undefined) {
-    reports.error(
-      `this command is not sufficient for removing a guest node: '${primitive.id}', use 'pcs cluster node remove-guest'`,
-    );
-  }
-  if (agentText(agentNameOf(primitive)) === 'ocf:pacemaker:remote') {
-    reports.error(
-      `this command is not sufficient for removing a remote node: '${primitive.id}', use 'pcs cluster node remove-remote'`,
-    );
-  }
+/** The remote or guest node that is removed with a resource, as up to pcs 0.11. Prints a notice. */
+function providedNode({ reports }: PcsContext, resource: Element): string | undefined {
+  if (resource.name !== 'primitive') return undefined;
+  const { id, guestNode, isRemoteConnection } = resourceView(resource);
+  if (guestNode === undefined && !isRemoteConnection) return undefined;
+  const [kind, node] = guestNode === undefined ? ['remote', id] : ['guest', guestNode];
+  reports.deprecation(
+    `Using this command for ${kind} node '${node}' is deprecated, and leaves pacemaker_remote enabled there. Use 'pcs cluster node remove-${kind}' instead.`,
+  );
+  return node;
 }
 
 /** Agents that cannot fence a node on their own. */

@@ -24,9 +24,20 @@ export type Condition =
 export type Assignment = readonly [name: string, value: string];
 export type CompoundCondition = Extract<Condition, { readonly conditions: readonly Condition[] }>;
 
-/** `and` and `or` have equal precedence and associate to the left. A syntax error is reported with its position. */
-export function parseRule(text: string, reports: Reports): CompoundCondition | undefined {
-  const reader = new Reader(text);
+/**
+ * `and` and `or` have equal precedence and associate to the left. A syntax error is reported with its position.
+ * @param values attribute values with spaces or brackets, which are read whole if the text is invalid otherwise
+ */
+export function parseRule(
+  text: string,
+  reports: Reports,
+  values: readonly string[] = [],
+): CompoundCondition | undefined {
+  return (values.length > 0 && read(new Reader(text, []))) || read(new Reader(text, values), reports);
+}
+
+function read(reader: Reader, reports?: Reports): CompoundCondition | undefined {
+  const { text } = reader;
   try {
     const found = expression(reader);
     reader.skipWhitespace();
@@ -34,7 +45,7 @@ export function parseRule(text: string, reports: Reports): CompoundCondition | u
     return found.kind === 'all' || found.kind === 'any' ? found : { kind: 'all', conditions: [found] };
   } catch (error) {
     if (!(error instanceof Mismatch)) throw error;
-    reports.error(syntaxErrorText(text, error.at));
+    reports?.error(syntaxErrorText(text, error.at));
     return undefined;
   }
 }
@@ -60,7 +71,10 @@ type Parser<T> = (reader: Reader) => T;
 class Reader {
   at = 0;
 
-  constructor(readonly text: string) {}
+  constructor(
+    readonly text: string,
+    private readonly values: readonly string[],
+  ) {}
 
   skipWhitespace(): void {
     while (this.at < this.text.length && ' \t\r\n'.includes(this.text.charAt(this.at))) this.at++;
@@ -77,6 +91,16 @@ class Reader {
 
   word(): string {
     return this.match(/[^\s()]+/y);
+  }
+
+  value(): string {
+    this.skipWhitespace();
+    const [whole] = this.values
+      .filter((each) => this.text.startsWith(each, this.at))
+      .sort((a, b) => b.length - a.length);
+    if (whole === undefined) return this.word();
+    this.at += whole.length;
+    return whole;
   }
 
   /** Match one of the keywords, ignoring case. */
@@ -177,7 +201,7 @@ const CONDITION_PARSERS: readonly Parser<Condition>[] = [
     const name = reader.word();
     const operation = reader.keyword('eq', 'ne', 'gte', 'gt', 'lte', 'lt');
     const type = reader.optional(() => reader.match(/(?:integer|number|string|version)(?![^\s()])/iy).toLowerCase());
-    return { kind: 'attribute', name, operation, value: reader.word(), ...(type === undefined ? {} : { type }) };
+    return { kind: 'attribute', name, operation, value: reader.value(), ...(type === undefined ? {} : { type }) };
   },
   function resource(reader) {
     reader.keyword('resource');

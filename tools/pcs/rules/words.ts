@@ -14,6 +14,12 @@ export function ruleIn(words: readonly string[], context: PcsContext): string {
   return current;
 }
 
+const PRECEDES_VALUE = /^(?:eq|ne|gte?|lte?|integer|number|string|version)$/;
+
+/** Up to pcs 0.11, each argument was one word of the rule, so that a value could contain spaces and brackets. */
+export const quotedValuesIn = (words: readonly string[]): string[] =>
+  words.filter((word, at) => /[\s()]/.test(word) && PRECEDES_VALUE.test(words[at - 1] ?? ''));
+
 /** The date expressions of pcs 0.10, and their replacements. */
 const OLDER_DATES: readonly (readonly [RegExp, string])[] = [
   [/\bdate start=(\S+) gt\b/g, 'date gt $1'],
