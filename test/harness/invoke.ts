@@ -19,6 +19,8 @@ export interface World {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly stdin?: string;
   readonly terminal?: boolean;
+  /** Present if standard error is a terminal. */
+  readonly progress?: Context['progress'];
   readonly now?: Date;
   /** The command line of the parent process. */
   readonly caller?: readonly string[];
@@ -61,6 +63,7 @@ export async function inWorld(
     ...shape,
     env,
     terminal: world.terminal ?? false,
+    progress: world.progress,
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
     caller: () => world.caller ?? [],

@@ -108,7 +108,12 @@ async function perform(
   if (context.has('dry-run') && !command.options?.includes('dry-run'))
     return (await import('./cli/dry-run.js')).dryRun(command, words, context);
   context.createMissingFile();
-  return (await command.run(words, context)) ?? undefined;
+  const answer = (await command.run(words, context)) ?? undefined;
+  if (!answer?.cmd || formatOf(context.given) !== 'cmd' || !command.options?.includes('f')) return answer;
+  const commands = answer.cmd();
+  const { warnOfTakenIds } = await import('./editing/export-ids.js');
+  warnOfTakenIds(context.reports, (await context.workspace()).cib, commands);
+  return { ...answer, cmd: () => commands };
 }
 
 /** A connection error usually means that the cluster was not started. */

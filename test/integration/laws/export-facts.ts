@@ -22,9 +22,7 @@ const idsIn = (element: Element): string[] => [...element.walk()].flatMap(idsOf)
 function attributesOf(element: Element): string {
   const values = new Map(element.attributes());
   if (element.name !== 'resource_ref' && element.name !== 'obj_ref') values.delete('id');
-  // As in upstream's pcs, a colocation of sets is exported with another default score (docs/limits.md).
-  if (element.name === 'rsc_colocation' && !values.has('score'))
-    values.set('score', element.child('resource_set') ? 'INFINITY' : '0');
+  if (element.name === 'rsc_colocation' && !values.has('score')) values.set('score', '0');
   if (element.name === 'rsc_order' && values.has('first')) {
     values.set('first-action', values.get('first-action') ?? 'start');
     values.set('then-action', values.get('then-action') ?? (values.get('first-action') as string));
@@ -83,7 +81,7 @@ function resourceFacts(resource: Element, templates: readonly Element[]): Fact[]
     { text: `${id} description ${resource.get('description') ?? ''}`, ids: [] },
     ...(parent?.id === undefined ? [] : [{ text: `${id} in ${parent.id}`, ids: [parent.id] }]),
     ...(inherited === undefined ? [] : [{ text: `${id} inherits`, ids: [id] }]),
-    ...(resource.name === 'master' ? [{ text: `${id} meta_attributes promotable=true`, ids: [] }] : []),
+    ...(resource.name === 'master' ? [{ text: `${id} meta_attributes promotable=true`, ids: [id] }] : []),
     ...valuesOf(resource, id, []),
     ...(operations?.elements() ?? []).flatMap((op) => [
       { text: `${id} op ${op.id} ${attributesOf(op)}`, ids: idsOf(op) },

@@ -7,7 +7,7 @@ import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { pcs } from '../../harness/pcs.js';
+import { commandsIn, pcs } from '../../harness/pcs.js';
 import { law } from '../shell/laws/law.js';
 import { factsOf } from './export-facts.js';
 
@@ -23,20 +23,6 @@ const EXPORTS = [
   'resource op defaults config --all',
   'alert config',
 ];
-
-/** pcs refuses these mistakes in a configuration, and so the command fails with a message. */
-const UNSUPPORTED =
-  /^Error: (?:duplicate constraint|Duplicate constraint|Clone option 'promotable' is not compatible|Cannot create an order constraint for resources in the same group|Value of utilization attribute must be integer|'\S*_attributes\d*' already exists)/m;
-
-/** Split a script as a POSIX shell does. */
-function commandsIn(script: string): string[][] {
-  const commands: string[][] = [[]];
-  for (const [token] of script.matchAll(/\\\n|;|(?:'[^']*'|"[^"]*"|[^\s'";\\])+/g)) {
-    if (token === ';') commands.push([]);
-    else if (token !== '\\\n') commands.at(-1)?.push(token.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
-  }
-  return commands.filter((words) => words.length > 0);
-}
 
 function emptied(cib: Element): string {
   const nodes = cib.child('configuration')?.child('nodes')?.elements() ?? [];
@@ -55,12 +41,14 @@ law('exports rebuild the configuration', 30, async ({ cib }) => {
   const problems: string[] = [];
   let warnings = '';
   for (const line of EXPORTS) {
-    const { code, stdout, stderr } = await pcs(`-f ${source} ${line} --output-format=cmd`);
+    const { code, stdout, stderr } = await pcs(`-f ${source} ${line} --output-format=cmd`, { progress: () => {} });
     if (code !== 0) problems.push(`${line}: ${stderr}`);
     warnings += stderr;
     for (const [, ...words] of commandsIn(stdout)) {
       const ran = await pcs(['-f', target, ...words]);
-      if (UNSUPPORTED.test(ran.stderr)) return false;
+      // The export announced this failure. What depends on the command fails too.
+      const [, taken] = /^Error: (?:id )?'(\S+)' already exists/m.exec(ran.stderr) ?? [];
+      if (taken !== undefined && stderr.includes(`'${taken}'`)) return false;
       if (ran.code !== 0) problems.push(`${words.join(' ')}: ${ran.stderr}`);
     }
   }

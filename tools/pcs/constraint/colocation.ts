@@ -9,7 +9,7 @@ import { capitalized, listed } from '../output/text.js';
 import { invalidScore, isScore } from '../validation/forms.js';
 import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
 import { translateRole } from '../validation/roles.js';
-import { CLUSTER_UPGRADED, currentRole, roleIn, withSchema } from '../validation/schema.js';
+import { CLUSTER_UPGRADED, roleIn, withSchema } from '../validation/schema.js';
 import { duplicatesOf, refuseDuplicates } from './duplicates.js';
 import { checkResource } from './resources.js';
 
@@ -86,17 +86,11 @@ export const addColocation: PcsCommand = {
         created.set('id', freeId(editor, sanitizeId(`colocation-${first.resource}-${second.resource}-${score}`)));
       }
       const section = editor.section('constraints');
-      refuseDuplicates(context, duplicatesOf(section, created, duplicateKey).map(colocationText));
+      refuseDuplicates(context, duplicatesOf(section, created).map(colocationText));
       section.append(created);
       return [created.id ?? ''];
     });
   },
-};
-
-/** Colocations with the same key are duplicates. */
-const duplicateKey = (constraint: Element): string => {
-  const roles = ['rsc-role', 'with-rsc-role'].map((name) => currentRole(constraint.get(name) || 'Started'));
-  return JSON.stringify([constraint.get('rsc'), constraint.get('with-rsc'), ...roles]);
 };
 
 function colocationText(constraint: Element): string {

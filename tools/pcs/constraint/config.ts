@@ -30,7 +30,7 @@ async function renderConstraints(constraints: Constraints, context: PcsContext):
   }
   return {
     text: () => constraintLines(constraints, full),
-    cmd: () => constraintCommands(constraints, cib, context.reports).map((lines) => lines.join(' \\\n')),
+    cmd: () => constraintCommands(constraints, cib, context).map((lines) => lines.join(' \\\n')),
     json: () => constraints,
     pretty: true,
   };

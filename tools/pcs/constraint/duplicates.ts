@@ -4,6 +4,7 @@ import { Refused } from '../cli/errors.js';
 import { indented, plural, titled } from '../output/text.js';
 import { skipEvaluation } from '../rules/data.js';
 import { constraintsIn } from './data.js';
+import { duplicateKey } from './duplicate-keys.js';
 import { linesById } from './show.js';
 
 /** List the existing duplicates of a new constraint, and report a forceable error. */
@@ -16,9 +17,10 @@ export function reportDuplicates({ reports }: PcsContext, cib: Element, duplicat
   reports.forceableError(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
 }
 
-/** The constraints of a new one's kind that have the same key. */
-export const duplicatesOf = (section: Element, created: Element, keyOf: (constraint: Element) => string): Element[] =>
-  section.elements(created.name).filter((other) => keyOf(other) === keyOf(created));
+export function duplicatesOf(section: Element, created: Element): Element[] {
+  const key = duplicateKey(created);
+  return section.elements(created.name).filter((other) => duplicateKey(other) === key);
+}
 
 /** Like `reportDuplicates`, with the message of pcs's older commands. @throws Refused unless --force is given */
 export function refuseDuplicates(context: PcsContext, lines: readonly string[]): void {

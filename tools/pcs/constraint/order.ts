@@ -9,7 +9,7 @@ import { deprecatedOption } from '../output/messages.js';
 import { fullPair, requireNewId } from '../validation/ids.js';
 import { BOOLEANS } from '../validation/values.js';
 import { duplicatesOf, refuseDuplicates } from './duplicates.js';
-import { checkResource } from './resources.js';
+import { checkResource, inSameGroup } from './resources.js';
 
 export const ACTIONS = ['start', 'stop', 'promote', 'demote'];
 
@@ -55,7 +55,7 @@ export const addOrder: PcsCommand = {
     if (rest.includes('then')) throw new CommandLineError("Multiple 'then's cannot be specified.", HINT);
     const workspace = await context.workspace();
     for (const id of [first, then]) checkResource(context, workspace.cib, id);
-    if (inSameGroup(workspace.cib, first, then)) {
+    if (inSameGroup(finderIn(workspace.cib), [first, then])) {
       throw new Refused('Cannot create an order constraint for resources in the same group');
     }
     const given = [...rest, `first-action=${firstAction}`, `then-action=${thenAction}`];
@@ -68,7 +68,7 @@ export const addOrder: PcsCommand = {
       for (const [name, value] of options) created.set(name, value);
       if (!created.id) created.set('id', freeId(editor, sanitizeId(`order-${first}-${then}-${label}`)));
       const section = editor.section('constraints');
-      refuseDuplicates(context, duplicatesOf(section, created, duplicateKey).map(orderText));
+      refuseDuplicates(context, duplicatesOf(section, created).map(orderText));
       section.append(created);
       return [created.id ?? ''];
     });
@@ -77,24 +77,6 @@ export const addOrder: PcsCommand = {
     await context.commit(workspace);
   },
 };
-
-export function inSameGroup(cib: Element, ...ids: readonly string[]): boolean {
-  const find = finderIn(cib);
-  const groups = ids.flatMap((id) => {
-    const parent = find(id)?.parent;
-    return parent?.name === 'group' ? [parent] : [];
-  });
-  return new Set(groups).size < groups.length;
-}
-
-/** The actions of an order constraint, with their defaults. */
-export function actionsOf(order: Element): [first: string, then: string] {
-  const first = order.get('first-action') ?? 'start';
-  return [first, order.get('then-action') ?? first];
-}
-
-const duplicateKey = (constraint: Element): string =>
-  JSON.stringify([constraint.get('first'), constraint.get('then'), ...actionsOf(constraint)]);
 
 const MAIN_ATTRIBUTES = ['first', 'then', 'first-action', 'then-action', 'id', 'score', 'kind', 'symmetrical'];
 

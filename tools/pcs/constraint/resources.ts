@@ -54,3 +54,12 @@ export function parseTarget(word: string): Target {
   if (!attribute) throw new CommandLineError(`'${type}' is not an allowed type for '${word}', use regexp, resource`);
   return { attribute, value: word.slice(at + 1) };
 }
+
+/** Whether any two of the resources are members of one group. */
+export function inSameGroup(find: (id: string) => Element | undefined, ids: readonly string[]): boolean {
+  const groups = ids.flatMap((id) => {
+    const parent = find(id)?.parent;
+    return parent?.name === 'group' ? [parent] : [];
+  });
+  return new Set(groups).size < groups.length;
+}

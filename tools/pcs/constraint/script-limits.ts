@@ -7,15 +7,26 @@ import { finderIn } from '../editing/elements.js';
 import { warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { cloneOrBundleOf } from '../resource/find.js';
+import { ruleText } from '../rules/text.js';
 import type { Constraints } from './data.js';
+import { duplicateKey } from './duplicate-keys.js';
+import { inSameGroup } from './resources.js';
 
-/** Leave out, with a warning, the constraints on templates, which are not exported. */
-export function withoutUnresolvable(constraints: Constraints, cib: Element, reports: Reports): Constraints {
+/** Leave out, with a warning, the constraints on templates, which are not exported, and orders within a group. */
+export function withoutRefused(constraints: Constraints, cib: Element, reports: Reports): Constraints {
   const find = finderIn(cib);
+  const obstacleOf = (constraint: Element): string | undefined => {
+    const ids = resourcesOf(constraint);
+    const template = ids.find((each) => find(each)?.name === 'template');
+    if (template !== undefined) return `on template '${template}'`;
+    if (constraint.name !== 'rsc_order') return undefined;
+    const ordered = ['first', 'then'].flatMap((name) => constraint.get(name) ?? []);
+    return inSameGroup(find, ordered.length > 0 ? ordered : [...new Set(ids)]) ? 'within a group' : undefined;
+  };
   const isKept = ({ attributes: { constraint_id: id } }: Constraints[keyof Constraints][number]): boolean => {
-    const template = resourcesOf(find(id) as Element).find((each) => find(each)?.name === 'template');
-    if (template !== undefined) warnOmitted(reports, `constraint '${id}' on template '${template}'`);
-    return template === undefined;
+    const obstacle = obstacleOf(find(id) as Element);
+    if (obstacle !== undefined) warnOmitted(reports, `constraint '${id}' ${obstacle}`);
+    return obstacle === undefined;
   };
   return {
     location: constraints.location.filter(isKept),
@@ -38,4 +49,18 @@ export function needingForce(cib: Element): Set<string> {
   };
   const found = sectionEntries(cib, 'constraints').filter((each) => resourcesOf(each).some(isMember));
   return new Set(found.map(({ id = '' }) => id));
+}
+
+/** @returns a function that records an exported constraint, or one of its rules, and reports whether it is a duplicate */
+export function duplicateTracker(cib: Element): (id: string, ruleId?: string) => boolean {
+  const find = finderIn(cib);
+  const keys = new Set<string>();
+  return (id, ruleId) => {
+    const constraint = find(id) as Element;
+    const rule = ruleId === undefined ? undefined : constraint.child('rule', ruleId);
+    const key = duplicateKey(constraint) + (rule ? ruleText(rule, true) : '');
+    const isDuplicate = keys.has(key);
+    keys.add(key);
+    return isDuplicate;
+  };
 }

@@ -14,8 +14,8 @@ import { translateRoleOption } from '../validation/roles.js';
 import { roleIn, withSchema } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { duplicatesOf, reportDuplicates } from './duplicates.js';
-import { ACTIONS, inSameGroup } from './order.js';
-import { findConstrainable } from './resources.js';
+import { ACTIONS } from './order.js';
+import { findConstrainable, inSameGroup } from './resources.js';
 import { checkTicket, LOSS_POLICIES } from './ticket.js';
 
 /** Constraints on sets of resources: `pcs constraint … set a b sequential=false set c setoptions …`. */
@@ -158,7 +158,7 @@ function checkOtherSets(context: PcsContext, cib: Element, kind: Kind, sets: rea
       reports.check();
     }
   }
-  if (kind === ORDER && inSameGroup(cib, ...new Set(sets.flatMap(({ ids }) => ids)))) {
+  if (kind === ORDER && inSameGroup(find, [...new Set(sets.flatMap(({ ids }) => ids))])) {
     reports.error('Cannot create an order constraint for resources in the same group');
     reports.check('');
   }
@@ -193,19 +193,13 @@ const createCommand = (kind: Kind): PcsCommand => ({
         }
         for (const resource of set.ids) element.append(new Element('resource_ref', { id: resource }));
       }
-      reportDuplicates(context, workspace.cib, duplicatesOf(section, created, duplicateKey));
+      reportDuplicates(context, workspace.cib, duplicatesOf(section, created));
       context.reports.check();
       section.append(created);
       return [id];
     });
   },
 });
-
-/** Constraints with the same sets and ticket are duplicates. */
-const duplicateKey = (constraint: Element): string => {
-  const sets = constraint.elements('resource_set').map((set) => set.elements('resource_ref').map(({ id }) => id));
-  return JSON.stringify([sets, constraint.get('ticket') ?? null]);
-};
 
 export const colocateSets = createCommand(COLOCATION);
 export const orderSets = createCommand(ORDER);

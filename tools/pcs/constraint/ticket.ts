@@ -10,7 +10,7 @@ import { capitalized } from '../output/text.js';
 import { checkNames, checkValue, oneOf } from '../validation/checks.js';
 import { checkNewId, checkTicketName } from '../validation/ids.js';
 import { translateRole } from '../validation/roles.js';
-import { currentRole, roleIn } from '../validation/schema.js';
+import { roleIn } from '../validation/schema.js';
 import { ROLES } from './colocation.js';
 import { duplicatesOf, reportDuplicates } from './duplicates.js';
 import { removeFromSets } from './order.js';
@@ -62,20 +62,13 @@ export const addTicket: PcsCommand = {
         rsc: resource,
       });
       const section = editor.section('constraints');
-      reportDuplicates(context, workspace.cib, duplicatesOf(section, created, duplicateKey));
+      reportDuplicates(context, workspace.cib, duplicatesOf(section, created));
       reports.check();
       section.append(created);
       return [created.id ?? ''];
     });
   },
 };
-
-const duplicateKey = (constraint: Element): string =>
-  JSON.stringify([
-    constraint.get('ticket'),
-    constraint.get('rsc') ?? {},
-    currentRole(constraint.get('rsc-role') ?? ''),
-  ]);
 
 export const removeTicket: PcsCommand = {
   syntax: '<ticket> <resource id>',

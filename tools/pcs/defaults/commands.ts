@@ -37,24 +37,27 @@ const config = (defaults: Defaults): PcsCommand => ({
       cmd() {
         for (const { id, options } of all('instance_attributes'))
           warnOmitted(context.reports, `instance_attributes '${options['id-ref'] ?? id}'`);
-        return meta.flatMap((set) => commandsFor(defaults, set, context.reports));
+        const own = new Set(section?.elements().map(({ id }) => id));
+        return meta.flatMap((set) => commandsFor(defaults, set, own.delete(set.id), context.reports));
       },
       json: () => ({ instance_attributes: all('instance_attributes'), meta_attributes: meta }),
     };
   }),
 });
 
-function commandsFor({ command, allowed }: Defaults, set: SetData, reports: Reports): string[] {
+/** @param ownsId false for a reference, whose id belongs to a set elsewhere */
+function commandsFor({ command, allowed }: Defaults, set: SetData, ownsId: boolean, reports: Reports): string[] {
   const { id, options, rule } = set;
-  const setOptions = sortedPairs([['id', id] as const, ...Object.entries(options)]);
+  const setOptions = sortedPairs([...(ownsId ? [['id', id] as const] : []), ...Object.entries(options)]);
   const values = ownPairs(set, reports);
   if (options['id-ref']) return [];
   if (rule && !isExportable(rule, allowed)) {
     warnOmitted(reports, `set '${id}' with its rule`);
     return [];
   }
+  if (!ownsId) reports.warning(`Set '${id}' is shared, but its command creates a copy with another id`);
   const lines = [
-    `pcs -- ${command} set create ${shellPairs(setOptions)}`,
+    `pcs -- ${command} set create ${shellPairs(setOptions)}`.trimEnd(),
     ...indented([
       ...(values.length === 0 ? [] : [`meta ${shellPairs(values)}`]),
       ...(rule ? [`rule ${shellWord(rule.as_string)}`] : []),

@@ -2,9 +2,11 @@
 
 import { parseScore } from '../../../cib/number/score.js';
 import { Reports } from '../output/reports.js';
+import { listed, plural } from '../output/text.js';
 import { checkRule, type ExpressionKind } from '../rules/check.js';
 import type { RuleData } from '../rules/data.js';
 import { parseRule } from '../rules/parse.js';
+import { isInteger } from '../validation/values.js';
 import type { SetData } from './nvset-text.js';
 
 export function warnOmitted(reports: Reports, subject: string): void {
@@ -42,6 +44,33 @@ export function exportedValues(sets: readonly SetData[], reports: Reports, first
     }
   }
   return [...winners].map(([name, { value }]) => [name, value]);
+}
+
+/** `exportedValues` for utilization, which pcs accepts only as integers. */
+export function exportedUtilization(sets: readonly SetData[], reports: Reports): [string, string][] {
+  return withoutRefusedValues(sets, reports, (_, value) =>
+    isInteger(value) ? undefined : ', which is not an integer',
+  );
+}
+
+/**
+ * `exportedValues`, without those that pcs refuses even with --force.
+ * @param refusal returns the end of the warning's subject, or undefined for a value that pcs accepts
+ */
+export function withoutRefusedValues(
+  sets: readonly SetData[],
+  reports: Reports,
+  refusal: (name: string, value: string) => string | undefined,
+): [string, string][] {
+  return exportedValues(sets, reports).filter(([name, value]) => {
+    const reason = refusal(name, value);
+    if (reason === undefined) return true;
+    const holders = sets.filter(({ id, nvpairs }) => id !== '' && nvpairs.some((pair) => pair.name === name));
+    const place =
+      holders.length === 0 ? '' : ` in ${plural(holders.length, 'set')} ${listed(holders.map(({ id }) => id))}`;
+    warnOmitted(reports, `the value of ${name}${place}${reason}`);
+    return false;
+  });
 }
 
 /** Whether pcs accepts the rule's text. @param allowed the expression types that the command takes */

@@ -4,7 +4,7 @@ import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
-import { exportedValues } from '../editing/export.js';
+import { exportedUtilization, exportedValues } from '../editing/export.js';
 import { type SetData, setLines, setsOf } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
@@ -66,7 +66,7 @@ async function show(
     return sets.length > 0 ? [`Node: ${node.uname}`, ...indented([...description, ...sets])] : [];
   };
   const commandFor = (node: NodeData): string[] => {
-    const given = exportedValues(node[set], context.reports);
+    const given = (set === 'utilization' ? exportedUtilization : exportedValues)(node[set], context.reports);
     return given.length > 0 ? [`pcs -- node ${command} ${shellWord(node.uname)} ${shellPairs(given)}`] : [];
   };
   return { text: () => nodes.flatMap(lines), cmd: () => nodes.flatMap(commandFor), json: () => ({ nodes }) };

@@ -193,3 +193,6 @@ function bundleId(groups: Groups): string {
   if (id === undefined || others.length > 0) throw new CommandLineError('you have to specify exactly one bundle');
   return id;
 }
+
+/** The clone options that need an OCF agent. */
+export const OCF_CLONE_OPTIONS: readonly string[] = ['globally-unique', 'promotable'];

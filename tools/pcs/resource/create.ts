@@ -11,7 +11,7 @@ import { searchProblem } from '../editing/elements.js';
 import { freeId, newSet } from '../editing/nvset.js';
 import { checkIdFully } from '../validation/ids.js';
 import { withSchema } from '../validation/schema.js';
-import { type Creation, parseCreation } from './create-words.js';
+import { type Creation, OCF_CLONE_OPTIONS, parseCreation } from './create-words.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 import { warnUnchecked } from './meta.js';
 import {
@@ -92,7 +92,7 @@ export function cloneProblems(
   meta: ReadonlyMap<string, string>,
   place = '',
 ): string[] {
-  const wanted = ['globally-unique', 'promotable'].filter((name) => isTrue(meta.get(name)));
+  const wanted = OCF_CLONE_OPTIONS.filter((name) => isTrue(meta.get(name)));
   const problem = (name: string) =>
     `Clone option '${name}' is not compatible with '${agent.fullName}' resource agent${place}`;
   if (agent.name.standard !== 'ocf') return wanted.map(problem);

@@ -6,7 +6,7 @@ import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { warnOfKind } from '../cli/older.js';
-import { actionsOf } from '../constraint/order.js';
+import { actionsOf } from '../constraint/duplicate-keys.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';

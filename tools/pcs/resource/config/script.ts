@@ -1,9 +1,11 @@
+import { isTrue } from '../../../../cib/options/boolean.js';
 import { groupBy } from '../../../../cib/order/lists.js';
-import { exportedValues, warnOmitted } from '../../editing/export.js';
+import { exportedUtilization, exportedValues, warnOmitted, withoutRefusedValues } from '../../editing/export.js';
 import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
 import { secondsIn } from '../../validation/values.js';
+import { OCF_CLONE_OPTIONS } from '../create-words.js';
 import type {
   BundleData,
   CloneData,
@@ -27,16 +29,10 @@ import {
  * @param devices the fence devices that are left to `pcs stonith config`
  */
 export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string>, reports: Reports): string[] {
-  const find = (id: string | null): PrimitiveData | undefined => data.primitives.find((each) => each.id === id);
+  const byId = new Map<string | null, PrimitiveData>(data.primitives.map((each) => [each.id, each]));
+  const find = (id: string | null): PrimitiveData | undefined => byId.get(id);
   const isFencing = (id: string | null): boolean => id !== null && devices.has(id);
   const inBundles = new Set<string>();
-
-  function warn(kind: string, id: string, fencing: readonly string[], omitted = kind): void {
-    const word = plural(fencing, 'resource');
-    reports.warning(
-      `${kind.charAt(0).toUpperCase()}${kind.slice(1)} '${id}' contains stonith ${word}: ${listed(fencing)}, which is unsupported. The ${omitted} will be omitted.`,
-    );
-  }
 
   function bundle(resource: BundleData): string[] {
     const { id, member_id } = resource;
@@ -47,7 +43,7 @@ export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string
       return [];
     }
     if (member_id !== null && isFencing(member_id)) {
-      warn('bundle resource', id, [member_id]);
+      warnOfDevices(reports, 'bundle resource', id, [member_id]);
       return [];
     }
     if (member_id !== null) inBundles.add(member_id);
@@ -60,7 +56,7 @@ export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string
     const members = resource.member_ids.filter((id) => !isFencing(id));
     if (fencing.length > 0) {
       const part = members.length > 0 ? `stonith ${plural(fencing, 'resource')}` : undefined;
-      warn('group', resource.id, fencing, part);
+      warnOfDevices(reports, 'group', resource.id, fencing, part);
     }
     if (members.length === 0) return [];
     const meta = exportedValues(resource.meta_attributes, reports);
@@ -74,10 +70,17 @@ export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string
   function clone(resource: CloneData): string[] {
     const members = data.groups.find(({ id }) => id === resource.member_id)?.member_ids ?? [resource.member_id];
     if (members.length > 0 && members.every(isFencing)) {
-      warn('clone', resource.id, members);
+      warnOfDevices(reports, 'clone', resource.id, members);
       return [];
     }
-    const meta = values('meta ', resource.meta_attributes, reports);
+    const meta = options(
+      'meta ',
+      cloneOptions(
+        resource,
+        members.flatMap((id) => find(id) ?? []),
+        reports,
+      ),
+    );
     return [
       command(['pcs', 'resource', 'clone', '--force', resource.member_id, resource.id], meta),
       ...description(resource),
@@ -92,6 +95,22 @@ export function resourcesScript(data: ResourcesData, devices: ReadonlySet<string
     ...data.groups.flatMap(group),
     ...data.clones.flatMap(clone),
   ];
+}
+
+function warnOfDevices(reports: Reports, kind: string, id: string, fencing: readonly string[], omitted = kind): void {
+  const word = plural(fencing, 'resource');
+  reports.warning(
+    `${kind.charAt(0).toUpperCase()}${kind.slice(1)} '${id}' contains stonith ${word}: ${listed(fencing)}, which is unsupported. The ${omitted} will be omitted.`,
+  );
+}
+
+function cloneOptions({ id, meta_attributes }: CloneData, members: readonly PrimitiveData[], reports: Reports): Pairs {
+  const notOcf = members.find(({ agent_name }) => agent_name.standard !== 'ocf');
+  return withoutRefusedValues(meta_attributes, reports, (name, value) =>
+    notOcf && OCF_CLONE_OPTIONS.includes(name) && isTrue(value)
+      ? ` of clone '${id}', because '${notOcf.id}' has no OCF agent`
+      : undefined,
+  );
 }
 
 /** A command with continuation lines. */
@@ -115,7 +134,7 @@ function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: 
     ...values('meta ', primitive.meta_attributes, reports),
     ...(bundle === undefined ? [] : [`bundle ${bundle}`]),
   ];
-  const utilization = values('', primitive.utilization, reports);
+  const utilization = options('', exportedUtilization(primitive.utilization, reports));
   return [
     command(['pcs', noun, 'create', '--no-default-ops', '--force', '--', primitive.id, agent], lines),
     ...(utilization.length === 0 ? [] : [command(['pcs', 'resource', 'utilization', primitive.id], utilization)]),

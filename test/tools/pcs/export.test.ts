@@ -1,0 +1,97 @@
+/** An export names what pcs refuses to create, and its commands run. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { commandsIn, pcs } from '../../harness/pcs.js';
+
+const primitive = (id: string, content = '', agent = 'class="ocf" provider="test"'): string =>
+  `<primitive id="${id}" ${agent} type="Missing">${content}
+    <operations><op id="${id}-op" name="monitor" interval="5"/></operations></primitive>`;
+
+const set = (kind: string, id: string, values: Readonly<Record<string, string>>): string => {
+  const pairs = Object.entries(values).map(
+    ([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`,
+  );
+  return `<${kind} id="${id}">${pairs.join('')}</${kind}>`;
+};
+
+const cibOf = ({ node = '', resources = '', constraints = '' }): string =>
+  `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
+    <nodes><node id="1" uname="n1">${node}</node></nodes>
+    <resources>${resources}</resources><constraints>${constraints}</constraints></configuration><status/></cib>`;
+
+async function rebuild(t: Test, parts: Parameters<typeof cibOf>[0], isWatched = false) {
+  const directory = t.testdir({ source: cibOf(parts) });
+  const [source, target] = [join(directory, 'source'), join(directory, 'target')];
+  writeFileSync(target, cibOf({}));
+  let [warnings, errors] = ['', ''];
+  for (const line of ['node utilization', 'resource config', 'constraint config']) {
+    const world = isWatched ? { progress: () => {} } : {};
+    const { stdout, stderr } = await pcs(`-f ${source} ${line} --output-format=cmd`, world);
+    warnings += stderr;
+    for (const [, ...words] of commandsIn(stdout)) {
+      const ran = await pcs(['-f', target, ...words]);
+      if (ran.code !== 0) errors += ran.stderr;
+    }
+  }
+  return { warnings, errors, cib: readFileSync(target, 'utf8') };
+}
+
+const resources = primitive('a') + primitive('b');
+const SETS = '<resource_set id="ID-s"><resource_ref id="a"/><resource_ref id="b"/></resource_set>';
+const twice = (xml: string): string => xml.replaceAll('ID', 'one') + xml.replaceAll('ID', 'two');
+
+for (const xml of [
+  '<rsc_order id="ID" first="a" then="b"/>',
+  '<rsc_colocation id="ID" rsc="a" with-rsc="b" score="5"/>',
+  '<rsc_ticket id="ID" rsc="a" ticket="t"/>',
+  `<rsc_order id="ID">${SETS}</rsc_order>`,
+  `<rsc_colocation id="ID" score="5">${SETS}</rsc_colocation>`,
+  `<rsc_ticket id="ID" ticket="t">${SETS}</rsc_ticket>`,
+  '<rsc_location id="ID" rsc="a"><rule id="ID-r" score="5"><expression id="ID-e" attribute="x" operation="defined"/></rule></rsc_location>',
+]) {
+  t.test(`a duplicate is rebuilt: ${xml}`, async (t) => {
+    const rebuilt = await rebuild(t, { resources, constraints: twice(xml) });
+    t.match(rebuilt, { warnings: /^$/, errors: /^$/, cib: /id="one".*id="two"/s });
+  });
+}
+
+t.test('a second score for a node is named, and does not replace the first', async (t) => {
+  const constraints = twice('<rsc_location id="ID" rsc="a" node="n1" score="5"/>');
+  const rebuilt = await rebuild(t, { resources, constraints });
+  t.match(rebuilt, { warnings: /^Warning: Omitting constraint 'two'.*\n$/, errors: /^$/, cib: /id="one"/ });
+});
+
+t.test('an order within a group is named', async (t) => {
+  const constraints = `<rsc_order id="plain" first="a" then="b"/><rsc_order id="sets">${SETS}</rsc_order>`;
+  const rebuilt = await rebuild(t, { resources: `<group id="g">${resources}</group>`, constraints });
+  t.match(rebuilt, { warnings: /'plain'.*\n.*'sets'/, errors: /^$/ });
+});
+
+t.test('a clone of a non-OCF agent is rebuilt without the options that need OCF', async (t) => {
+  const meta = set('meta_attributes', 'm', { promotable: 'true', 'globally-unique': 'true', 'clone-max': '2' });
+  const rebuilt = await rebuild(t, { resources: `<clone id="c">${meta}${primitive('a', '', 'class="lsb"')}</clone>` });
+  t.match(rebuilt, { warnings: /globally-unique.*'c'.*\n.*promotable/, errors: /^$/, cib: /name="clone-max"/ });
+});
+
+t.test('a utilization that is not an integer is named, and the others are rebuilt', async (t) => {
+  const utilization = (id: string) => set('utilization', id, { cpu: '1.5', memory: '4' });
+  const rebuilt = await rebuild(t, { node: utilization('u1'), resources: primitive('a', utilization('u2')) });
+  t.match(rebuilt, { warnings: /cpu.*'u1'.*\n.*cpu.*'u2'/, errors: /^$/, cib: /"memory".*"memory"/s });
+});
+
+t.test('an id that pcs generates for something else is named', async (t) => {
+  const first = primitive('a', set('meta_attributes', 'm', { priority: '1' }));
+  const others = primitive('a-meta_attributes') + primitive('a-meta_attributes-priority');
+  const { warnings } = await rebuild(t, { resources: first + others + primitive('b-meta_attributes') });
+  t.match(warnings, /^Warning: .*'a-meta_attributes'.*\nWarning: .*'a-meta_attributes-priority'.*\n$/);
+});
+
+t.test("a terminal gets the warnings that upstream's exports lack", async (t) => {
+  const rule = '<rule id="r" score="0"><expression id="e" attribute="x" operation="defined"/></rule>';
+  const constraints = `<rsc_colocation id="inert">${SETS}</rsc_colocation><rsc_order id="one" first="a" then="b"/>
+    <rsc_order id="two" first="a" then="b"><lifetime>${rule}</lifetime></rsc_order>`;
+  const { warnings } = await rebuild(t, { resources, constraints }, true);
+  t.match(warnings, /'inert'.*score=0.*\n.*'two'.*--force/);
+});
