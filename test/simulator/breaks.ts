@@ -92,7 +92,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a node that an operator has put online stays so, although it has never met a majority',
     file: `${CONTROLLER}/nodes/start-state.js`,
-    from: 'else if (this.isStored)',
+    from: 'else if (this.isStored || hasChanged)',
     to: 'else if (false)',
     violation: /the operator's choice holds/,
   },
