@@ -31,7 +31,14 @@ import { isStale, type State } from './state.js';
 import { Stream } from './stream.js';
 import { Timers } from './timers.js';
 
-type Timer = 'join' | 'consensus' | 'token' | 'retransmit' | 'silence' | 'hold' | 'merge';
+type Timer = 'join' | 'consensus' | 'token' | 'retransmit' | 'silence' | 'hold' | 'pause' | 'merge';
+
+/**
+ * A rotation of the token costs each member as much as a message does. So the representative of a large ring pauses
+ * the token for this long per member, and messages share a rotation.
+ */
+const PAUSE_PER_MEMBER_MS = 2;
+const MEMBERS_WITHOUT_PAUSE = 4;
 
 export class Ring implements Machine<RingEvent, RingEffect> {
   private state: State = { name: 'gather', joins: 0 };
@@ -47,6 +54,8 @@ export class Ring implements Machine<RingEvent, RingEffect> {
   private unansweredProbes = 0;
   /** The token, while this processor keeps it because the ring is idle. */
   private held: Token | undefined;
+  /** The token, while this processor pauses it. Unlike a hold, nothing ends that early. */
+  private paused: Token | undefined;
   private readonly timers = new Timers<Timer>();
   private now = 0;
   private readonly sender: Sender;
@@ -151,6 +160,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
       this.timers.set('silence', this.now + this.settings.join);
     } else if (timer === 'silence') this.probeSuccessor();
     else if (timer === 'hold') this.release();
+    else if (timer === 'pause') this.forward(this.ordering.members, this.paused as Token);
     else this.announce();
   }
 
@@ -162,7 +172,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     this.state = { name: 'gather', joins: 0 };
     this.held = undefined;
     // The silence timer keeps running, so an unresponsive successor remains suspected.
-    this.timers.cancel('token', 'retransmit', 'hold', 'merge');
+    this.timers.cancel('token', 'retransmit', 'hold', 'pause', 'merge');
     this.timers.set('consensus', this.now + this.settings.consensus);
     this.join();
   }
@@ -312,18 +322,21 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     if (this.state.name === 'operational') this.deliver(this.ordering.take());
   }
 
-  /** Forward the token, or hold it if the ring is idle. */
+  /** Forward the token, hold it if the ring is idle, or pause it if the ring has no backlog. */
   private forwardOrHold(token: Token, ordering: Ordering): void {
-    const isAlone = ordering.members.length === 1;
-    const isIdle = isAlone || ordering.idleVisits > this.settings.seqnoUnchanged;
-    const mayHold = this.state.name === 'operational' && ordering.ring.representative === this.me.self;
-    if (!mayHold || !isIdle || token.rtr.length > 0 || !this.stream.isEmpty) {
-      this.forward(ordering.members, token);
-      return;
-    }
-    this.held = token;
-    if (isAlone) this.timers.cancel('token');
-    else this.timers.set('hold', this.now + this.settings.hold);
+    const { members, ring, idleVisits } = ordering;
+    const isAlone = members.length === 1;
+    const mayHold = this.state.name === 'operational' && ring.representative === this.me.self;
+    const pause = Math.min((members.length - MEMBERS_WITHOUT_PAUSE) * PAUSE_PER_MEMBER_MS, this.settings.hold);
+    if (!mayHold || token.rtr.length > 0 || !this.stream.isEmpty) this.forward(members, token);
+    else if (isAlone || idleVisits > this.settings.seqnoUnchanged) {
+      this.held = token;
+      if (isAlone) this.timers.cancel('token');
+      else this.timers.set('hold', this.now + this.settings.hold);
+    } else if (pause > 0 && token.backlog === 0) {
+      this.paused = token;
+      this.timers.set('pause', this.now + pause);
+    } else this.forward(members, token);
   }
 
   /** End a token hold, because messages are queued. */
