@@ -19,7 +19,7 @@ import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { quoteWords } from '../lib/command/quote.js';
 import type { ConflictPolicy } from '../lib/editing/commit.js';
-import { impactText } from '../lib/editing/impact.js';
+import { EXIT_CHANGES, impactText } from '../lib/editing/impact.js';
 import { maskedPatch } from '../lib/editing/objects.js';
 import {
   Branch,
@@ -302,9 +302,6 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   );
   return committed(run, [...lines, ...warnings]);
 }
-
-/** The exit status of a plan that would change something, as in `crm cib plan`. */
-const EXIT_CHANGES = 2;
 
 /** Preview the commit that the other options select; without --force, a merge. */
 async function plan(run: Run): Promise<CommandResult<Value>> {

@@ -1,23 +1,5 @@
-import { type Stats, statSync } from 'node:fs';
 import { listDirectory } from '../os/fs/read.js';
 
 /** Sorted, without hidden files. */
 export const entries = (directory: string): string[] =>
   listDirectory(directory).filter((name) => !name.startsWith('.'));
-
-function statOf(path: string): Stats | undefined {
-  try {
-    return statSync(path, { throwIfNoEntry: false });
-  } catch {
-    // An invalid or inaccessible path counts as absent.
-    return undefined;
-  }
-}
-
-export const isDirectory = (path: string): boolean => statOf(path)?.isDirectory() === true;
-export const isFile = (path: string): boolean => statOf(path)?.isFile() === true;
-
-export function isProgram(path: string): boolean {
-  const stat = statOf(path);
-  return stat?.isFile() === true && (stat.mode & 0o111) !== 0;
-}

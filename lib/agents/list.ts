@@ -1,7 +1,8 @@
 import { join, resolve } from 'node:path';
 import { type AgentName, agentName } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
-import { entries, isDirectory, isFile, isProgram } from './files.js';
+import { isDirectory, isFile, isProgram } from '../os/fs/kinds.js';
+import { entries } from './files.js';
 import { pluginFile, pluginNames } from './plugins.js';
 import { snapshotAgents, snapshotNames } from './snapshot.js';
 

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { escapeText } from '../../cib/xml/serialize.js';
 import type { Environment } from '../os/environment.js';
-import { entries, isFile, isProgram } from './files.js';
+import { isFile, isProgram } from '../os/fs/kinds.js';
+import { entries } from './files.js';
 
 /**
  * cluster-glue's legacy STONITH plugins: programs (`external/ipmi`), and libraries (`null`, `meatware`) that only its

@@ -6,6 +6,7 @@ export { type PastChange, pastChanges } from './journal/objects.js';
 export {
   changesSince,
   configurationAt,
+  entriesAfter,
   gapText,
   type Journal,
   readJournal,

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { isDirectory } from '../../lib/agents/files.js';
+import { isDirectory } from '../../lib/os/fs/kinds.js';
 
 /** The paths in the directory of `partial`; directories end in a slash. As in a shell, hidden files need their dot. */
 export function filesFor(partial: string): string[] {

@@ -6,9 +6,6 @@ import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
 import type { Session } from '../session.js';
 import { PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
 
-/** The exit status of a plan that would change something. */
-export const EXIT_CHANGES = 2;
-
 export interface Preview {
   readonly changes: readonly PlannedChange[];
   /** Removed and added lines of the status. */

@@ -1,16 +1,9 @@
 /** The files that a list of paths stands for. */
-import { readdirSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { CibError, onFile, tryOrUndefined } from '../../cib/result/error.js';
+import { isDirectory } from '../../lib/os/fs/kinds.js';
 import { listDirectory } from '../../lib/os/fs/read.js';
-
-export const isDirectory = (path: string): boolean => {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
-};
 
 /** Editors leave hidden files. */
 export const isSourceName = (path: string): boolean => path.endsWith('.crm') && !basename(path).startsWith('.');

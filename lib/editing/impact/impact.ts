@@ -107,3 +107,6 @@ export function effectText({ what, subject, from, to, reason: given, cause, bloc
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
   return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${blocked ? ' - blocked' : ''}`;
 }
+
+/** The exit status of a plan that would change something. */
+export const EXIT_CHANGES = 2;

@@ -44,9 +44,12 @@ export function configurationAt({ cib: current, entries }: Journal, revision: st
 }
 
 /** The renames that lead back from the current configuration to a revision. */
-export function renamesSince({ entries }: Journal, revision: string): Renames {
-  return invertRenames(renamesIn(entries.slice(entries.findIndex(({ to }) => revisionOf(to) === revision) + 1)));
+export function renamesSince(journal: Journal, revision: string): Renames {
+  return invertRenames(renamesIn(entriesAfter(journal, revision)));
 }
+
+export const entriesAfter = ({ entries }: Journal, revision: string): JournalEntry[] =>
+  entries.slice(entries.findIndex(({ to }) => revisionOf(to) === revision) + 1);
 
 /** Describes the gap after an entry that has `resumesAt`. */
 export const gapText = ({ to, resumesAt = to }: JournalEntry): string =>

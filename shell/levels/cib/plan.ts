@@ -1,8 +1,9 @@
 import { forced } from '../../../lib/clients/cib/forced.js';
 import { type CommitPlan, planCommit } from '../../../lib/editing/commit.js';
+import { EXIT_CHANGES } from '../../../lib/editing/impact.js';
 import { command } from '../../level.js';
 import { planOf } from '../../plan/plan.js';
-import { EXIT_CHANGES, PREVIEW, type Preview } from '../../plan/preview.js';
+import { PREVIEW, type Preview } from '../../plan/preview.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import type { CommitWords } from '../commit-words.js';

@@ -3,6 +3,7 @@ import { commitReviewed } from '../../../lib/editing/commit.js';
 import {
   configurationAt,
   droppedConfiguration,
+  entriesAfter,
   type Journal,
   readJournal,
   renamesSince,
@@ -72,7 +73,7 @@ export const RESTORE = command({
 });
 
 async function restoredAt(journal: Journal, revision: string): Promise<Restored> {
-  const later = journal.entries.slice(journal.entries.findIndex(({ to }) => revisionOf(to) === revision) + 1);
+  const later = entriesAfter(journal, revision);
   const byTool = later.filter(({ client }) => client === 'crm_attribute').map(({ patch, undo }) => patch + undo);
   const isByTool = ({ id }: Element): boolean =>
     byTool.some((text) => text.includes(`"${id}"`) || text.includes(`'${id}'`));

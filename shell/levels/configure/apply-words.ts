@@ -5,10 +5,11 @@ import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import { isValidId, OBJECT_KINDS } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { isDirectory } from '../../../lib/os/fs/kinds.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE, literal } from '../../grammar/expectation.js';
-import { isDirectory, sourcesIn } from '../../source/paths.js';
+import { sourcesIn } from '../../source/paths.js';
 import { SELECTOR } from './selection.js';
 
 export interface Apply {

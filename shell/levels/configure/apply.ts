@@ -1,14 +1,13 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Reviewer } from '../../../lib/editing/commit.js';
-import { type Impact, impactText } from '../../../lib/editing/impact.js';
+import { EXIT_CHANGES, type Impact, impactText } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import { unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
-import { EXIT_CHANGES } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
 import { impactNow, isAtPrompt } from '../edits.js';
