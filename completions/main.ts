@@ -8,6 +8,7 @@ import { crmManPage } from './man-crm.js';
 import { pcsdManPage, pcsManPage } from './man-pcs.js';
 import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from './pcs.js';
 import { referencePages } from './reference.js';
+import { schemaFiles } from './schemas.js';
 import { completionScripts } from './scripts.js';
 
 /** Where each generated file goes below the share directory of an installation. */
@@ -33,10 +34,11 @@ export async function shellFiles(): Promise<Record<string, string>> {
   };
 }
 
-/** Write the completions and man pages of every command into a share directory, replacing it. */
+/** Write the schemas, and the completions and man pages of every command, into a share directory, replacing it. */
 export async function writeGenerated(share: string): Promise<void> {
   const files = await shellFiles();
   for (const load of Object.values(TOOLS)) Object.assign(files, generatedFiles(await load()));
+  for (const [name, text] of Object.entries(schemaFiles())) files[`metronome/schemas/${name}`] = text;
   replaceDirectory(share, files);
 }
 

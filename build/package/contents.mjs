@@ -28,6 +28,7 @@ their configurations, resource agents and fence agents.`;
 const LIBRARY = 'lib/metronome';
 export const UNITS = 'lib/systemd/system';
 const OCF = '/usr/lib/ocf/resource.d';
+export const ALERTS = '/usr/share/pacemaker/alerts';
 /** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
 const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
 /** The programs that the units start. */
@@ -103,7 +104,8 @@ export const daemonLinks = (directory) =>
     link: relative(`/${directory}`, `/${LIBRARY}/metronome`),
   }));
 
-const manualsAndCompletions = ({ directory }, { zshDirectory = 'site-functions' }) =>
+/** Man pages, completions and schemas. */
+const generatedFiles = ({ directory }, { zshDirectory = 'site-functions' }) =>
   tree(join(directory, 'share'), 'share')
     .filter(({ path }) => !PRIVATE_COMMAND.test(basename(path).replace(/^_/, '')))
     .map(({ path, source }) =>
@@ -120,7 +122,10 @@ const units = ({ sbin = '/usr/sbin' }) =>
 
 function agents({ distributionAgents = [] }) {
   const own = at('agents', 'ocf', 'metronome');
-  const compatible = [own, at('agents', 'pacemaker')].flatMap((directory) => tree(directory, `${OCF}/pacemaker`));
+  const compatible = [
+    ...[own, at('agents', 'pacemaker')].flatMap((directory) => tree(directory, `${OCF}/pacemaker`)),
+    ...tree(at('agents', 'alerts'), ALERTS),
+  ];
   return [
     ...tree(own, `${LIBRARY}/agents/ocf/metronome`),
     ...tree(own, `${OCF}/metronome`),
@@ -144,7 +149,7 @@ export const contents = (build, conventions) => [
   ...(build.executable ? compiledProgram(build) : programOnNode(build)),
   { path: `${LIBRARY}/build-id`, content: `${build.id}\n` },
   ...commands(build, conventions),
-  ...manualsAndCompletions(build, conventions),
+  ...generatedFiles(build, conventions),
   ...units(conventions),
   ...agents(conventions),
   ...configuration(conventions),

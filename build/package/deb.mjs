@@ -35,8 +35,13 @@ const CONVENTIONS = {
   hasSelinuxLabels: false,
   zshDirectory: 'vendor-completions',
   pam: { auth: 'common-auth', account: 'common-account' },
-  // In pacemaker-resource-agents
-  distributionAgents: ['Dummy', 'Stateful', 'attribute', 'ping'],
+  distributionAgents: [
+    // In pacemaker-resource-agents
+    ...['ClusterMon', 'Dummy', 'Stateful', 'SysInfo', 'attribute', 'ifspeed', 'ping'],
+    ...['HealthCPU', 'HealthIOWait', 'HealthSMART', '.health'],
+    // In pacemaker-common
+    ...['alert_file.sh.sample', 'alert_smtp.sh.sample', 'alert_snmp.sh.sample'],
+  ],
 };
 
 /**

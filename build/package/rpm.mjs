@@ -90,11 +90,15 @@ ${installSection(root)}
 %pre
 ${scriptlet('before_install')}
 %post
-${scriptlet(`after_install\n${LOCK}`)}
+${scriptlet(`after_install\nlink_schemas\n${LOCK}`)}
 %preun
 ${scriptlet('[ "$1" != 0 ] || before_removal')}
 %postun
 ${scriptlet(`[ "$1" = 0 ] || exit 0\nafter_removal\n${UNLOCK}`)}
+%triggerin -- pacemaker-schemas
+${scriptlet('link_schemas')}
+%triggerpostun -- pacemaker-schemas
+${scriptlet('link_schemas')}
 %files
 %defattr(-,root,root,-)
 ${fileList(entries)}

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { at } from '../bootstrap.mjs';
-import { contents, shellScript, stage, template, toolsContents } from './contents.mjs';
+import { ALERTS, contents, shellScript, stage, template, toolsContents } from './contents.mjs';
 import { EXECUTABLE_LICENCE } from './licences.mjs';
 
 const licenceStatement = (
@@ -15,10 +15,10 @@ See ${directory}/copyright, and the licence texts beside it.
 
 export const installScript = () => shellScript(readFileSync(at('build', 'package', 'scripts', 'install.sh'), 'utf8'));
 
-/** Lets install.sh distinguish our `ocf:pacemaker` agents from Pacemaker's, and from edited ones. */
+/** Lets install.sh distinguish our `ocf:pacemaker` and alert agents from Pacemaker's, and from edited ones. */
 function agentChecksums(entries) {
   const lines = entries
-    .filter(({ path }) => path.includes('/resource.d/pacemaker/'))
+    .filter(({ path }) => path.includes('/resource.d/pacemaker/') || path.startsWith(ALERTS))
     .map(({ source }) => `${createHash('sha256').update(readFileSync(source)).digest('hex')}  ${basename(source)}\n`);
   return { path: 'lib/metronome/agents.sha256', content: lines.join('') + template('earlier-agents.sha256') };
 }

@@ -5,11 +5,11 @@ import { compareVersions, type Version } from './versions.js';
 /**
  * One self-contained RELAX NG grammar for a schema version, as XML text.
  *
- * An IDREF is written as NCName, which is the same lexically: the reference check verifies separately that the id
- * exists, so this grammar can also validate partial documents.
+ * By default an IDREF is written as NCName, which is the same lexically: the reference check verifies separately that
+ * the id exists, so this grammar can also validate partial documents.
  */
-export function relaxNg(version: Version): string {
-  const writer = new Writer(version);
+export function relaxNg(version: Version, referenceType: 'NCName' | 'IDREF' = 'NCName'): string {
+  const writer = new Writer(version, referenceType);
   const start = writer.pattern(CIB);
   return [
     '<grammar xmlns="http://relaxng.org/ns/structure/1.0"',
@@ -43,7 +43,10 @@ class Writer {
   /** Names of the definitions of elements, by their text. */
   private readonly elements = new Map<string, string>();
 
-  constructor(private readonly version: Version) {}
+  constructor(
+    private readonly version: Version,
+    private readonly referenceType: string,
+  ) {}
 
   definitions(): string {
     return [...this.defined].map(([name, content]) => `<define name="${name}">${content}</define>`).join('');
@@ -106,7 +109,7 @@ class Writer {
       case 'exactly':
         return `<value type="string">${value.word}</value>`;
       case 'type':
-        return `<data type="${value.type === 'IDREF' ? 'NCName' : value.type}">${limits(value.limits)}</data>`;
+        return `<data type="${value.type === 'IDREF' ? this.referenceType : value.type}">${limits(value.limits)}</data>`;
       case 'words': {
         const other = value.or === undefined ? [] : [`<data type="${value.or}"/>`];
         return combined('choice', [...other, ...this.words(value.words)]);

@@ -117,6 +117,19 @@ stop_replaced() {
     done
 }
 
+unlink_schemas() {
+    [ ! -d /usr/share/pacemaker ] || find /usr/share/pacemaker/ -maxdepth 1 -lname "$prefix/share/metronome/schemas/*" -delete
+}
+
+# No package owns these links, because sbd's rpm requires pacemaker-schemas, which has files of the same names. The two
+# sets must not be mixed: Pacemaker's libraries take the highest version in the directory for their own.
+link_schemas() {
+    unlink_schemas
+    [ -d "$prefix/share/metronome/schemas" ] && [ ! -e /usr/share/pacemaker/pacemaker-3.0.rng ] || return 0
+    mkdir -p /usr/share/pacemaker
+    ln -sf "$prefix"/share/metronome/schemas/* /usr/share/pacemaker/
+}
+
 before_install() {
     check_cpu /proc/cpuinfo
     retain_unversioned_build
@@ -133,10 +146,11 @@ after_install() {
 }
 
 before_removal() {
-    service_manager disable --now pacemaker pacemaker_remote pcsd ldirectord crm_exporter
+    service_manager disable --now pacemaker pacemaker_remote pcsd ldirectord crm_exporter crm_mon
 }
 
 after_removal() {
+    unlink_schemas
     rm -rf "$prefix/lib/metronome-builds" "$prefix/lib/metronome"
     ! uses_selinux || semodule -r "$(selinux_module)" 2>/dev/null || true
     for unit in pacemaker pcsd; do

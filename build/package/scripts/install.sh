@@ -2,7 +2,7 @@ usage() {
     cat <<END
 Usage: install.sh [--prefix DIR] [--destdir DIR | --uninstall]
 
-Installs metronome. Existing configuration files and Pacemaker's agents are kept.
+Installs metronome. Existing configuration files and Pacemaker's agents and schemas are kept.
 
   --prefix DIR    default: /usr/local; use /opt/metronome beside a running Pacemaker
   --destdir DIR   only copy the files, below DIR
@@ -133,6 +133,8 @@ elif [ "$(id -u)" = 0 ]; then
     copy_system_files
     copy_prefix
     after_install
+    # Under any other prefix, Pacemaker may be installed beside metronome.
+    case $prefix in /usr | /usr/local) link_schemas ;; esac
 else
     check_prefix
     check_cpu /proc/cpuinfo
