@@ -16,6 +16,7 @@ import { revealSecrets } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { isLab } from '../../lib/os/lab.js';
 import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
 import { logFacility } from '../../lib/os/settings.js';
 import type { Agents } from './driver.js';
@@ -45,11 +46,11 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
           action,
           journal.track(action, () => units.start(action)),
         );
-      if (kind === 'ocf' || kind === 'lsb')
-        return nodes.watchContainer(
-          action,
-          journal.track(action, (onSpawn) => startProgramAgent(action, env, onSpawn)),
-        );
+      if (kind === 'ocf' || kind === 'lsb') {
+        const running = journal.track(action, (onSpawn) => startProgramAgent(action, env, onSpawn));
+        if (mayLeaveService(action) && !isLab(env)) void running.ended.then(() => units.protectLoginSessions());
+        return nodes.watchContainer(action, running);
+      }
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
       return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },
@@ -58,6 +59,10 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
     metadata: ({ standard, provider, type }) => readMetadata(agentName(standard, provider, type), env),
   };
 }
+
+/** A probe counts, because it may find a service that Pacemaker or an earlier release has started. */
+const mayLeaveService = ({ action, interval }: ResourceAction): boolean =>
+  ['start', 'promote', 'demote', 'reload', 'migrate_from'].includes(action) || isProbe(action, interval);
 
 function startProgramAgent(
   action: ResourceAction,

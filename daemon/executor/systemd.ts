@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import { unitName } from '../../lib/agents/list.js';
 import type { ResourceAction } from '../../lib/clients/executor/executor.js';
 import { BUS, type Bus, BusError } from '../../lib/os/dbus/bus.js';
 import type { Log } from '../../lib/os/logging/log.js';
+import { loginSessions, unlessGone } from '../../lib/os/processes/login-sessions.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
@@ -26,6 +27,7 @@ const UNKNOWN_UNIT = new Set([
 /** Runtime drop-ins, which last until the next boot. */
 const DROP_INS = '/run/systemd/system';
 const DROP_IN = '50-pacemaker.conf';
+const RELOAD_TIMEOUT_MS = 60_000;
 
 /** systemd must not restart a unit that the cluster manages, nor stop it at shutdown before the cluster does. */
 const dropIn = (unit: string): string => `[Unit]
@@ -57,12 +59,8 @@ export class SystemdUnits {
   constructor(private readonly options: UnitOptions) {}
 
   start(action: ResourceAction): RunningOperation {
-    const { clock, directory = DROP_INS } = this.options;
-    const session = new SystemdSession({
-      clock,
-      connection: () => this.connection(),
-      isBooted: () => existsSync(directory),
-    });
+    const { clock } = this.options;
+    const session = this.newSession();
     this.sessions.add(session);
     let end: (execution: Execution) => void = () => {};
     const cancel = clock.after(action.timeout, () => {
@@ -82,8 +80,29 @@ export class SystemdUnits {
     return { ended, kill: () => end({ status: 'cancelled', exit: 0 }) };
   }
 
+  /**
+   * Gives the drop-in to the login sessions that agents have opened with `su`. Their services then live until the
+   * cluster stops them. This may include another program's session, which only ends later at shutdown.
+   */
+  async protectLoginSessions(): Promise<void> {
+    const { clock, directory = DROP_INS } = this.options;
+    const scopes = loginSessions(dirname(directory)).flatMap(({ scope, isOfService }) => (isOfService ? scope : []));
+    const added = scopes.filter((scope) => !existsSync(join(directory, `${scope}.d`, DROP_IN)));
+    if (added.length === 0) return;
+    removeEndedSessions(directory);
+    const session = this.newSession();
+    const cancel = clock.after(RELOAD_TIMEOUT_MS, () => session.end());
+    await Promise.all(added.map((scope) => this.setDropIn(session, scope, true)));
+    cancel();
+  }
+
   close(): void {
     void this.bus?.then((bus) => bus.close()).catch(() => {});
+  }
+
+  private newSession(): SystemdSession {
+    const { clock, directory = DROP_INS } = this.options;
+    return new SystemdSession({ clock, connection: () => this.connection(), isBooted: () => existsSync(directory) });
   }
 
   private async perform(session: SystemdSession, request: ResourceAction): Promise<Execution> {
@@ -238,6 +257,14 @@ export class SystemdUnits {
       await session.call(BUS, 'AddMatch', rule).catch(() => {});
     }
     return path;
+  }
+}
+
+function removeEndedSessions(directory: string): void {
+  const open = new Set(loginSessions(dirname(directory)).map(({ scope }) => `${scope}.d`));
+  for (const name of unlessGone(() => readdirSync(directory)) ?? []) {
+    if (!/^session-\w+\.scope\.d$/.test(name) || open.has(name)) continue;
+    unlessGone(() => rmSync(join(directory, name), { recursive: true }));
   }
 }
 

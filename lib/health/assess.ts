@@ -11,6 +11,7 @@ import { checkOperations } from './checks/operations.js';
 import { checkOrderings } from './checks/orderings.js';
 import { checkPermissions } from './checks/permissions.js';
 import { checkQuorum } from './checks/quorum.js';
+import { checkSessions } from './checks/sessions.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
 import { finding, type HealthFinding } from './codes.js';
@@ -32,6 +33,7 @@ const CHECKS = [
   checkQuorum,
   checkLinks,
   checkAgents,
+  checkSessions,
   checkDrill,
   checkVersions,
   checkNames,

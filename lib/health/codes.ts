@@ -32,6 +32,7 @@ export const CODES = {
   'agent-missing': ['takeover', 'error'],
   'software-missing': ['takeover', 'warning'],
   'unit-enabled': ['takeover', 'error'],
+  'login-session': ['takeover', 'warning'],
   'drill-passed': ['takeover', 'ok'],
   'drill-not-checked': ['takeover', 'ok'],
   'drill-failed': ['takeover', 'error'],

@@ -107,6 +107,13 @@ export interface DrillResult {
   readonly reason: string;
 }
 
+/** A resource with processes in a login session that systemd does not keep until the cluster has stopped. */
+export interface ResourceSession {
+  readonly resource: string;
+  /** The session's systemd unit. */
+  readonly scope: string;
+}
+
 export interface NodeFacts {
   readonly node: string;
   readonly basic?: BasicFacts | undefined;
@@ -115,6 +122,7 @@ export interface NodeFacts {
   readonly durations?: readonly RecordedDuration[] | undefined;
   readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
   readonly agents?: readonly AgentFacts[] | undefined;
+  readonly sessions?: readonly ResourceSession[] | undefined;
   /** Absent on a remote node, and on release 0.3.0 or older. */
   readonly versions?: StackVersions | undefined;
   /** The names of the cluster nodes, as this node resolves them. */
@@ -176,6 +184,7 @@ const NODE_FACTS = record({
     }),
   ),
   agents: optional(records({ agent: isText, state: isText, digest: optional(isText) })),
+  sessions: optional(records({ resource: isText, scope: isText })),
   versions: optional(record({ manager: optional(isText), corosync: optional(isText) })),
   names: optional(records({ name: isText, addresses: listOf(isText) })),
   drill: optional(records({ resource: isText, verdict: isText, reason: isText })),

@@ -37,6 +37,7 @@ import { durationsIn } from './events.js';
 import { resolveNames, scriptDigest, stackVersions } from './installation.js';
 import { disconnectedLinks, membershipFacts } from './membership.js';
 import { rehearse } from './rehearsal.js';
+import { resourceSessions } from './sessions.js';
 
 const EVENTS_TAIL_BYTES = 4 * 1024 * 1024;
 
@@ -71,8 +72,9 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
   const timing = await timingFacts(context, cluster, node);
   const gaps = [...timing.gaps];
   const agents = await attempt(gaps, 'agents', agentFacts(context, cluster));
+  const sessions = await attempt(gaps, 'login sessions', resourceSessions(context, cluster, node));
   // A remote node counts as self-fencing only while pacemaker-remoted makes these checks itself.
-  if (isRemote(cluster, node)) return { ...timing, agents, gaps };
+  if (isRemote(cluster, node)) return { ...timing, agents, sessions, gaps };
   const sbd = timing.sbd?.active
     ? { ...timing.sbd, monitoring: await attempt(gaps, 'SBD', sbdMonitoring(context)) }
     : timing.sbd;
@@ -82,7 +84,7 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
   // The nodes of a lab on loopback have no host names.
   const hostNames = isLab(context.env) ? [] : membersOf(cluster).map(({ name }) => name);
   const names = await attempt(gaps, 'node names', resolveNames(await context.runner(), hostNames));
-  return { ...timing, sbd, agents, basic, rehearsal, versions, names, gaps };
+  return { ...timing, sbd, agents, sessions, basic, rehearsal, versions, names, gaps };
 }
 
 async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {

@@ -11,7 +11,8 @@ for (const [standard, type, status, exit] of [
   t.test(`a probe of ${standard}:${type} without its secret ends as ${status}`, async (t) => {
     const directory = t.testdir({ 'resource.d': { test: { Installed: '' } } });
     const env = { OCF_ROOT: directory, PCMK_secrets_dir: join(directory, 'secrets') };
-    const others = { nodes: { watchContainer: (_, running) => running } } as OtherAgents;
+    const units = { protectLoginSessions: async () => {} };
+    const others = { units, nodes: { watchContainer: (_, running) => running } } as OtherAgents;
     const agents = hostAgents(
       env,
       others,

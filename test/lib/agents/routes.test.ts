@@ -80,7 +80,8 @@ async function byExecutor({ env, saved, received }: Awaited<ReturnType<typeof op
   if (!start) throw new Error('the scheduler does not start a on alpha');
   const nodes = { watchContainer: (_: unknown, running: unknown) => running };
   const journal = { track: (_: unknown, begin: () => unknown) => begin() };
-  const agents = hostAgents(agentEnvironment(env, 'log'), { nodes } as OtherAgents, journal as ActionJournal);
+  const units = { protectLoginSessions: async () => {} };
+  const agents = hostAgents(agentEnvironment(env, 'log'), { nodes, units } as OtherAgents, journal as ActionJournal);
   const parameters = Object.fromEntries(actionAttributes(start, true));
   const agent = { standard: 'ocf', provider: 't', type: 'A' };
   const request = { resource: 'a', action: 'start', interval: 0, timeout: 33_000, startDelay: 0, userData: '' };

@@ -314,6 +314,10 @@ export const BROKEN: Broken = {
     'version-differs',
   ],
   'a patched agent': [{ facts: dummy('a'), onN2: dummy('b') }, 'agent-differs'],
+  'a service in a login session': [
+    { onN2: { sessions: [{ resource: 'web', scope: 'session-c1.scope' }] } },
+    'login-session',
+  ],
   'a disconnected link': [
     { membership: { disconnected: [{ peer: 'n2', number: 1, source: '10.1.0.1', destination: '10.1.0.2' }] } },
     'link-disconnected',
