@@ -1,11 +1,13 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
 import { createHash } from 'node:crypto';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { FAILED_VALIDATION, verifyCib } from '../editing/checks.js';
 import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Host } from '../hosts/runner.js';
+import { isFlag, record } from '../ipc/shape.js';
+import { tryParseJson } from '../os/json.js';
 import { reasonOn } from '../os/processes/host-error.js';
 import { servicesBy } from '../os/processes/services.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
@@ -13,9 +15,14 @@ import { hasNeverRun } from '../prediction/engine/predict.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
 import type { HealthFinding, Severity } from './codes.js';
+import { askPcsd } from './collect/remote.js';
 import type { BasicFacts, NodeFacts } from './facts.js';
 
 const FULL_PERCENT = 90;
+const PCSD_TIMEOUT_SECONDS = 10;
+const SERVICES = ['corosync', 'pacemaker'] as const;
+const SERVICE_STATE = record({ running: isFlag, enabled: isFlag });
+const CHECKED_HOST = record({ services: record({ corosync: SERVICE_STATE, pacemaker: SERVICE_STATE }) });
 
 const isBesidePacemaker = (): boolean => (installPrefix() ?? '/usr') !== '/usr';
 
@@ -29,7 +36,8 @@ export async function basicChecks(
   const results = await onEach(nodes, async (node) => {
     const reported = facts.find((each) => each.node === node)?.basic;
     const needsFix = fix && reported?.checks.some(({ check }) => check === 'enabled');
-    return reported && !needsFix ? reported : basicFacts(context, node === context.host ? undefined : node, node, fix);
+    if (reported && !needsFix) return reported;
+    return node === context.host ? basicFacts(context, undefined, node, fix) : peerFacts(context, node, fix);
   });
   const checks = results.flatMap((result): readonly HealthFinding[] => {
     if (result.ok) return result.value.checks;
@@ -42,19 +50,63 @@ export async function basicChecks(
   return [...checks, ...compareDigests(digests, configurationFile(context.env))];
 }
 
+/** ssh comes first, because pcsd knows nothing of disks and memory unless the cluster runs there. */
+async function peerFacts(context: SetupContext, node: string, fix: boolean): Promise<BasicFacts> {
+  try {
+    return await basicFacts(context, node, node, fix);
+  } catch (sshError) {
+    if (!(sshError instanceof CibError)) throw sshError;
+    const facts = await factsFromPcsd(context, node).catch((error) => {
+      if (!(error instanceof CibError)) throw error;
+      throw new CibError(error.code, `${reasonOn(node, sshError)}; pcsd: ${reasonOn(node, error)}`);
+    });
+    // Only ssh can make the fix.
+    if (!facts || (fix && facts.checks.some(({ check }) => check === 'enabled'))) throw sshError;
+    return facts;
+  }
+}
+
+/** Undefined if `pcs host auth` has not authenticated the node. Upstream's pcsd answers these requests too. */
+async function factsFromPcsd(context: SetupContext, node: string): Promise<BasicFacts | undefined> {
+  const ask = (action: string) => askPcsd(context, node, action, {}, PCSD_TIMEOUT_SECONDS);
+  const answer = await ask('check_host');
+  if (answer === undefined) return undefined;
+  const host = tryParseJson(answer);
+  if (!CHECKED_HOST(host)) throw new CibError('EPROTO', 'invalid answer to check_host');
+  const { services } = host as { services: Record<(typeof SERVICES)[number], { running: boolean; enabled: boolean }> };
+  const checks = SERVICES.map((name) => serviceFinding(node, name, services[name].running ? 'active' : 'inactive'));
+  if (!services.pacemaker.enabled) checks.push(bootFinding(node, false));
+  // pcsd refuses the request if the file is missing.
+  return { checks, digest: digestOf(await ask('get_corosync_conf').catch(ignoreCibError)) };
+}
+
+function serviceFinding(node: string, service: string, active: string): HealthFinding {
+  return { node, check: service, state: active === 'active' ? 'ok' : 'error', text: `${service} is ${active}` };
+}
+
+function bootFinding(node: string, isFixed: boolean): HealthFinding {
+  const text = `pacemaker is ${isFixed ? 'now' : 'not'} enabled at boot`;
+  return { node, check: 'enabled', state: isFixed ? 'ok' : 'warning', text };
+}
+
+/** Whether the basic checks have found all cluster services active on a node. */
+export const runsServices = (findings: readonly HealthFinding[], node: string | undefined): boolean =>
+  SERVICES.every((name) => findings.some((each) => each.node === node && each.check === name && each.state === 'ok'));
+
+const digestOf = (content: Buffer | string | undefined): string | undefined =>
+  content && createHash('sha1').update(content).digest('hex');
+
 export async function basicFacts(context: SetupContext, host: Host, node: string, fix: boolean): Promise<BasicFacts> {
   const runner = await context.runner();
   const services = servicesBy(runner);
   const checks: HealthFinding[] = [];
-  for (const service of ['corosync', 'pacemaker']) {
+  for (const service of SERVICES) {
     const { active, enabled } = await services.state(host, service);
-    const running = active === 'active';
-    checks.push({ node, check: service, state: running ? 'ok' : 'error', text: `${service} is ${active}` });
+    checks.push(serviceFinding(node, service, active));
     // An enabled pacemaker unit also starts Corosync.
     if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
     if (fix) await services.enable(host, service);
-    const text = `${service} is ${fix ? 'now' : 'not'} enabled at boot`;
-    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text });
+    checks.push(bootFinding(node, fix));
   }
   const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
   const full = stdout.split('\n').flatMap((line) => {
@@ -71,8 +123,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
   const overwritten = isBesidePacemaker() && (await redirectionWarning(runner, host, '/usr/sbin'));
   if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
-  const content = await runner.read(host, configurationFile(context.env));
-  return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
+  return { checks, digest: digestOf(await runner.read(host, configurationFile(context.env))) };
 }
 
 function compareDigests(digests: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {

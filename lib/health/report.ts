@@ -16,7 +16,8 @@ import { isLab, isLabCopy } from '../os/lab.js';
 import { asIfStarted } from '../prediction/start.js';
 import { membersOf } from '../protection/protection.js';
 import { assess } from './assess.js';
-import { basicChecks, verifyConfiguration } from './basic.js';
+import { basicChecks, runsServices, verifyConfiguration } from './basic.js';
+import { offlineButRunning } from './checks/quorum.js';
 import { finding, type HealthFinding } from './codes.js';
 import { drill } from './collect/drill.js';
 import { localFacts, timingFacts } from './collect/local.js';
@@ -59,10 +60,14 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
   const advice = skipReason === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
   const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
+  const basic = await runBasicChecks(context, request, members, facts);
+  const corrected = findings.map((each) =>
+    each.code === 'node-offline' && runsServices(basic, each.node) ? offlineButRunning(each.node) : each,
+  );
   return [
-    ...(await runBasicChecks(context, request, members, facts)),
+    ...basic,
     ...skipped.map((text) => finding('not-checked', text, { requested: skipReason !== RESTRICTED })),
-    ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
+    ...corrected.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
     ...advice.map(({ code, text, ...details }) => finding(code, text, details)),
   ];
 }

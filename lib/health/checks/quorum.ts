@@ -5,6 +5,12 @@ import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { hostsOf, type Survey } from '../survey.js';
 
+/** Replaces the advice to start an offline node whose cluster services are known to run. */
+export function offlineButRunning(node: string | undefined): HealthFinding {
+  const text = 'is offline although its cluster services run: check the network between the nodes, and its log';
+  return finding('node-offline', text, { node, inspect: crm('corosync', 'status', 'ring') });
+}
+
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
   for (const { name: node, kind, remote } of hostsOf(cluster).filter(({ online }) => !online)) {
     const remedy =

@@ -29,13 +29,22 @@ export async function remoteFacts(context: SetupContext, node: string, isDrill =
   return { node, gaps: [{ subject: 'this node', reason: reasons.join('; ') }] };
 }
 
-async function throughPcsd(context: SetupContext, node: string, isDrill: boolean): Promise<string | undefined> {
+const throughPcsd = (context: SetupContext, node: string, isDrill: boolean): Promise<string | undefined> =>
+  askPcsd(context, node, 'health_facts', { node, ...(isDrill && { drill: '1' }) }, TIMEOUT_SECONDS);
+
+/** @returns undefined if the node is not authenticated @throws CibError if the request fails */
+export async function askPcsd(
+  context: SetupContext,
+  node: string,
+  action: string,
+  form: Readonly<Record<string, string>>,
+  seconds: number,
+): Promise<string | undefined> {
   const hosts = readKnownHosts(context).known_hosts;
   const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;
   const destination = known?.dest_list[0];
   if (!destination) return undefined;
-  const form = { node, ...(isDrill && { drill: '1' }) };
-  const reply = await requestPcsd(destination, 'health_facts', form, { ...known, seconds: TIMEOUT_SECONDS });
+  const reply = await requestPcsd(destination, action, form, { ...known, seconds });
   const error = errorOf(node, reply);
   if (error) throw error;
   return reply.kind === 'answered' ? reply.body : undefined;
