@@ -17,7 +17,7 @@ import { readStoredCib } from '../../store/stored.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../timeline/graph.js';
 import type { Files } from './files.js';
-import { MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
+import { eventsDenial, MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
@@ -149,6 +149,8 @@ async function logs(collection: Collection): Promise<void> {
 async function events(collection: Collection): Promise<void> {
   const { context, runner, request } = collection;
   const directory = dirname((await mainLog(collection)) ?? logFile(context.env));
+  const denial = eventsDenial(directory);
+  if (denial) return collection.warn(denial);
   const text = await readLog(runner, join(directory, EVENTS_FILE), request, context.now(), collection.warn);
   if (text !== '') put(collection, EVENTS_FILE, text);
 }

@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Runner } from '../../hosts/runner.js';
+import { EVENTS_FILE } from '../../os/logging/events.js';
 import { stampOf } from '../timeline/time.js';
 import type { Span } from './request.js';
 
@@ -13,6 +14,18 @@ const DECOMPRESSORS: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz'
 
 /** The suffix of a rotated log: a number or date, a compression extension, or both. */
 const ROTATED = /^(?:[-._]\d+)*(?:\.(?:gz|bz2|xz|zst))?$/;
+
+/** A warning if this user may not read the event log in a directory. */
+export function eventsDenial(directory: string): string | undefined {
+  const file = join(directory, EVENTS_FILE);
+  try {
+    accessSync(file, constants.R_OK);
+    return undefined;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EACCES') return undefined;
+    return `No permission to read ${file}, so outages and their causes may be missing. Run this command as root`;
+  }
+}
 
 /** A line's timestamp in milliseconds since 1970, if it has one. @param now supplies a missing year */
 export function lineTime(line: string, now: Date): number | undefined {

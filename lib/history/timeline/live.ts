@@ -2,7 +2,9 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError, fromSystemError, ignoreCibError } from '../../../cib/result/error.js';
 import { clusterNodes } from '../../hosts/members.js';
+import { logFile } from '../../os/fs/directories.js';
 import type { ReportContext } from '../context.js';
+import { eventsDenial } from '../report/logs.js';
 import { collectReport } from '../report/report.js';
 import type { ReportOptions } from '../report/request.js';
 import { Explorer } from './explorer.js';
@@ -34,6 +36,9 @@ export async function openLive(context: ReportContext, cache: string, request: L
   const cacheKey = await cacheKeyOf(context);
   const cached = request.force ? undefined : cachedReport(directory, context.now().getTime(), cacheKey);
   const usable = cached && !(request.from !== undefined && request.from < cached.from) && request.nodes === undefined;
+  // A collection gives this warning itself.
+  const denial = usable && eventsDenial(dirname(logFile(context.env)));
+  if (denial) context.say('warning', denial);
   const live = usable ? cached : await collect(context, directory, request, cacheKey);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
