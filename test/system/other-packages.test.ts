@@ -67,6 +67,7 @@ const STAGES: Record<string, Stage> = {
     t.match(await run('crm cluster upgrade --status'), 'node1: runs 0.1.0 (protocol 0); installed');
     t.match(await run('crm cluster upgrade -y'), '1 resources kept running');
     t.notMatch(await run('crm cluster upgrade --status'), 'installed');
+    t.match(await run('crm cib log'), 'cluster upgrade: end maintenance');
   },
 };
 

@@ -27,15 +27,25 @@ export interface MigrationRecord {
   readonly isUpgrade?: boolean;
 }
 
+const commentOn = ({ isUpgrade }: MigrationRecord, step: string): string =>
+  `cluster ${isUpgrade ? 'upgrade' : 'migration'}: ${step}`;
+
 /** Enters maintenance mode and saves the record, in one update. */
 export const begin = (tools: StackTools, record: MigrationRecord): Promise<void> =>
-  tools.setOptions({ [MAINTENANCE]: MIGRATION_MAINTENANCE_VALUE, [RECORD_PROPERTY]: JSON.stringify(record) });
+  tools.setOptions(
+    { [MAINTENANCE]: MIGRATION_MAINTENANCE_VALUE, [RECORD_PROPERTY]: JSON.stringify(record) },
+    commentOn(record, 'begin maintenance'),
+  );
 
 /** Leaves maintenance mode and clears the record in one update, then deletes the leftover properties. */
-export async function end(tools: StackTools, { maintenance }: MigrationRecord): Promise<void> {
-  await tools.setOptions({ [MAINTENANCE]: maintenance ?? 'false', [RECORD_PROPERTY]: '' });
-  if (maintenance === null) await tools.removeOption(MAINTENANCE);
-  await tools.removeOption(RECORD_PROPERTY);
+export async function end(tools: StackTools, record: MigrationRecord): Promise<void> {
+  const { maintenance } = record;
+  await tools.setOptions(
+    { [MAINTENANCE]: maintenance ?? 'false', [RECORD_PROPERTY]: '' },
+    commentOn(record, 'end maintenance'),
+  );
+  if (maintenance === null) await tools.removeOption(MAINTENANCE, commentOn(record, 'clean up'));
+  await tools.removeOption(RECORD_PROPERTY, commentOn(record, 'clean up'));
 }
 
 /** Removes the record of an attempt that the operator has ended by hand. */
@@ -45,7 +55,7 @@ export async function removeStaleRecord(tools: StackTools): Promise<void> {
   if (status !== 0) return;
   const cib = parseXml(stdout);
   if (optionIn(cib, RECORD_PROPERTY) !== undefined && !readMigrationRecord(cib))
-    await tools.removeOption(RECORD_PROPERTY);
+    await tools.removeOption(RECORD_PROPERTY, 'remove the record of an abandoned upgrade or migration');
 }
 
 export const optionIn = (cib: Element, name: string): string | undefined =>

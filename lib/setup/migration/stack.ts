@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import type { Host, Ran } from '../../hosts/runner.js';
+import type { Host, Ran, Runner } from '../../hosts/runner.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 
 /** An installed cluster stack: Pacemaker or metronome. Both have the same commands. */
@@ -87,10 +87,18 @@ export class StackTools {
     );
   }
 
-  removeOption = (name: string): Promise<string> => this.must('crm_attribute', ...PROPERTY_ARGS, name, '--delete');
+  /** Runs a command that changes the CIB. @param comment explains the change in `cib log`; Pacemaker ignores it */
+  private change(comment: string, words: readonly string[], input?: string): Promise<string> {
+    const { runner } = this.setup;
+    const run: Runner['run'] = (host, argv, text) => runner.run(host, ['env', `CIB_comment=${comment}`, ...argv], text);
+    return runOrThrow({ runner: { ...runner, run } }, undefined, words, input);
+  }
+
+  removeOption = (name: string, comment: string): Promise<string> =>
+    this.change(comment, this.command('crm_attribute', ...PROPERTY_ARGS, name, '--delete'));
 
   /** Sets cluster properties in one update. */
-  async setOptions(values: Readonly<Record<string, string>>): Promise<void> {
+  async setOptions(values: Readonly<Record<string, string>>, comment: string): Promise<void> {
     const existingSets = (await this.cib()).child('configuration')?.child('crm_config')?.elements() ?? [];
     const sets = new Map<string, Element>();
     for (const [name, value] of Object.entries(values)) {
@@ -104,7 +112,7 @@ export class StackTools {
       sets.set(set.id ?? BOOTSTRAP_SET_ID, set);
     }
     const words = this.command('cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe');
-    await runOrThrow(this.setup, undefined, words, serialize(new Element('crm_config', {}, [...sets.values()])));
+    await this.change(comment, words, serialize(new Element('crm_config', {}, [...sets.values()])));
   }
 }
 

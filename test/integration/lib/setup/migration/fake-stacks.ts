@@ -108,7 +108,7 @@ export class FakeStacks {
     run: async (host = 'host', argv, input = '') => {
       const isChange = /systemctl (?:start|stop|daemon-reload)|--modify|--delete|--update/.test(argv.join(' '));
       return this.whileItLasts(isChange, async () => {
-        const [program = '', ...args] = argv;
+        const [program = '', ...args] = argv[1]?.startsWith('CIB_comment=') ? argv.slice(2) : argv;
         const tool = /^(?:\/usr|\/opt\/metronome)\/sbin\/(\w+)$/.exec(program)?.[1];
         if (tool) return this.tool(host, dirname(program), tool, args, String(input));
         if (program === 'systemctl' && args[0] === 'cat') return { status: 0, stdout: this.unit(host), stderr: '' };
