@@ -91,7 +91,7 @@ const STAGES: Record<string, Stage> = {
     t.match((await hosts.attempt('node1', 'crm cluster health')).output, 'corosync.conf differs');
 
     await hosts.crash('node3');
-    t.match(await aboutNode3(), [{ check: 'reachable', text: /ssh.*Unable to connect to node3/s }]);
+    t.match(await aboutNode3(), [{ check: 'reachable', text: /ssh.*; pcsd: /s }]);
   },
 
   async 'a node is replaced with pcs'(t, hosts) {

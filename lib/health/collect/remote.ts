@@ -45,6 +45,8 @@ export async function askPcsd(
   const destination = known?.dest_list[0];
   if (!destination) return undefined;
   const reply = await requestPcsd(destination, action, form, { ...known, seconds });
+  // The usual message recommends an option of pcs.
+  if (reply.kind === 'timeout') throw new CibError('ETIME', `no answer within ${seconds} seconds`);
   const error = errorOf(node, reply);
   if (error) throw error;
   return reply.kind === 'answered' ? reply.body : undefined;
