@@ -17,11 +17,12 @@ import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { readIfPresent } from '../../os/fs/read.js';
 import { syncDirectory, writeDurably } from '../../os/fs/write.js';
+import { nodeFile } from '../../os/lab.js';
 
-/** Whether a path leads to this host's own `cib.xml`. */
+/** Whether a path leads to this host's own `cib.xml`, or to that of the current lab node. */
 export function isClusterFile(path: string): boolean {
   try {
-    return realpathSync(path) === realpathSync(join(CIB_DIRECTORY, CIB_FILE));
+    return realpathSync(path) === realpathSync(nodeFile(process.env, join(CIB_DIRECTORY, CIB_FILE)));
   } catch {
     return false;
   }

@@ -68,6 +68,16 @@ t.test('an added node joins the running cluster', async (t) => {
   t.equal((await lab('sh', 'node1', 'crm_node', '--partition')).trim(), 'node1 node2 node3 node4');
 });
 
+t.test("a node that is removed from a stopped node's CIB stays removed", async (t) => {
+  await lab('sh', 'node1', `cibadmin -C -o nodes -X '<node id="9" uname="gone"/>'`);
+  t.match(await runOn('node1', 'pcs', 'cluster cib'), /uname="gone"/);
+  await runOn('node1', 'pcs', 'cluster stop --all');
+  for (const node of ['node1', 'node2', 'node3', 'node4'])
+    t.equal(await runOn(node, 'pcs', 'cluster remove_nodes_from_cib gone'), '');
+  await lab('up');
+  t.match(await runOn('node1', 'pcs', 'cluster cib'), /^(?!.*uname="gone").*uname="node1"/s);
+});
+
 t.test('tool behaviour that agents depend on', async (t) => {
   const query = 'attrd_updater -n gtid -U 1 --wait=cluster && attrd_updater -n gtid -Q -N node2';
   t.equal(await lab('sh', 'node1', query), 'name="gtid" host="node2" value=""\n', 'a value that only others have');
