@@ -27,6 +27,10 @@ function attributesOf(element: Element): string {
     values.set('first-action', values.get('first-action') ?? 'start');
     values.set('then-action', values.get('then-action') ?? (values.get('first-action') as string));
   }
+  // Only the outermost rule of a location has a score and a role.
+  if (element.name === 'rule' && element.parent?.name !== 'rsc_location')
+    for (const name of ['score', 'score-attribute', 'role']) values.delete(name);
+  if (values.get('operation')?.endsWith('defined')) values.delete('type');
   if (values.has('start')) values.set('start', (values.get('start') as string).replace(' ', 'T'));
   if (values.has('masters')) values.set('promoted-max', values.get('masters') as string).delete('masters');
   return [...values]
@@ -42,6 +46,15 @@ function describe(element: Element): string {
   const isHidden = (pair: Element): boolean => all.find((each) => each.get('name') === pair.get('name')) !== pair;
   const pairs = all.filter((each) => each.name === 'nvpair' && !isHidden(each));
   const children = [...all.filter(({ name }) => name !== 'nvpair').map(describe), ...pairs.map(describe).sort()];
+  // Brackets around a single operand make no difference.
+  const isRule = (each: Element | undefined): boolean => each?.name === 'rule';
+  if (isRule(element) && all.length === 1) {
+    if (
+      isRule(element.parent) ||
+      (isRule(all[0]) && element.parent?.name !== 'rsc_location' && children[0]?.startsWith('rule('))
+    )
+      return children[0] as string;
+  }
   // A rule with one operand has no use for an operator.
   const attributes = attributesOf(element).replace(children.length === 1 ? /boolean-op=or ?/ : /^$/, '');
   return `${element.name}(${[attributes, ...children].join(' ').trim()})`;
@@ -135,11 +148,16 @@ export function factsOf(cib: Element): Fact[] {
     }),
     ...valuesOf(configuration.child('crm_config') as Element, 'cluster', []),
     ...entries('nodes').flatMap((node) => valuesOf(node, `node ${node.get('uname')}`, [])),
-    ...alerts.flatMap((each) => [
-      { text: `${each.name} ${each.id} ${attributesOf(each)}`, ids: [] },
-      ...each.elements('select').map((select) => ({ text: describe(select), ids: idsOf(each) })),
-      ...valuesOf(each, `${each.name} ${each.id}`, []),
-    ]),
+    ...alerts.flatMap((each) => {
+      // An alert without a path never runs, and may be omitted whole.
+      const alert = each.name === 'alert' ? each : (each.parent as Element);
+      const ids = alert.get('path') === '' ? idsOf(alert) : [];
+      return [
+        { text: `${each.name} ${each.id} ${attributesOf(each)}`, ids },
+        ...each.elements('select').map((select) => ({ text: describe(select), ids: idsOf(each) })),
+        ...valuesOf(each, `${each.name} ${each.id}`, ids),
+      ];
+    }),
     ...['constraints', 'tags', 'fencing-topology', 'rsc_defaults', 'op_defaults'].flatMap(whole),
   ];
 }

@@ -43,8 +43,8 @@ const UNUSUAL: Trials = {
     [`${PCS} resource update p port=1`, `${PCS} resource config p`, /type=Dummy.*port=1/s],
     [`${PCS} resource op add p start timeout=5`, /^$/],
     `${PCS} resource promotable p`,
-    [`! ${PCS} resource delete far`, /remove-remote/],
     [`${PCS} node standby far`, XML, /uname="far"/],
+    [`${PCS} resource delete far`, /remove-remote/],
   ],
   'the entry of a remote node does not hide its resource': [
     `${PCS} node standby r`,

@@ -69,6 +69,14 @@ t.test('an order within a group is named', async (t) => {
   t.match(rebuilt, { warnings: /'plain'.*\n.*'sets'/, errors: /^$/ });
 });
 
+t.test('constraints on an omitted bundle, and a rule without a score, are named', async (t) => {
+  const bundle = '<bundle id="box"><rkt image="x"/></bundle>';
+  const constraints = `<rsc_order id="o" first="a" then="box"/>
+    <rsc_location id="l" rsc="a"><rule id="r"><expression id="e" attribute="x" operation="defined"/></rule></rsc_location>`;
+  const rebuilt = await rebuild(t, { resources: resources + bundle, constraints });
+  t.match(rebuilt, { warnings: /'o' on bundle 'box'.*\n.*'l' without a score/, errors: /^$/, cib: /<constraints\/>/ });
+});
+
 t.test('a clone of a non-OCF agent is rebuilt without the options that need OCF', async (t) => {
   const meta = set('meta_attributes', 'm', { promotable: 'true', 'globally-unique': 'true', 'clone-max': '2' });
   const rebuilt = await rebuild(t, { resources: `<clone id="c">${meta}${primitive('a', '', 'class="lsb"')}</clone>` });

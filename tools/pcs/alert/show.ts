@@ -92,6 +92,10 @@ function selectLines(select: SelectData): string[] {
 
 /** Commands that recreate the alert. */
 export function alertCommands(alert: AlertData, reports: Reports): string[] {
+  if (alert.path === '') {
+    warnOmitted(reports, `alert '${alert.id}', which has no path`);
+    return [];
+  }
   if (alert.select) warnOmitted(reports, `the event selection of alert '${alert.id}'`);
   return [
     commandFor(`pcs -- alert create path=${shellWord(alert.path)} id=${shellWord(alert.id)}`, alert, reports),

@@ -5,6 +5,7 @@ import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { finderIn } from '../editing/elements.js';
 import { warnOmitted } from '../editing/export.js';
+import { isOmitted } from '../editing/export-targets.js';
 import type { Reports } from '../output/reports.js';
 import { cloneOrBundleOf } from '../resource/find.js';
 import { ruleText } from '../rules/text.js';
@@ -12,13 +13,13 @@ import type { Constraints } from './data.js';
 import { duplicateKey } from './duplicate-keys.js';
 import { inSameGroup } from './resources.js';
 
-/** Leave out, with a warning, the constraints on templates, which are not exported, and orders within a group. */
+/** Leave out, with a warning, the constraints on what the exports omit, and orders within a group. */
 export function withoutRefused(constraints: Constraints, cib: Element, reports: Reports): Constraints {
   const find = finderIn(cib);
   const obstacleOf = (constraint: Element): string | undefined => {
     const ids = resourcesOf(constraint);
-    const template = ids.find((each) => find(each)?.name === 'template');
-    if (template !== undefined) return `on template '${template}'`;
+    const omitted = ids.flatMap((id) => find(id) ?? []).find((each) => isOmitted(each, find));
+    if (omitted) return `on ${omitted.name} '${omitted.id}'`;
     if (constraint.name !== 'rsc_order') return undefined;
     const ordered = ['first', 'then'].flatMap((name) => constraint.get(name) ?? []);
     return inSameGroup(find, ordered.length > 0 ? ordered : [...new Set(ids)]) ? 'within a group' : undefined;

@@ -4,6 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { isExportable, warnOmitted } from '../editing/export.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
+import type { RuleData } from '../rules/data.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
 import { duplicateTracker, needingForce, withoutRefused } from './script-limits.js';
 import {
@@ -19,6 +20,9 @@ import {
 /** The options of `set`, and of an order's `setoptions`. */
 const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
 const ORDER_SET_OPTIONS = ['id', 'symmetrical', 'kind'];
+
+/** The scheduler ignores a location rule without a score, but pcs would give it INFINITY. */
+const hasScore = ({ options }: RuleData): boolean => Boolean(options['score'] || options['score-attribute']);
 
 /** Commands that recreate the constraints, each as a list of lines. Unsupported ones are omitted with a warning. */
 export function constraintCommands(all: Constraints, cib: Element, context: PcsContext): string[][] {
@@ -85,6 +89,7 @@ class Script {
     else if (role) this.omitted('Resource role', id);
     else if (!rules.every((rule) => isExportable(rule, ['attribute'])))
       warnOmitted(this.reports, `constraint '${id}' with its rule`);
+    else if (rules.length > 0 && !rules.some(hasScore)) warnOmitted(this.reports, `constraint '${id}' without a score`);
     else {
       const resource = shellWord(resource_id ? `resource%${resource_id}` : `regexp%${resource_pattern}`);
       if (rules.length > 0) return this.locationRules(location, resource);
@@ -108,7 +113,7 @@ class Script {
         `Constraint '${id}' contains more than one rule, which is no longer supported. Instead, each rule will be put in a separate constraint.`,
       );
     }
-    return rules.map((rule, at) => {
+    return rules.filter(hasScore).map((rule, at) => {
       const { role, score, 'score-attribute': attribute } = rule.options;
       const pairs: Pair[] = [
         ['id', rule.id],

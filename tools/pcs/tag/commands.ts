@@ -1,4 +1,3 @@
-import { RESOURCES } from '../../../cib/document/elements.js';
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
@@ -9,6 +8,7 @@ import { deprecatedAlias } from '../cli/older.js';
 import { byUniqueKeyword } from '../cli/words.js';
 import { type Finder, finderIn, searchProblem } from '../editing/elements.js';
 import { warnOmitted } from '../editing/export.js';
+import { isExportedResource } from '../editing/export-targets.js';
 import type { Reports } from '../output/reports.js';
 import { indented, shellWord } from '../output/text.js';
 import { checkNew, checkRemoval, checkUpdate, type TagUpdate } from './check.js';
@@ -49,7 +49,7 @@ function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]
 /** pcs can tag only resources. */
 function tagCommand(tag: Element, find: Finder, reports: Reports): string[] {
   const members = membersOf(tag).filter((id) => {
-    const isResource = RESOURCES.has(find(id)?.name ?? '');
+    const isResource = isExportedResource(find(id));
     if (!isResource) warnOmitted(reports, `member '${id}' of tag '${tag.id}'`);
     return isResource;
   });
