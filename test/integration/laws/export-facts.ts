@@ -47,7 +47,7 @@ function describe(element: Element): string {
   const pairs = all.filter((each) => each.name === 'nvpair' && !isHidden(each));
   const children = [...all.filter(({ name }) => name !== 'nvpair').map(describe), ...pairs.map(describe).sort()];
   // Brackets around a single operand make no difference.
-  const isRule = (each: Element | undefined): boolean => each?.name === 'rule';
+  const isRule = (each: Element | null | undefined): boolean => each?.name === 'rule';
   if (isRule(element) && all.length === 1) {
     if (
       isRule(element.parent) ||

@@ -115,6 +115,11 @@ for (const [line, expected] of Object.entries(EFFECTS)) {
   });
 }
 
+t.test('a level with only one of its keywords gets the usage', async (t) => {
+  const { file } = bench(t.testdir(), { cib: CIB });
+  t.match(await pcs(`-f ${file} stonith level remove 2 n1 stonith left`), { code: 1, stderr: /^\nUsage: / });
+});
+
 t.test('the notice names only the words that changed', async (t) => {
   const { file } = bench(t.testdir(), { cib: CIB });
   const line = 'resource create new ocf:test:Missing password=secret op monitor role=Master --clone --force';

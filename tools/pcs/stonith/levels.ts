@@ -144,6 +144,8 @@ const lacksKeyword = ([first]: readonly string[]): boolean =>
 
 /** The readings of `[<target>] [<stonith id>...]`, the syntax up to pcs 0.11: with a target, and without one. */
 function parseOlderFilter(context: PcsContext, [first = '', ...rest]: readonly string[]): LevelFilter[] {
+  // No release accepted a mixture of the two syntaxes.
+  if (rest.includes('target') || rest.includes('stonith')) throw new CommandLineError();
   context.reports.deprecation("Older syntax: put 'target' before the target, and 'stonith' before the devices");
   const devices = parseDevices(context, rest);
   const withTarget = { target: parseTarget(first), devices: devices.length > 0 ? devices : undefined };
