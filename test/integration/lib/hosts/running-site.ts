@@ -111,6 +111,7 @@ export class RunningSite {
 
   private program(argv: readonly string[], node: FakeNode, input: string): Partial<Ran> | undefined {
     const [path = '', ...args] = argv;
+    if (path === 'env' && args[0]?.startsWith('CIB_comment=')) return this.program(args.slice(1), node, input);
     if (path === 'sh') return this.script(argv[2] ?? '', argv.slice(4), node);
     if (path === 'rm') node.files.delete(args[1] ?? '');
     if (path === 'test' && args[0] === '-e') return { status: Number(!node.files.has(args[1] ?? '')) };
