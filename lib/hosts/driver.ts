@@ -2,12 +2,11 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { copyInUse } from '../command/live-notice.js';
-import type { ProtectionCode } from '../protection/findings.js';
 import { longestStallMs } from './corosync/timing.js';
 import { isUnreachable } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { ClusterLock } from './lock.js';
-import type { Effect } from './protection/effects.js';
+import type { Effect, Tolerated } from './protection/effects.js';
 
 const POLL_INTERVAL_MS = 500;
 const VERIFY_TIMEOUT_MS = 60_000;
@@ -20,8 +19,8 @@ export interface Step {
   /** Checks on the hosts whether the step is already done. A step without this check must be idempotent. */
   isDone?(): Promise<boolean>;
   run?(): Promise<unknown>;
-  /** What `run` does to the cluster's protection. It must change nothing if the step is already done. */
-  readonly effect?: Effect;
+  /** What `run` does to Corosync, SBD or fencing, for the guard. It must change nothing if the step is already done. */
+  readonly effect: Effect | 'none';
   /** Polled after `run`, until it returns undefined. @returns what is still wrong */
   verify?(): Promise<string | undefined>;
   readonly timeoutMs?: number;
@@ -30,6 +29,9 @@ export interface Step {
   /** Once this step has begun, the earlier ones are no longer rolled back. */
   readonly isIrreversible?: boolean;
 }
+
+/** Prints a message at its place in a plan. */
+export const reportStep = (print: () => void): Step => ({ effect: 'none', run: async () => print() });
 
 export interface HostOperation {
   /** One word, which the lock records. */
@@ -43,9 +45,12 @@ export interface HostOperation {
   /** Runs the checks, under the lock, and changes nothing. @param lock for steps that reboot a node, which clears it */
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** New errors in the cluster's protection that this operation only warns of. */
-  readonly tolerated?: readonly ProtectionCode[];
-  /** Checks the plan against an empty initial state, because it erases the nodes' existing configuration. */
-  readonly createsCluster?: boolean;
+  readonly tolerated?: readonly Tolerated[];
+  /**
+   * The state from which the guard judges the plan, if not the nodes' present one: `empty` for a new cluster, or
+   * `unedited` for a corosync.conf that the operator has edited. With `erased`, no cluster is left to protect.
+   */
+  readonly origin?: 'empty' | 'unedited' | 'erased';
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
   advice?(): Promise<readonly string[]>;
   /** Runs last under the lock, also after a failure or Ctrl-C. */
@@ -96,14 +101,16 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
 
 async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: ClusterLock): Promise<readonly Step[]> {
   const steps = await operation.plan(lock);
-  const effects = steps.flatMap(({ effect }) => effect ?? []);
-  if (effects.length === 0) return steps;
+  const { nodes, origin } = operation;
+  const effects = steps.flatMap(({ effect }) => (effect === 'none' ? [] : effect));
+  // Starting and stopping lock no nodes, and must work while others hang.
+  if (effects.length === 0 || nodes.length === 0 || origin === 'erased') return steps;
   // Imported lazily: the protection rules load the scheduler, which other operations do not need.
   const [{ guardProtection }, { readSetupToJudge }] = await Promise.all([
     import('./protection/guard.js'),
     import('./protection/read.js'),
   ]);
-  const present = await readSetupToJudge(engine, operation.createsCluster ? [] : operation.nodes);
+  const present = await readSetupToJudge(engine, origin === 'empty' ? [] : nodes, origin === 'unedited');
   if (present) await guardProtection(engine, present, effects, operation.tolerated);
   return steps;
 }

@@ -158,9 +158,9 @@ function stepsOf(run: Run, cluster: Cluster): Step[] {
     setup.note(patch ? `Patched ${run.record.done.join(', ')}` : `Aborted; not completed on ${pending.join(', ')}`);
   };
   return [
-    ...(patch ? [{ run: begin }] : []),
+    ...(patch ? [{ effect: 'none' as const, run: begin }] : []),
     ...nodes.map((node, index) => turnStep(run, node, `[${done.length + index + 1}/${done.length + nodes.length}]`)),
-    { run: end },
+    { effect: 'none', run: end },
   ];
 }
 

@@ -53,6 +53,7 @@ const PROGRESS: Readonly<Record<Action, string>> = {
 export function turnStep(run: Run, node: Node, position: string): Step {
   const progress: Progress = (text) => run.setup.note(`${position} ${node.name}: ${text}`);
   return {
+    effect: 'none',
     async run() {
       // The state machine has a deadline for each action, and none for the command.
       await waitUntil(run.setup, createStepper(run, node, progress), Infinity, OBSERVATION_INTERVAL_MS);

@@ -1,11 +1,12 @@
-/** Applies the health check's rules to each intermediate state of a plan. */
+/** The one check of a plan: the health check's rules and the splits, in the state after each step. */
 
 import { CibError } from '../../../cib/result/error.js';
-import type { ProtectionCode, ProtectionFinding } from '../../protection/findings.js';
+import type { ProtectionFinding } from '../../protection/findings.js';
 import { judge } from '../../protection/judge.js';
 import type { HostEngine } from '../hosts.js';
 import { updateRaceDelays } from '../steps/race.js';
-import { type Effect, editsCib } from './effects.js';
+import { divergenceOf, listOf } from './divergence.js';
+import { type Effect, editsCib, type Tolerated } from './effects.js';
 import { type ClusterSetup, protectionOf } from './setup.js';
 
 /** `sbd-inactive` and `sbd-disabled` share a key: they are the same fault on a running and a stopped node. */
@@ -60,7 +61,7 @@ export async function guardProtection(
   { context, isForced, warn }: Pick<HostEngine, 'context' | 'isForced' | 'warn'>,
   present: ClusterSetup,
   effects: readonly Effect[],
-  tolerated: readonly ProtectionCode[] = [],
+  tolerated: readonly Tolerated[] = [],
 ): Promise<void> {
   const now = context.now().getTime();
   const findings = await newFindings(present, effects, now);
@@ -68,11 +69,19 @@ export async function guardProtection(
   const errors = findings.filter(
     (each) => (each.state === 'error' || (lacksDelays && isRace(each))) && !tolerated.includes(each.code),
   );
-  if (errors.length > 0 && !isForced)
+  const { hazards, skipped } = divergenceOf(present, effects, now);
+  const refused = tolerated.includes('divergence') ? [] : hazards;
+  if (errors.length + refused.length > 0 && !isForced)
     throw new CibError('EBUSY', 'This change would leave the cluster unsafe:', {}, [
       ...findingLines(errors),
+      ...refused.map(({ problem }) => problem),
       ...errors.filter(isRace).map(({ fix }) => `First set a fencing delay, on a remaining node that runs: ${fix}`),
+      ...new Set(refused.map(({ remedy }) => remedy)),
       'Nothing was changed. To accept this, put --force before the command',
     ]);
-  for (const line of findingLines(findings)) warn(line);
+  for (const line of [...findingLines(findings), ...hazards.map(({ problem }) => problem)]) warn(line);
+  if (skipped.length > 0)
+    warn(
+      `corosync.conf will be outdated on ${listOf(skipped)}: before the cluster starts there, run 'pcs cluster sync' here, or 'pcs cluster destroy' on a removed node`,
+    );
 }

@@ -11,25 +11,56 @@ import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
 import { currentCib } from '../running.js';
 import { fencingDisks } from '../steps/cib.js';
+import { nodeStates, withRunningVotes } from './read-nodes.js';
 import type { ClusterSetup } from './setup.js';
 
-/** @param candidates cluster nodes; the first one with a corosync.conf supplies the full node list */
-export async function readSetup(engine: HostEngine, candidates: readonly string[]): Promise<ClusterSetup> {
-  const { hosts } = engine;
-  let configuration = '';
+interface Files {
+  readonly configuration: string;
+  /** A candidate's file that differs from it. */
+  readonly differing: string | undefined;
+  readonly files: ReadonlyMap<string, string | undefined>;
+}
+
+/** The files of the cluster's reachable nodes, including one whose removal was interrupted. */
+async function readFiles({ hosts, context }: HostEngine, candidates: readonly string[]): Promise<Files> {
+  const files = new Map<string, string | undefined>();
+  const read = (nodes: readonly string[]): Promise<void> =>
+    everywhere(nodes, (node) => ifReachable(hosts.readConfiguration(node).then((text) => files.set(node, text))));
+  await read(candidates);
   // A peer may have been rebuilt, and have no file or Debian's sample.
-  for (const node of [...candidates.filter((each) => each === engine.context.host), ...candidates]) {
-    configuration ||= (await ifReachable(hosts.readConfiguration(node))) ?? '';
-    if (candidates.length > 1 && isSampleConfiguration(configuration)) configuration = '';
-  }
-  const root = parseLeniently(configuration);
+  const texts = [context.host, ...candidates].flatMap((node) => files.get(node) || []);
+  const configuration = texts.find((text) => candidates.length === 1 || !isSampleConfiguration(text)) ?? '';
+  const listed = namesIn(parseLeniently(configuration));
+  await read(listed.filter((node) => !candidates.includes(node)));
+  const isUnlistedMember = (node: string): boolean => {
+    const names = namesIn(parseLeniently(files.get(node)));
+    return (names.includes(node) || node === context.host) && names.some((name) => listed.includes(name));
+  };
+  const nodes = [...listed, ...candidates.filter(isUnlistedMember)].filter((node) => files.has(node));
+  const differing = texts.find((text) => text !== configuration);
+  return { configuration, differing, files: new Map(nodes.map((node) => [node, files.get(node)])) };
+}
+
+/**
+ * @param candidates cluster nodes; the first one with a corosync.conf supplies the full node list
+ * @param isEdited the operator has edited that file, so the state before is in the running votes, or in a peer's file
+ * @returns undefined if the edit has changed nothing
+ */
+async function readSetup(
+  engine: HostEngine,
+  candidates: readonly string[],
+  isEdited: boolean,
+): Promise<ClusterSetup | undefined> {
+  const { hosts } = engine;
+  const { configuration: text, differing, files } = await readFiles(engine, candidates);
+  const root = parseLeniently(text);
+  const views = await viewsOf(engine, [...files.keys()]);
+  const view = views.get(engine.context.host) ?? [...views.values()][0];
+  const configuration = isEdited ? (view ? withRunningVotes(text, view) : differing) : text;
+  if (configuration === undefined) return undefined;
   const sbd = new Map<string, NodeSbd>();
-  await everywhere(namesIn(root), async (node) => {
-    const found = await ifReachable(hosts.readSbd(node));
-    if (found) sbd.set(node, found);
-  });
-  const reachable = namesIn(root).filter((node) => sbd.has(node));
-  const views = await viewsOf(engine, reachable);
+  const reachable = namesIn(root).filter((node) => files.has(node));
+  await everywhere(reachable, async (node) => sbd.set(node, await hosts.readSbd(node)));
   const { cib, isLive, source = '' } = await currentCib(engine, [...views.keys()], reachable[0]);
   // The local host name may differ from the node name.
   const isEditable = isLive && (source === engine.context.host || !sbd.has(engine.context.host));
@@ -43,7 +74,8 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
     configuration,
     cib,
     sbd,
-    running: new Set(views.keys()),
+    nodes: nodeStates(text, files, views),
+    hasQuorum: [...views.values()].some(({ isQuorate }) => isQuorate),
     partition: isEditable ? [...views].flatMap(([node, { self }]) => (ids.includes(self) ? node : [])) : undefined,
     runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),
   };
@@ -56,9 +88,10 @@ export async function readSetup(engine: HostEngine, candidates: readonly string[
 export async function readSetupToJudge(
   engine: HostEngine,
   nodes: readonly string[],
+  isEdited: boolean,
 ): Promise<ClusterSetup | undefined> {
   try {
-    return await readSetup(engine, nodes);
+    return await readSetup(engine, nodes, isEdited);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     engine.interruption.check();

@@ -11,16 +11,18 @@ import { schedule } from '../../scheduler/schedule.js';
 import { namesByAddress } from '../corosync/names.js';
 import { nodeNamed } from '../corosync/nodes.js';
 import { deviceSyncSeconds } from '../corosync/timing.js';
+import { type NodeState, runningIn } from './nodes.js';
 
 export interface ClusterSetup {
-  /** The text of corosync.conf, whose node list says which nodes count. Empty if there is no cluster. */
+  /** The corosync.conf that all nodes are meant to have. Empty if there is no cluster. */
   readonly configuration: string;
+  readonly nodes: readonly NodeState[];
+  /** Whether a reachable node had quorum before the plan. */
+  readonly hasQuorum?: boolean;
   /** Undefined if the cluster has never run. An effect changes a copy. */
   readonly cib: Element | undefined;
   /** A node is absent if it cannot be reached. */
   readonly sbd: ReadonlyMap<string, NodeSbd>;
-  /** The nodes that run Corosync. */
-  readonly running: ReadonlySet<string>;
   /** Whether the running nodes started with `auto_tie_breaker`, which a reload does not change. */
   readonly runsTieBreaker: boolean;
   /** The nodes that an edit of the CIB on this host reaches. Undefined if Pacemaker does not run here. */
@@ -44,8 +46,8 @@ export async function protectionOf(setup: ClusterSetup, now: number): Promise<Pr
     fencers: new Map(names.map((node) => [node, fencerOn(cluster, node, sbd)])),
     rehearsals: new Map(),
     sbd,
-    running: new Set([...setup.running].map(nameOf)),
-    votes: afterAllJoined(setup.running.size > 0 ? votesIn(root, setup.runsTieBreaker) : configuredVotes),
+    running: new Set(runningIn(setup).map(nameOf)),
+    votes: afterAllJoined(runningIn(setup).length > 0 ? votesIn(root, setup.runsTieBreaker) : configuredVotes),
     configuredVotes,
     deviceSyncTimeout: deviceSyncSeconds(root),
   };

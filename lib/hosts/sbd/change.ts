@@ -10,7 +10,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { SbdDisk } from '../../clients/sbd/description.js';
 import { type SbdReport, setupIn, type Timeouts } from '../../clients/sbd/node.js';
 import { crashdumpSeconds, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
-import type { Step } from '../driver.js';
+import { reportStep, type Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, editsCib } from '../protection/effects.js';
@@ -32,7 +32,6 @@ import {
   writesHeaders,
 } from './disks.js';
 import { withNodeName } from './nodes.js';
-import { checkOnePartition } from './partition.js';
 
 /** Plain data, which crm records to resume a change. */
 export interface SbdChange {
@@ -126,14 +125,13 @@ export async function sbdSteps(
   const [first, last]: [Step[], Step[]] = options.cibStep
     ? [[options.cibStep], []]
     : await cibSteps(engine, plans, change);
-  if (first.length > 0) await checkOnePartition(engine, nodes, change.skipsNodes);
   const isUnfinished = !restart && (disks.isDeferred || last.length > 0);
   return [
     ...disks.fresh,
     ...first,
     ...nodeSteps(engine, plans, change, options),
     ...(restart ? [...restart.stop, ...disks.used, ...restart.start, ...last] : disks.used),
-    ...(isUnfinished ? [{ run: async () => engine.warn(REPEAT) }] : []),
+    ...(isUnfinished ? [reportStep(() => engine.warn(REPEAT))] : []),
   ];
 }
 
@@ -199,7 +197,7 @@ function diskSteps(
     for (const plan of plans) checkSameDisks(plan.node, await read(plan), wanted);
   };
   if (plans.some((plan) => plan.added.length > 0))
-    fresh.push({ name: 'sbd', run: checkShared }, ...added.flatMap(allocate));
+    fresh.push({ name: 'sbd', effect: 'none', run: checkShared }, ...added.flatMap(allocate));
   return { fresh, used, isDeferred };
 }
 

@@ -42,6 +42,8 @@ export function createStep({ hosts }: HostEngine, disk: string, timeouts: Timeou
     name: 'sbd',
     title: `Initializing ${disk}: watchdog ${watchdog}s, msgwait ${msgwait}s`,
     isIrreversible: true,
+    // The caller declares `writesHeaders`, once for the disks that change together.
+    effect: 'none',
     run: () => hosts.runSbd([...options, '-d', disk, 'create']),
   };
 }
@@ -64,6 +66,7 @@ export const writesHeaders = (nodes: readonly string[], written: readonly SbdDis
 export const slotsStep = ({ hosts }: Pick<HostEngine, 'hosts'>, slots: readonly string[], disk: string): Step => ({
   name: 'sbd',
   title: `Allocating the nodes' slots on ${disk}`,
+  effect: 'none',
   async run() {
     for (const slot of slots) await hosts.runSbd(['-d', disk, 'allocate', slot]);
   },

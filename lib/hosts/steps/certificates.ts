@@ -26,6 +26,7 @@ export function certificateStep(
   return {
     name: 'qdevice',
     title: `Exchanging certificates with ${host}`,
+    effect: 'none',
     async run() {
       const authority = await certificate(host, 'authority');
       // An interrupted exchange leaves a database without a certificate, and so nothing to restore.

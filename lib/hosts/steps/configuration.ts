@@ -3,22 +3,26 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, type Section } from '../../corosync/document.js';
 import { hasQuorum, matchesConfiguration, type QuorumView, withConfiguration } from '../../corosync/tally.js';
+import { quorumSectionError } from '../corosync/voters.js';
 import type { Step } from '../driver.js';
 import { everywhere, ifReachable, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
-import { writesConfiguration } from '../protection/effects.js';
+import { reloadsPartitions, UNFENCED, writesConfiguration } from '../protection/effects.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { nodesRunning } from '../running.js';
 
-/** Describes why a reload is unsafe, if it is: a partition would lose quorum, or two partitions would be quorate. */
-export function lossByLoading(views: ReadonlyMap<string, QuorumView>, text: string): string | undefined {
-  const root = parseLeniently(text);
-  const quorate = [...views.values()].filter((view) => hasQuorum(withConfiguration(view, root)));
+/** Describes the loss of quorum that a reload would cause, if any. */
+export const lossByLoading = (views: ReadonlyMap<string, QuorumView>, text: string): string | undefined =>
+  lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, parseLeniently(text)));
+
+/** For the moment before a reload: the cluster may have split since the guard checked the plan. */
+function harmByLoading(views: ReadonlyMap<string, QuorumView>, text: string): string | undefined {
+  const quorate = [...views.values()].filter((view) => hasQuorum(withConfiguration(view, parseLeniently(text))));
   const isApart = ({ self }: QuorumView): boolean =>
     quorate.some(({ members }) => !members.some(({ id }) => id === self));
-  if (quorate.some((view) => !view.isQuorate && !hasQuorum(view) && isApart(view)))
-    return 'Reloading corosync.conf would give quorum to separate partitions';
-  return lossByChange(views, 'Reloading corosync.conf', (tally) => withConfiguration(tally, root));
+  const gains = quorate.some((view) => !view.isQuorate && !hasQuorum(view) && isApart(view));
+  return gains ? 'Reloading corosync.conf would give quorum to separate partitions' : lossByLoading(views, text);
 }
 
 /** Runs the quorum check of `configurationStep` during planning, before anything has changed. */
@@ -52,48 +56,52 @@ export async function reloadCluster(
   return running !== undefined;
 }
 
-/** The distinct texts of corosync.conf on the nodes that answer. */
-async function filesOf({ hosts }: HostEngine, nodes: readonly string[]): Promise<string[]> {
-  const files = await Promise.all(nodes.map((node) => ifReachable(hosts.readConfiguration(node))));
-  return [...new Set(files.flatMap((text) => text ?? []))];
+/** The distinct texts of corosync.conf, each with the nodes that have it. */
+async function filesOf({ hosts }: HostEngine, nodes: readonly string[]): Promise<Map<string, string[]>> {
+  const texts = await Promise.all(nodes.map((node) => ifReachable(hosts.readConfiguration(node))));
+  return new Map(
+    texts.flatMap((text) => (text === undefined ? [] : [[text, nodes.filter((_, at) => texts[at] === text)]])),
+  );
 }
 
 export const isInAnyFile = async (
   engine: HostEngine,
   nodes: readonly string[],
   test: (root: Section) => boolean,
-): Promise<boolean> => (await filesOf(engine, nodes)).some((text) => test(parseLeniently(text)));
+): Promise<boolean> => [...(await filesOf(engine, nodes)).keys()].some((text) => test(parseLeniently(text)));
 
-/** Checks a reload of the current files. Each member loads its own, and the highest expected votes apply to all. */
-export async function checkReload(engine: HostEngine, views: ReadonlyMap<string, QuorumView>): Promise<void> {
-  const members = [...views].flatMap(([node, view]) =>
+/** For an operation that reloads a file which the operator has edited. Fence devices and delays may follow later. */
+export const RELOADING_EDIT = { origin: 'unedited', tolerated: [...UNFENCED, 'fencing-race'] } as const;
+/** A copy changes no running votes, and is the remedy for files that differ. */
+export const COPYING_EDIT = { origin: 'unedited', tolerated: [...RELOADING_EDIT.tolerated, 'divergence'] } as const;
+
+/** @throws CibError `EBUSY`, unless the operation is forced */
+export function checkEditedFile(engine: HostEngine, text: string): void {
+  const problem = quorumSectionError(parseLeniently(text));
+  if (problem) refuseUnlessForced(engine, `Corosync would not start. ${problem.text}`, problem.remedy);
+}
+
+/** Reloads the current files. Each member loads its own, and the highest expected votes apply to all. */
+export async function reloadSteps(
+  engine: HostEngine,
+  views: ReadonlyMap<string, QuorumView>,
+  run: () => Promise<unknown>,
+  label = { name: 'reload', title: 'Reloading corosync.conf' },
+): Promise<Step[]> {
+  // The local host name may differ from the node name.
+  const members = [...views.values()].flatMap((view) => view.members.map(({ name }) => name));
+  const hosts = [...views].flatMap(([node, view]) =>
     view.members.map(({ id, name }) => (id === view.self ? node : name)),
   );
-  const files = await filesOf(engine, [...new Set(members)]);
-  if (files.length > 1) engine.warn('corosync.conf differs between the nodes, and each loads its own');
-  refuseLoss(engine, files.map((text) => lossByLoading(views, text)).find(Boolean));
-  for (const view of views.values()) refuseGain(engine, view, files);
-  for (const text of files) await checkEditedFile(engine, [...views.keys()], text);
-}
-
-/** Refuses a reload that gains quorum: the absent nodes keep the old votes, so they may be quorate too. */
-function refuseGain({ isForced, warn }: HostEngine, view: QuorumView, files: readonly string[]): void {
-  if (view.isQuorate || hasQuorum(view)) return;
-  if (!files.some((text) => hasQuorum(withConfiguration(view, parseLeniently(text))))) return;
-  const problem = `Reloading corosync.conf would give quorum to ${view.members.map(({ name }) => name).join(', ')}`;
-  if (!isForced)
-    throw new CibError('EBUSY', `${problem}: if all other nodes are powered off, put --force before the command`);
-  warn(problem);
-}
-
-/** Imports the protection rules lazily, because they load the scheduler. */
-export const checkEditedFile = async (engine: HostEngine, nodes: readonly string[], text: string): Promise<void> =>
-  (await import('../protection/edited.js')).guardEditedFile(engine, nodes, text);
-
-/** Reloads the partition of one node. */
-export async function reloadSteps(engine: HostEngine, node: string): Promise<Step[]> {
-  await checkReload(engine, await viewsOf(engine, [node]));
-  return [{ name: 'reload', title: 'Reloading corosync.conf', run: () => engine.hosts.reload(node) }];
+  const files = await filesOf(engine, [...new Set(hosts)]);
+  if (files.size > 1) engine.warn('corosync.conf differs between the nodes, and each loads its own');
+  refuseLoss(engine, [...files.keys()].map((text) => lossByLoading(views, text)).find(Boolean));
+  for (const text of files.keys()) checkEditedFile(engine, text);
+  return [
+    // The operator has made these edits already.
+    ...[...files].map(([text, nodes]) => ({ effect: writesConfiguration(nodes, text) })),
+    { ...label, run, effect: views.size > 0 ? reloadsPartitions([...members, ...hosts]) : 'none' },
+  ];
 }
 
 /** @param reloads false for a change that Corosync applies only at startup */
@@ -104,7 +112,7 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
   return {
     name: 'corosync',
     title: `Propagating corosync.conf to ${nodes.join(', ')}`,
-    effect: writesConfiguration(text),
+    effect: (setup) => reloadsPartitions(reloads ? nodes : [])(writesConfiguration(nodes, text)(setup)),
     async run() {
       await everywhere(nodes, async (node) => {
         const found = await hosts.readConfiguration(node);
@@ -114,7 +122,7 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
       await hosts.writeConfiguration(nodes, text);
       if (!reloads) return;
       const views = await viewsOf(engine, nodes);
-      refuseLoss(engine, lossByLoading(views, text));
+      refuseLoss(engine, harmByLoading(views, text));
       progress = 'reloaded';
       if (!(await reloadCluster(engine, nodes, views))) engine.warn(NOT_RELOADED);
     },
@@ -131,7 +139,7 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
       const [former = '', other] = new Set(before.values());
       if (progress === 'reloaded' && other !== undefined)
         throw new CibError('EINVAL', 'corosync.conf differed between the nodes before, so the new one stays');
-      refuseLossInRollback(lossByLoading(await running(), former));
+      refuseLossInRollback(harmByLoading(await running(), former));
       const restored = await onEach([...before.keys()], (node) =>
         hosts.writeConfiguration([node], before.get(node) as string),
       );

@@ -89,6 +89,7 @@ function stopDeviceStep(engine: HostEngine, nodes: readonly string[]): Step {
   return {
     name: 'qdevice',
     title: `Stopping ${QDEVICE}`,
+    effect: 'none',
     async isDone() {
       running = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).running !== false);
       return running.length === 0;
@@ -113,6 +114,7 @@ function bootStep(engine: HostEngine, nodes: readonly string[], verb: 'enable' |
   return {
     name: 'qdevice',
     title: `${enables ? 'Enabling' : 'Disabling'} ${QDEVICE}`,
+    effect: 'none',
     async isDone() {
       pending = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).enabled !== enables);
       return pending.length === 0;
@@ -132,6 +134,7 @@ async function waitWithinWatchdog(engine: HostEngine, node: string): Promise<voi
 const startDeviceStep = (engine: HostEngine, nodes: readonly string[], isSingle: boolean): Step => ({
   name: 'qdevice',
   title: `Starting ${QDEVICE}.service in cluster`,
+  effect: 'none',
   async run() {
     // The service would also start Corosync on a node that is meant to stay stopped.
     const running = [...(await viewsOf(engine, nodes)).keys()];

@@ -9,6 +9,7 @@ import { deviceUsesTls } from '../corosync/device.js';
 import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
+import { wipesNodes } from '../protection/effects.js';
 import { installCertificate } from './certificates.js';
 import { checkVotes, configurationStep } from './configuration.js';
 
@@ -35,6 +36,7 @@ export const wipeStep = (engine: HostEngine, nodes: readonly string[], fanout = 
   name: 'wipe',
   title: `Deleting any former cluster configuration on ${nodes.join(', ')}`,
   isIrreversible: true,
+  effect: wipesNodes(nodes),
   run: () => fanout(nodes, async (node) => reportBackup(engine, node, await engine.hosts.wipe(node, 'join'))),
 });
 
@@ -60,6 +62,7 @@ export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Ste
   const copy: Step = {
     name: 'files',
     title: `Copying the cluster's keys and secrets to ${node}`,
+    effect: 'none',
     async run() {
       await engine.hosts.installFiles([node], files);
       if (certificate) await installCertificate(engine.hosts, node, certificate);

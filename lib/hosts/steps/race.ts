@@ -13,6 +13,7 @@ import { namesByAddress } from '../corosync/names.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
 import { editsCib } from '../protection/effects.js';
+import { runningIn } from '../protection/nodes.js';
 import { agentOf, editCib, fenceDevices } from './cib.js';
 
 /** The winner's head start. */
@@ -132,9 +133,9 @@ export function withRaceDelays(
   const step: Step = {
     name: 'fencing',
     effect(setup) {
-      const { partition, running } = setup;
+      const [{ partition }, running] = [setup, runningIn(setup)];
       const { nodes } = votesIn(parseLeniently(configuration));
-      const reachesAll = partition && nodes.every(({ name }) => partition.includes(name) || !running.has(name));
+      const reachesAll = partition && nodes.every(({ name }) => partition.includes(name) || !running.includes(name));
       return startsHost || reachesAll ? editsCib(editFor(configuration))(setup) : setup;
     },
     async run() {
@@ -144,6 +145,6 @@ export function withRaceDelays(
     undo: async () => hasChanged && apply(await hosts.readConfiguration(context.host)),
   };
   // The CIB refuses edits without quorum, which the steps may restore.
-  const retry: Step = { name: 'fencing', run: async () => isDeferred && step.run?.() };
+  const retry: Step = { name: 'fencing', effect: 'none', run: async () => isDeferred && step.run?.() };
   return isTwoNode ? [step, ...steps, retry] : [...steps, step];
 }

@@ -9,6 +9,7 @@ import { isUnreachable, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { resourcesLeftRunning } from '../left-running.js';
 import { namesIn } from '../members.js';
+import { wipesNodes } from '../protection/effects.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib, liveNode, nodesRunning } from '../running.js';
@@ -48,12 +49,14 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     name: 'destroy',
     title: `Deleting the cluster configuration on ${node}`,
     isIrreversible: true,
+    effect: wipesNodes([node]),
     run: () => hosts.wipe(node, 'leave'),
   });
   const forget = (node: string): Step => ({
     name: 'delete',
     title: `Removing the node ${node}`,
     isIrreversible: true,
+    effect: 'none',
     async run() {
       const via = await liveNode(engine, remaining);
       if (via !== undefined) await removal.forget(node, via);

@@ -4,7 +4,7 @@ import { COMPONENTS, type Component, type Unit } from '../../corosync/stack.js';
 import { type Step, waitUntil } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
-import { stopsNodes } from '../protection/effects.js';
+import { startsNodes, stopsNodes } from '../protection/effects.js';
 import { lossByStopping, refuseLoss } from '../quorum.js';
 import { nodesRunning } from '../running.js';
 
@@ -24,6 +24,7 @@ function waitForUnit(engine: HostEngine, node: string, unit: Unit, shouldRun: bo
 export const startStep = (engine: HostEngine, nodes: readonly string[], fanout: Fanout = everywhere): Step => ({
   name: 'start',
   title: `Starting the cluster services on ${nodes.join(', ')}`,
+  effect: startsNodes(nodes),
   run: () =>
     fanout(nodes, async (node) => {
       await engine.hosts.start(node);
@@ -39,6 +40,7 @@ export const stopStep = (
 ): Step => ({
   name: 'stop',
   title: `Stopping ${component} on ${nodes.join(', ')}`,
+  effect: component === 'corosync' ? stopsNodes(nodes) : 'none',
   run: () =>
     fanout(nodes, async (node) => {
       await engine.hosts.stop(node, component);
@@ -56,7 +58,6 @@ export const leaveSteps = (engine: HostEngine, nodes: readonly string[]): Step[]
     let running: readonly string[] = [];
     return {
       ...step,
-      ...(component === 'corosync' && { effect: stopsNodes(nodes) }),
       async run() {
         const found = await nodesRunning(engine, nodes, component);
         refuseLoss(engine, await lossByStopping(engine, nodes));

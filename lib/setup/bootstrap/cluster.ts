@@ -7,6 +7,7 @@ import { nodesOf } from '../../editing/edits.js';
 import { configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { rejectionOf } from '../../hosts/corosync/validate.js';
 import type { Step } from '../../hosts/driver.js';
+import { startsNodes } from '../../hosts/protection/effects.js';
 import { lossByStopping, refuseLossInRollback, viewOf } from '../../hosts/quorum.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { startStep } from '../../hosts/steps/stack.js';
@@ -46,6 +47,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
     {
       name: 'cluster',
       title: 'Starting corosync',
+      effect: startsNodes([host]),
       isDone: () => isClusterActive(setup),
       async run() {
         for (const directory of logDirectories(readConfiguration(env)))
@@ -68,6 +70,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
       name: 'cluster',
       title: 'Waiting for cluster',
       timeoutMs: ELECTION_TIMEOUT_MS,
+      effect: 'none',
       async verify() {
         if ((await context.currentDc()) === undefined) return 'No DC elected: see pacemaker.log';
         const [cib, view] = [await localCib(setup), await viewOf(setup, host)];
@@ -77,6 +80,7 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
     },
     {
       name: 'cluster',
+      effect: 'none',
       async run() {
         for (const unit of unitsToStart(readConfiguration(env))) await services.enable(undefined, unit);
       },

@@ -101,7 +101,10 @@ async function setUpSite(
     const files = await getFiles();
     if (!files) return [];
     const title = 'Configure cluster resources for booth';
-    return [filesStep(setup, nodes, files), { name: 'resources', title, run: () => configureSite(setup, clusters) }];
+    return [
+      filesStep(setup, nodes, files),
+      { name: 'resources', title, effect: 'none', run: () => configureSite(setup, clusters) },
+    ];
   };
   await runOperation(setup, { name: 'geo', nodes, plan });
 }
@@ -117,6 +120,7 @@ export async function initArbitrator(setup: Setup, address: string): Promise<voi
       name: 'arbitrator',
       title: 'Enabling and starting the booth arbitrator service',
       isIrreversible: true,
+      effect: 'none',
       async run() {
         for (const protocol of ['udp', 'tcp']) await openFirewall(setup, undefined, `${port}/${protocol}`);
         await services.enable(undefined, ARBITRATOR);
@@ -157,6 +161,7 @@ function filesStep(setup: Setup, nodes: readonly string[], files: BoothFiles): S
   return {
     name: 'booth',
     title: `Writing the booth configuration and key on ${nodes.join(', ')}`,
+    effect: 'none',
     run: () =>
       everywhere(nodes, async (node) => {
         await runOrThrow(setup, node, ['mkdir', '-p', '/etc/booth']);

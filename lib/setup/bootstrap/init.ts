@@ -8,7 +8,7 @@ import { configure } from '../../editing/edits.js';
 import { defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
-import { runOperation, runSteps, type Step } from '../../hosts/driver.js';
+import { reportStep, runOperation, runSteps, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -90,7 +90,7 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const qdeviceSteps = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
     return [snapshotStep(setup, 'init'), ...steps, ...qdeviceSteps];
   };
-  const fresh = !isActive && stage !== 'sbd' && { createsCluster: true, tolerated: TOLERATED_DURING_BOOTSTRAP };
+  const fresh = !isActive && stage !== 'sbd' && { origin: 'empty' as const, tolerated: TOLERATED_DURING_BOOTSTRAP };
   await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });
   if (stage !== undefined) return;
   // Each join takes the lock itself.
@@ -144,18 +144,22 @@ async function checkOptions(
   }
 }
 
+const NO_CSYNC2 = 'Files are copied to the other nodes over ssh: csync2 is not needed';
+
 const accessSteps = (setup: Setup, members: readonly string[], joining: readonly string[]): Step[] => [
-  { name: 'ssh', title: 'Setting up SSH keys', run: () => arrangeLogins(setup, joining) },
+  { name: 'ssh', title: 'Setting up SSH keys', effect: 'none', run: () => arrangeLogins(setup, joining) },
   {
     name: 'firewalld',
     title: 'Opening the firewall, if there is one',
+    effect: 'none',
     run: () => everywhere(members, (node) => openFirewall(setup, node)),
   },
-  { name: 'csync2', run: async () => setup.note('Files are copied to the other nodes over ssh: csync2 is not needed') },
+  { name: 'csync2', ...reportStep(() => setup.note(NO_CSYNC2)) },
 ];
 
 const backupStep = (setup: Setup, name: InitStage): Step => ({
   name,
+  effect: 'none',
   isDone: () => isClusterActive(setup),
   run: async () =>
     reportBackup(setup, setup.context.host, await backUp(accessTo(setup), setup.context.now().getTime())),
@@ -172,24 +176,25 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
     {
       name: 'corosync',
       title: `Configuring corosync (${transport})`,
-      effect: writesConfiguration(text),
+      effect: writesConfiguration([setup.context.host], text),
       async run() {
         await removeSampleCluster(setup);
         await makeKey(setup, NODE_PATHS.corosyncKey, 256);
         await setup.runner.write(undefined, configurationFile(setup.context.env), text);
       },
     },
-    { name: 'remote_auth', run: () => makeKey(setup, NODE_PATHS.pacemakerKey, 4096) },
+    { name: 'remote_auth', effect: 'none', run: () => makeKey(setup, NODE_PATHS.pacemakerKey, 4096) },
     // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured.
     sbd
       ? {
           name: 'sbd',
           title: 'Configuring SBD',
+          effect: 'none',
           run: async () =>
             runSteps(setup, await prepareSbdSteps(setup, [setup.context.host], sbd, device !== undefined)),
         }
-      : { name: 'sbd', run: () => accessTo(setup).disable('sbd') },
-    { name: 'cluster', run: () => eraseCib(accessTo(setup)) },
+      : { name: 'sbd', effect: 'none', run: () => accessTo(setup).disable('sbd') },
+    { name: 'cluster', effect: 'none', run: () => eraseCib(accessTo(setup)) },
   ];
   return steps.map((step) => ({ ...step, isDone: () => isClusterActive(setup) }));
 }
@@ -200,6 +205,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   steps.push({
     name: 'cluster',
     title: 'Loading initial cluster configuration',
+    effect: 'none',
     // Loading it again would turn off fencing that was configured since.
     async isDone() {
       const configuration = (await requireCib(setup)).child('configuration');
@@ -210,13 +216,17 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   if (sbd)
     steps.push({
       name: 'cluster',
+      effect: 'none',
       run: async () => runSteps(setup, await enableFencingSteps(setup, [context.host])),
     });
   if (adminAddress === undefined) return steps;
   const monitor = { interval: '10', timeout: '20' };
   const address = primitive('admin-ip', 'ocf:heartbeat:IPaddr2', { parameters: { ip: adminAddress }, monitor });
   const title = `Configuring virtual IP (${adminAddress})`;
-  return [...steps, { name: 'admin', title, run: async () => configure(await context.cib(), [address]) }];
+  return [
+    ...steps,
+    { name: 'admin', title, effect: 'none', run: async () => configure(await context.cib(), [address]) },
+  ];
 }
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */
@@ -254,6 +264,7 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
   return {
     name: 'nodes',
     title: `Adding node ${host} to cluster`,
+    effect: 'none',
     async isDone() {
       const members = (setup.isDryRun ? undefined : await viewOf(setup, host))?.members ?? [];
       // The single node of Debian's sample cluster is named node1, which may also be the local node's name.

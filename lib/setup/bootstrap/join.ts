@@ -47,14 +47,19 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
   if (isJoining) await checkPrerequisites(setup);
   const trusted = new Set([seed]);
   const access: Step[] = [
-    { name: 'ssh', title: 'Setting up SSH keys', run: () => arrangeLogins(setup, [options.seed]) },
+    { name: 'ssh', title: 'Setting up SSH keys', effect: 'none', run: () => arrangeLogins(setup, [options.seed]) },
     seedStep(setup, seed),
-    { name: 'ssh_merge', run: () => trustMembers(setup, seed, trusted) },
-    { name: 'firewalld', title: 'Opening the firewall, if there is one', run: () => openFirewall(setup, undefined) },
+    { name: 'ssh_merge', effect: 'none', run: () => trustMembers(setup, seed, trusted) },
+    {
+      name: 'firewalld',
+      title: 'Opening the firewall, if there is one',
+      effect: 'none',
+      run: () => openFirewall(setup, undefined),
+    },
   ];
   const fetch = async () =>
     setup.hosts.installFiles([setup.context.host], await readSharedFiles(accessTo(setup, seed)));
-  const files: Step = { name: 'csync2', title: `Fetching the keys from ${seed}`, run: fetch };
+  const files: Step = { name: 'csync2', title: `Fetching the keys from ${seed}`, effect: 'none', run: fetch };
   const first = isJoining ? access : [...access, files].filter(({ name }) => name === stage);
   await runOperation(setup, { name: 'join', nodes: [], plan: () => first });
   if (!isJoining) return;
@@ -119,6 +124,7 @@ function seedStep({ services }: Setup, seed: string): Step {
   return {
     name: 'seed',
     title: `Waiting up to ${SEED_TIMEOUT_MS / 1000} seconds for the cluster to start on ${seed}`,
+    effect: 'none',
     isDone,
     verify: async () => ((await isDone()) ? undefined : `Cluster is inactive on ${seed}`),
     timeoutMs: SEED_TIMEOUT_MS,
@@ -155,12 +161,13 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     hasSnapshot: true,
   });
   const removeFromSeed = async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
+  const deviceVote: Step = { name: 'qdevice', effect: 'none', verify: () => missingDeviceVote(setup, [context.host]) };
   return [
     snapshotStep(setup, 'join'),
-    { name: 'wipe', run: () => removeSampleCluster(setup), undo: removeFromSeed },
+    { name: 'wipe', effect: 'none', run: () => removeSampleCluster(setup), undo: removeFromSeed },
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
-    ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
+    ...(awaitsDevice ? [deviceVote] : []),
     ...withRaceDelays(setup, writeDocument(root), [], true),
     ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),
     finishStep(setup, 'join'),
@@ -182,6 +189,7 @@ function quorumPolicyStep(setup: Setup): Step {
     name: 'cluster',
     title: 'Removing no-quorum-policy=ignore',
     isIrreversible: true,
+    effect: 'none',
     async isDone() {
       return clusterOptions(await requireCib(setup)).usual('no-quorum-policy') !== 'ignore';
     },

@@ -92,9 +92,9 @@ async function changeSteps(
     await runOrThrow(setup, undefined, ['rm', '-f', MAINTENANCE_RECORD]);
   };
   return [
-    { name: 'maintenance', title: 'Turning maintenance mode on', run: enter, undo: leave },
+    { name: 'maintenance', title: 'Turning maintenance mode on', effect: 'none', run: enter, undo: leave },
     ...steps,
-    { name: 'maintenance', title: 'Turning maintenance mode off', isIrreversible: true, run: leave },
+    { name: 'maintenance', title: 'Turning maintenance mode off', isIrreversible: true, effect: 'none', run: leave },
   ];
 }
 

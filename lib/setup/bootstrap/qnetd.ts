@@ -53,7 +53,7 @@ export async function planServer(
     await services.start(host, QNETD);
     await services.enable(host, QNETD);
   };
-  return { port, step: { name: 'qdevice', title: `Starting ${QNETD} on ${host}`, run } };
+  return { port, step: { name: 'qdevice', title: `Starting ${QNETD} on ${host}`, effect: 'none', run } };
 }
 
 /**
@@ -63,6 +63,7 @@ export async function planServer(
 export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string, ownClients: number): Step => ({
   name: 'qdevice',
   timeoutMs: DISCONNECT_TIMEOUT_MS,
+  effect: 'none',
   async verify() {
     const { status, stdout, stderr } = await runner.run(host, ['corosync-qnetd-tool', '-l', '-c', cluster]);
     if (status !== 0) return `Cannot list the clusters of qnetd on ${host}: ${stderr.trim()}`;

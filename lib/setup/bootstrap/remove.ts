@@ -14,6 +14,7 @@ import { readConfiguration } from '../../hosts/corosync/file.js';
 import { nodeNamed, removeNodes } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
+import { dropsUnknownNodes } from '../../hosts/protection/effects.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { checkResourcesStop, loadedNames, removalSteps } from '../../hosts/steps/removal.js';
@@ -84,7 +85,8 @@ async function plan(setup: Setup, names: readonly string[], isForced: boolean): 
     },
     forget: (node, via) => forget(setup, node, via),
   });
-  return [...remoteSteps, ...steps];
+  // `onUnreachable` has required --force for each node that is down.
+  return [{ effect: isForced ? dropsUnknownNodes : 'none' }, ...remoteSteps, ...steps];
 }
 
 /** A stopped node's own file may be outdated. */
@@ -145,6 +147,7 @@ function remoteNodeSteps(setup: Setup, name: string): Step[] {
     {
       name: 'stop',
       title: `Stopping the connection to ${name}`,
+      effect: 'none',
       isDone,
       run: () => runOrThrow(setup, undefined, stop),
       verify: async () => ((await connection())?.activeNodes.length ? `${name} is still connected` : undefined),
@@ -153,9 +156,10 @@ function remoteNodeSteps(setup: Setup, name: string): Step[] {
     {
       name: 'delete',
       title: `Removing the node ${name}`,
+      effect: 'none',
       isDone,
       run: () => runOrThrow(setup, undefined, [crmOnPeers(), 'configure', 'delete', name]),
     },
-    { name: 'delete', run: () => forget(setup, name, context.host) },
+    { name: 'delete', effect: 'none', run: () => forget(setup, name, context.host) },
   ];
 }

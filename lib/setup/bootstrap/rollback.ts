@@ -33,6 +33,7 @@ export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
   const before = new Map<Unit, ServiceState>();
   return {
     name: 'snapshot',
+    effect: 'none',
     // An earlier run's snapshot is never restored: the node may have been in service since.
     isDone: () => isClusterActive(setup),
     async run() {
@@ -55,5 +56,6 @@ export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
 export const finishStep = (setup: Setup, operation: Bootstrap): Step => ({
   name: 'finish',
   isIrreversible: true,
+  effect: 'none',
   run: () => runOrThrow(setup, undefined, ['rm', '-f', archiveOf(operation)]),
 });

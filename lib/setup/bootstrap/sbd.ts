@@ -4,7 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { DEFAULTS, type Header, type Timeouts } from '../../clients/sbd/node.js';
 import { parseLeniently, type Section } from '../../corosync/document.js';
 import { detectionMs, deviceSyncSeconds } from '../../hosts/corosync/timing.js';
-import type { Step } from '../../hosts/driver.js';
+import { reportStep, type Step } from '../../hosts/driver.js';
 import { nodesWhere } from '../../hosts/fanout.js';
 import { sbdSteps } from '../../hosts/sbd/change.js';
 import { DELAY_ALLOWANCE_SECONDS } from '../../hosts/sbd/cib.js';
@@ -115,7 +115,7 @@ export async function addSbdSteps(setup: Setup, nodes: readonly string[], option
   const next =
     "sbd is enabled on all nodes, but does not fence yet: run 'crm cluster restart --all', then this command again";
   if (inactive.length === nodes.length)
-    return [...(await prepareSbdSteps(setup, nodes, options)), { run: async () => note(next) }];
+    return [...(await prepareSbdSteps(setup, nodes, options)), reportStep(() => note(next))];
   if (inactive.length > 0)
     throw new CibError(
       'ENOTCONN',

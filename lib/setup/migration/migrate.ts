@@ -52,7 +52,7 @@ export async function migrate(setup: Setup, pacemaker: Stack, metronome: Stack, 
     async plan() {
       // The checks need Pacemaker's own commands.
       await onHosts((node) => restoreCommands(setup, node, pacemaker.directory));
-      return (await plan(setup, old, next, restart)) ?? [{ run: cleanUpLeftovers }];
+      return (await plan(setup, old, next, restart)) ?? [{ effect: 'none', run: cleanUpLeftovers }];
     },
     async advice() {
       const cib = await liveOrStoredCib(setup, [next, old]);

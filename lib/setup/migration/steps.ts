@@ -31,10 +31,10 @@ export function migrationSteps(migration: Migration): Step[] {
   return [
     ...(isIntact ? [maintenanceStep(migration)] : []),
     ...daemonSteps(migration),
-    { isIrreversible: true, run: async () => (migration.tools = next) },
+    { isIrreversible: true, effect: 'none', run: async () => (migration.tools = next) },
     ...leaveSteps(migration),
-    { name: 'pcsd', run: () => finishNodes(setup, survivors(migration), nodes) },
-    { name: 'services', run: report },
+    { name: 'pcsd', effect: 'none', run: () => finishNodes(setup, survivors(migration), nodes) },
+    { name: 'services', effect: 'none', run: report },
   ];
 }
 
@@ -66,12 +66,14 @@ function daemonSteps(migration: Migration): Step[] {
   let pending: readonly string[] = [];
   const select: Step = {
     name,
+    effect: 'none',
     // From here on, a node that reboots starts the new stack.
     run: () => fanout(nodes, (node) => selectStack(setup, node, next.stack)),
     ...(isIntact && { undo: () => revert(migration) }),
   };
   const stop: Step = {
     name,
+    effect: 'none',
     // Restart every node that has not joined: a node that started alone, with a CIB written by newer daemons, may never
     // join.
     async isDone() {
@@ -88,6 +90,7 @@ function daemonSteps(migration: Migration): Step[] {
     name,
     title: `Starting ${next.stack.name}`,
     isIrreversible: true,
+    effect: 'none',
     isDone: async () => pending.length === 0,
     run: () => restart.start(next, (node) => lowerFeatureSet(setup, node, next), fanout),
   };

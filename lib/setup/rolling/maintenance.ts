@@ -76,6 +76,7 @@ export function enterStep(maintenance: Maintenance): Step {
   let hasBegun = false;
   return {
     name: 'maintenance',
+    effect: 'none',
     isDone: async () => isResumed && !(await runsEverywhere(maintenance)),
     async run() {
       const { tools } = maintenance;
@@ -120,13 +121,13 @@ export function leaveSteps(maintenance: Maintenance): Step[] {
     await restoreAttributes(maintenance.tools, maintenance.record);
   };
   const name = 'services';
-  const check: Step = { name, run: () => checkServices(maintenance.tools, maintenance.record) };
+  const check: Step = { name, effect: 'none', run: () => checkServices(maintenance.tools, maintenance.record) };
   return [
-    { name, verify: missingNode, timeoutMs: REJOIN_TIMEOUT_MS },
-    { name, run: restore },
+    { name, effect: 'none', verify: missingNode, timeoutMs: REJOIN_TIMEOUT_MS },
+    { name, effect: 'none', run: restore },
     check,
-    { name, run: () => checkNoInterruption(setup, maintenance.tools, maintenance.record) },
-    { name, run: () => end(maintenance.tools, maintenance.record) },
+    { name, effect: 'none', run: () => checkNoInterruption(setup, maintenance.tools, maintenance.record) },
+    { name, effect: 'none', run: () => end(maintenance.tools, maintenance.record) },
     check,
   ];
 }

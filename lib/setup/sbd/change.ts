@@ -6,7 +6,6 @@ import { parseLeniently } from '../../corosync/document.js';
 import { hasDevice } from '../../corosync/stack.js';
 import { type HostOperation, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
-import { startsNodes, stopsNodes } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { type SbdChange, type SbdPlanOptions, sbdSteps } from '../../hosts/sbd/change.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
@@ -63,9 +62,9 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
     change = unfinished ?? (await operation.plan(local, setup));
     if (!change) return [];
     return [
-      ...(unfinished ? [] : [{ name: 'record', run: () => save(local.text), undo: clear }]),
+      ...(unfinished ? [] : [{ name: 'record', effect: 'none' as const, run: () => save(local.text), undo: clear }]),
       ...(await sbdSteps(setup, nodes, change, { restart: restarts ? await restartSteps(setup, nodes) : undefined })),
-      { name: 'record', isIrreversible: true, run: clear },
+      { name: 'record', isIrreversible: true, effect: 'none', run: clear },
     ];
   };
   await runOperation(setup, { ...operation, name: 'sbd', plan });
@@ -84,10 +83,10 @@ async function restartSteps(setup: Setup, nodes: readonly string[]): Promise<Sbd
   };
   return {
     stop: [
-      { title: 'Restarting cluster service', isIrreversible: true },
-      { undo, effect: stopsNodes(nodes) },
+      { title: 'Restarting cluster service', isIrreversible: true, effect: 'none' },
+      { undo, effect: 'none' },
       ...stopSteps(setup, nodes),
     ],
-    start: [startStep(setup, nodes), { name: 'restart', verify, effect: startsNodes(nodes) }],
+    start: [startStep(setup, nodes), { name: 'restart', verify, effect: 'none' }],
   };
 }

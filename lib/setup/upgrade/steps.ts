@@ -1,6 +1,6 @@
 /** The steps that restart one group of nodes on another build. */
 
-import type { Step } from '../../hosts/driver.js';
+import { reportStep, type Step } from '../../hosts/driver.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
 import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
@@ -54,22 +54,25 @@ export function batchSteps(
   const target = new StackTools(setup, stackOf(change.target));
   const findTools: Step = {
     name: 'daemons',
+    effect: 'none',
     run: async () => (maintenance.tools = await localTools(setup, change.prefix)),
   };
+  const waitForIdle: Step = { name: 'maintenance', effect: 'none', run: () => maintenance.tools.waitForIdle() };
   return [
-    ...(isResumed ? [] : [findTools, { name: 'maintenance', run: () => maintenance.tools.waitForIdle() }]),
+    ...(isResumed ? [] : [findTools, waitForIdle]),
     enterStep(maintenance),
     {
       name: 'daemons',
       title: `${label}: restarting the daemons in maintenance mode`,
       // A stopped service would start the installed build, not the one that ran.
       isIrreversible: true,
+      effect: 'none',
       run: () => restart.stop(batch),
     },
-    { name: 'daemons', run: () => restart.start(target, (node) => select(setup, node, change)) },
+    { name: 'daemons', effect: 'none', run: () => restart.start(target, (node) => select(setup, node, change)) },
     findTools,
     ...finishSteps(maintenance, batch),
-    { run: async () => setup.note(`${label}: done; ${maintenance.record.services.length} resources kept running`) },
+    reportStep(() => setup.note(`${label}: done; ${maintenance.record.services.length} resources kept running`)),
   ];
 }
 
@@ -78,6 +81,6 @@ export function finishSteps(maintenance: Maintenance, batch: readonly string[]):
   // An interrupted run may have restarted the daemons of any node.
   return [
     ...leaveSteps(maintenance),
-    { name: 'pcsd', run: () => finishNodes(setup, nodes, isResumed ? nodes : batch) },
+    { name: 'pcsd', effect: 'none', run: () => finishNodes(setup, nodes, isResumed ? nodes : batch) },
   ];
 }

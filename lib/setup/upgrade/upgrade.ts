@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { runOperation, type Step } from '../../hosts/driver.js';
+import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
@@ -82,6 +82,7 @@ async function plan(
   // The nodes that already run the target may still have the overrides of an earlier build.
   const cleanupStep: Step = {
     name: 'cleanup',
+    effect: 'none',
     async run() {
       const current = selected.filter((node) => !batches.flat().includes(node));
       await everywhere(current, (node) => selectStack(setup, node, stackOf(target)));
@@ -120,13 +121,14 @@ async function plan(
     cleanupStep,
     ...(replaced ? [savePreviousStep(setup, members, replaced)] : []),
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
-    { run: async () => setup.note(result) },
+    reportStep(() => setup.note(result)),
   ];
 }
 
 const savePreviousStep = (setup: Setup, nodes: readonly string[], previous: NodeBuild): Step => ({
   name: 'record',
   isIrreversible: true,
+  effect: 'none',
   run: () => everywhere(nodes, (node) => savePreviousBuild(setup, node, previous)),
 });
 

@@ -44,7 +44,7 @@ export const RENAME = command({
       const former = parseClusterName(writeDocument(root)) ?? name;
       setAt(root, 'totem.cluster_name', name);
       return [
-        { name: 'property', run: () => setProperty(name), undo: () => setProperty(former) },
+        { name: 'property', effect: 'none', run: () => setProperty(name), undo: () => setProperty(former) },
         configurationStep(setup, nodes, writeDocument(root), false),
       ];
     };

@@ -152,7 +152,7 @@ const bootSettingCommand = (name: 'enable' | 'disable', summary: string, extra: 
         if (enabled !== '' && (name === 'disable' || (await unitsOf(setup, node)).includes(QDEVICE)))
           await setup.services[name](node, QDEVICE);
       };
-      await run.perform(`${name}d`, nodes, [{ name, run: () => run.fanout(nodes, switchUnits) }]);
+      await run.perform(`${name}d`, nodes, [{ name, effect: 'none', run: () => run.fanout(nodes, switchUnits) }]);
       if (now && !run.result.failed) await (name === 'enable' ? start(run) : stop(session, run));
     }),
   });

@@ -9,6 +9,7 @@ import { checkChange } from '../../../lib/hosts/corosync/validate.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { namesIn } from '../../../lib/hosts/members.js';
+import { writesConfiguration } from '../../../lib/hosts/protection/effects.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { checkVotes, configurationStep } from '../../../lib/hosts/steps/configuration.js';
 import { isLinkHalfApplied, peersDependingOn } from '../../../lib/hosts/steps/links.js';
@@ -48,7 +49,8 @@ export async function changeLinks(
     if (failure) {
       setup.warn(nodeError(failure.node, failure.error));
       const run = async (): Promise<void> => writeConfiguration(text, session.env);
-      return [{ name: 'corosync', title: 'Changing only the local corosync.conf', run }];
+      const effect = writesConfiguration([session.host], text);
+      return [{ name: 'corosync', title: 'Changing only the local corosync.conf', effect, run }];
     }
     if (!needsRestart) await checkVotes(setup, nodes, text);
     return [configurationStep(setup, nodes, text, !needsRestart)];

@@ -3,8 +3,15 @@ import { parseDocument, writeDocument } from '../../../lib/corosync/document.js'
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
+import { writesConfiguration } from '../../../lib/hosts/protection/effects.js';
 import { viewsOf } from '../../../lib/hosts/quorum.js';
-import { checkEditedFile, lossByLoading, reloadSteps } from '../../../lib/hosts/steps/configuration.js';
+import {
+  COPYING_EDIT,
+  checkEditedFile,
+  lossByLoading,
+  RELOADING_EDIT,
+  reloadSteps,
+} from '../../../lib/hosts/steps/configuration.js';
 import { many, nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -34,10 +41,11 @@ export const PUSH = command({
       await checkLocalFile(setup);
       const loss = lossByLoading(await viewsOf(setup, [session.host]), text);
       if (loss !== undefined) setup.warn(loss);
-      await checkEditedFile(setup, withThisHost(session, nodes), text);
-      return [{ name: 'push', title: `Copying corosync.conf to ${nodes.join(', ')}`, run }];
+      checkEditedFile(setup, text);
+      const effect = writesConfiguration(nodes, text);
+      return [{ name: 'push', title: `Copying corosync.conf to ${nodes.join(', ')}`, effect, run }];
     };
-    await runOperation(setup, { name: 'push', nodes: withThisHost(session, nodes), plan });
+    await runOperation(setup, { name: 'push', nodes: withThisHost(session, nodes), plan, ...COPYING_EDIT });
     return result;
   },
 });
@@ -52,10 +60,10 @@ export const RELOAD = command({
     const setup = await engineFor(session, dryRun);
     const plan = async (): Promise<Step[]> => {
       await checkLocalFile(setup);
-      return reloadSteps(setup, session.host);
+      return reloadSteps(setup, await viewsOf(setup, [session.host]), () => setup.hosts.reload(session.host));
     };
     // Locking only the local node needs no SSH, and still excludes other operations, since they lock every node.
-    await runOperation(setup, { name: 'reload', nodes: withThisHost(session, []), plan });
+    await runOperation(setup, { name: 'reload', nodes: withThisHost(session, []), plan, ...RELOADING_EDIT });
     return dryRun ? undefined : remarks('Corosync configuration reloaded on all nodes');
   },
 });

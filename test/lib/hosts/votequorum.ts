@@ -18,6 +18,8 @@ export class Votequorum {
   readonly started = new Map<FakeNode, string>();
   /** The far side of a split. Such a node keeps running while it is `down` for the local host. */
   readonly cutOff = new Set<FakeNode>();
+  /** Members that keep running while they are `down` for the local host. */
+  readonly silent = new Set<FakeNode>();
   serverAnswers = true;
 
   constructor(
@@ -36,7 +38,9 @@ export class Votequorum {
   }
 
   private runs(node: FakeNode, service: string): boolean {
-    return (!node.down || this.cutOff.has(node)) && node.services.get(service)?.active === true;
+    return (
+      (!node.down || this.cutOff.has(node) || this.silent.has(node)) && node.services.get(service)?.active === true
+    );
   }
 
   private isSameSide(a: FakeNode, b: FakeNode): boolean {

@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { changedHosts, knownHostsText } from '../../../lib/clients/pcsd/known-hosts.js';
 import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
-import type { Step } from '../../../lib/hosts/driver.js';
+import { reportStep, type Step } from '../../../lib/hosts/driver.js';
 import { nodesWhere } from '../../../lib/hosts/fanout.js';
+import { writesConfiguration } from '../../../lib/hosts/protection/effects.js';
 import { lossByChange, refuseLoss, viewsOf } from '../../../lib/hosts/quorum.js';
-import { checkReload, NOT_RELOADED, reloadCluster } from '../../../lib/hosts/steps/configuration.js';
+import { NOT_RELOADED, RELOADING_EDIT, reloadCluster, reloadSteps } from '../../../lib/hosts/steps/configuration.js';
 import { wipeStep } from '../../../lib/hosts/steps/join.js';
 import { startStep } from '../../../lib/hosts/steps/stack.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
@@ -28,22 +29,22 @@ const KEY_BYTES = 256;
 /** @param wanted the text of corosync.conf */
 export async function setUpHosts(context: PcsContext, names: readonly string[], wanted: string): Promise<void> {
   const nodes = await onlineNodes(context, names);
-  await changeHosts(context, 'setup', { nodes }, async (engine) => {
+  await changeHosts(context, 'setup', { nodes, origin: 'erased' }, async (engine) => {
     const recorded = engine.isForced ? undefined : recordedSetup(context, wanted);
     const unconfigured = recorded === undefined ? nodes : await hostsLeftToSetUp(engine, nodes, recorded);
     await checkHosts(context, unconfigured);
     const heading = (verb: string): string => `${verb} cluster on hosts: ${listed(nodes)}...`;
-    const enable = requestStep(engine, nodes, 'cluster_enable', {
+    const enable = requestStep(engine, nodes, 'cluster_enable', 'none', {
       heading: heading('Enabling'),
       success: 'Cluster enabled',
     });
     const start = startStep(engine, nodes, reporting(context, { heading: heading('Starting') }));
     return [
       ...(unconfigured.length > 0 ? installSteps(engine, nodes, unconfigured, recorded ?? wanted) : []),
-      { name: 'report', run: async () => context.reports.info('Cluster has been successfully set up.') },
+      reportStep(() => context.reports.info('Cluster has been successfully set up.')),
       ...(context.has('enable') ? [enable] : []),
       ...(context.has('start') ? [start] : []),
-      { name: 'record', run: async () => recordSetup(context, undefined) },
+      { name: 'record', effect: 'none', run: async () => recordSetup(context, undefined) },
     ];
   });
   if (context.has('start')) await waitUntilStarted(context, { nodes });
@@ -89,6 +90,7 @@ function installSteps(
       name: 'files',
       title: `Sending the known hosts${keys.length > 0 ? ', new keys' : ''} and corosync.conf to ${nodes.join(', ')}`,
       run,
+      effect: writesConfiguration(nodes, text),
     },
   ];
 }
@@ -106,9 +108,8 @@ export async function changeKey([path, ...others]: readonly string[], context: P
   }
   reports.check();
   const online = await onlineNodes(context, names);
-  await changeHosts(context, 'authkey', { nodes: online }, async (engine) => {
+  await changeHosts(context, 'authkey', { nodes: online, ...RELOADING_EDIT }, async (engine) => {
     const views = await viewsOf(engine, online);
-    await checkReload(engine, views);
     // A skipped member keeps the old key, and drops out of the membership.
     const loss = lossByChange(views, 'Changing the key', (tally) => ({
       ...tally,
@@ -126,6 +127,9 @@ export async function changeKey([path, ...others]: readonly string[], context: P
       if (await reloadCluster(engine, online, await viewsOf(engine, online))) return;
       for (const node of online) reports.warning(`${node}: ${NOT_RELOADED}`);
     };
-    return [{ name: 'authkey', title: `Replacing and reloading the Corosync key on ${online.join(', ')}`, run }];
+    return reloadSteps(engine, views, run, {
+      name: 'authkey',
+      title: `Replacing and reloading the Corosync key on ${online.join(', ')}`,
+    });
   });
 }

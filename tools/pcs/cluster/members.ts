@@ -31,7 +31,6 @@ import { isKnown } from '../pcsd/known.js';
 import { localHost } from '../pcsd/local.js';
 import { localPath } from '../pcsd/node-files.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
-import { checkSkipped } from '../quorum/skipped.js';
 import { breakTies } from '../quorum/tie-breaker.js';
 import { knownNodes as namesAndAddresses } from '../resource/remote.js';
 import { isSbdWord, newNodeDevices } from '../stonith/sbd-cluster.js';
@@ -118,7 +117,6 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
     'join',
     { nodes: [...members, name], tolerated: TOLERATED_DURING_BOOTSTRAP },
     async (engine) => {
-      await checkSkipped(engine, [...members, name], root);
       await breakTies(engine, root, members);
       const progress = await progressOf(engine, root, name);
       // A stopped host that got this exact file from an interrupted run is in no other cluster.
@@ -139,7 +137,7 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
       });
       return [
         ...withRaceDelays(engine, layout(root), steps),
-        ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
+        ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable', 'none')] : []),
         ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
       ];
     },
@@ -206,7 +204,6 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     if (!engine.isForced && (await lossByStopping(engine, names)))
       throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
     await breakTies(engine, root, nodeNames(root));
-    const skipped: string[] = [];
     const steps = await removalSteps(engine, {
       leaving: names,
       remaining: nodeNames(root),
@@ -215,15 +212,9 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
         const isSkipped = context.has('skip-offline') || (names.includes(node) && context.has('force'));
         reports.forceableError(reasonOn(node, error), 'skip-offline', isSkipped);
         reports.check();
-        skipped.push(node);
       },
       forget: (node, via) => purgeNode(context, node, names.includes(engine.context.host) ? via : undefined),
     });
-    await checkSkipped(
-      engine,
-      all.filter((name) => !skipped.includes(name)),
-      root,
-    );
     if (!engine.isDryRun) reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
     return steps;
   });

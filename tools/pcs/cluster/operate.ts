@@ -5,8 +5,9 @@ import { COMPONENTS, type Component } from '../../../lib/corosync/stack.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
 import type { Step } from '../../../lib/hosts/driver.js';
 import { onEach } from '../../../lib/hosts/fanout.js';
+import { wipesNodes, writesConfiguration } from '../../../lib/hosts/protection/effects.js';
 import { lossByStopping, viewOf, viewsOf } from '../../../lib/hosts/quorum.js';
-import { checkEditedFile, checkReload } from '../../../lib/hosts/steps/configuration.js';
+import { COPYING_EDIT, checkEditedFile, RELOADING_EDIT, reloadSteps } from '../../../lib/hosts/steps/configuration.js';
 import { startStep, stopStep } from '../../../lib/hosts/steps/stack.js';
 import { killPrograms } from '../../../lib/lab/processes.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
@@ -129,6 +130,7 @@ function reportingStopStep(
  * not override this check, because the user asked to stop that node too, not to leave it without quorum.
  */
 const quorumGuard = (engine: PcsdEngine, nodes: readonly string[], unreachable: Unreachable): Step => ({
+  effect: 'none',
   async run() {
     if (unreachable.size === 0) return;
     const loss = await lossByStopping(
@@ -186,7 +188,7 @@ export const enable = (verb: 'enable' | 'disable') => async (words: readonly str
   const targets = { ...parseTargets(words, context), takesLock: false };
   const success = verb === 'enable' ? 'Cluster Enabled' : 'Cluster Disabled';
   await changeHosts(context, verb, targets, (engine) => [
-    requestStep(engine, targets.nodes, `cluster_${verb}`, { success, failure: `unable to ${verb} all nodes` }),
+    requestStep(engine, targets.nodes, `cluster_${verb}`, 'none', { success, failure: `unable to ${verb} all nodes` }),
   ]);
 };
 
@@ -209,16 +211,16 @@ export async function destroy(context: PcsContext): Promise<void> {
     if (last.length > 0 && !context.has('force'))
       failIfUnreachable(DESTROY_FAILURE, unreachable, `${own} keeps its configuration, use --force to override`);
   };
-  await changeHosts(context, 'destroy', targets, async (engine) => {
+  await changeHosts(context, 'destroy', { ...targets, origin: 'erased' }, async (engine) => {
     const loss = context.has('all') ? undefined : await lossByStopping(engine, nodes);
     if (loss !== undefined) engine.warn(loss);
     const destroyOn = (group: readonly string[]): Step[] =>
-      group.length > 0 ? [requestStep(engine, group, 'cluster_destroy', wording)] : [];
+      group.length > 0 ? [requestStep(engine, group, 'cluster_destroy', wipesNodes(group), wording)] : [];
     return [
       reportingStopStep(engine, nodes, 'pacemaker', unreachable),
       quorumGuard(engine, nodes, unreachable),
       ...destroyOn(others),
-      { run: keepOwnConfiguration },
+      { effect: 'none', run: keepOwnConfiguration },
       ...destroyOn(last),
     ];
   });
@@ -254,10 +256,10 @@ export async function showCorosync(words: readonly string[], context: PcsContext
 /** `pcs cluster sync`: copies the local corosync.conf to all nodes. */
 export async function sync(context: PcsContext): Promise<void> {
   const nodes = nodeNames(readCorosync(context));
-  await changeHosts(context, 'sync', { nodes }, async (engine) => {
-    await checkEditedFile(engine, nodes, textOf(context));
+  await changeHosts(context, 'sync', { nodes, ...COPYING_EDIT }, async (engine) => {
+    checkEditedFile(engine, textOf(context));
     return [
-      requestStep(engine, nodes, 'set_corosync_conf', {
+      requestStep(engine, nodes, 'set_corosync_conf', writesConfiguration(nodes, textOf(context)), {
         form: () => ({ corosync_conf: textOf(context) }),
         success: 'Succeeded',
         failure: 'unable to sync all nodes',
@@ -319,8 +321,7 @@ export async function reloadCorosync(context: PcsContext): Promise<void> {
   const hasAccess =
     bypassesPcsd(context) || (hasConfiguration(context) && isKnown(context, findOwnName(context) ?? ''));
   const targets = hasAccess ? parseTargets([], context) : { nodes: [] };
-  await changeHosts(context, 'reload', targets, async (engine) => {
-    await checkReload(engine, await viewsOf(engine, targets.nodes));
-    return [{ name: 'reload', title: 'Reloading corosync.conf', run }];
-  });
+  await changeHosts(context, 'reload', { ...targets, ...RELOADING_EDIT }, async (engine) =>
+    reloadSteps(engine, await viewsOf(engine, targets.nodes), run),
+  );
 }

@@ -80,6 +80,7 @@ async function sbdNameSteps({ hosts, warn }: HostEngine, online: readonly string
     {
       name: 'sbd',
       title: `Setting the SBD node name on ${node}`,
+      effect: 'none',
       run: () => hosts.writeSbd(node, text),
       undo: () => hosts.writeSbd(node, sbd.text),
     },

@@ -11,7 +11,6 @@ import { listed, plural } from '../output/text.js';
 import { requestOrReport, requireAnyHost } from '../pcsd/client.js';
 import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { isKnown } from '../pcsd/known.js';
-import { checkSkipped } from '../quorum/skipped.js';
 import { membersOf } from './facts.js';
 import { accessing, layout, pathOf } from './file.js';
 
@@ -84,7 +83,6 @@ async function update(
   // Tolerate fencing gaps, because a rename updates corosync.conf before it updates the fence devices.
   const tolerated = quorum ? UNFENCED : [...UNFENCED, 'fencing-race' as const];
   await changeHosts(context, 'reconfiguration', { nodes, tolerated }, async (engine) => {
-    if (device || quorum) await checkSkipped(engine, nodes, root);
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];

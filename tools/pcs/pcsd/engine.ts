@@ -80,8 +80,8 @@ export async function changeHosts(
     nodes,
     isDirect,
     takesLock = true,
-    tolerated = [],
-  }: Targets & Pick<HostOperation, 'tolerated'> & { readonly takesLock?: boolean },
+    ...guard
+  }: Targets & Pick<HostOperation, 'tolerated' | 'origin'> & { readonly takesLock?: boolean },
   plan: (engine: PcsdEngine) => ReturnType<HostOperation['plan']>,
 ): Promise<void> {
   if (!isDirect) checkKnown(context, nodes);
@@ -91,7 +91,7 @@ export async function changeHosts(
     ...(!takesLock && { interruption: new Interruption((task) => task()) }),
   };
   try {
-    await runOperation(engine, { name, nodes: takesLock ? nodes : [], tolerated, plan: () => plan(engine) });
+    await runOperation(engine, { name, nodes: takesLock ? nodes : [], ...guard, plan: () => plan(engine) });
   } catch (error) {
     throw error instanceof CibError ? new Refused([error.message, ...error.details].join('\n')) : error;
   }

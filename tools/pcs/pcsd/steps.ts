@@ -50,10 +50,12 @@ export const requestStep = (
   { pcs, request }: PcsdEngine,
   nodes: readonly string[],
   action: keyof typeof TITLES,
+  effect: Step['effect'],
   { form, ...messages }: StepMessages & { form?(node: string): Fields } = {},
 ): Step => ({
   name: action,
   title: `${TITLES[action]} ${nodes.join(', ')}`,
   isIrreversible: true,
+  effect,
   run: () => reporting(pcs, messages)(nodes, (node) => request(node, action, form?.(node))),
 });

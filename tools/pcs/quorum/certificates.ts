@@ -23,6 +23,7 @@ export const deletionStep = ({ pcs, hosts, context }: PcsdEngine, nodes: readonl
   name: 'qdevice',
   title: `Removing the quorum device's certificates from ${nodes.join(', ')}`,
   isIrreversible: true,
+  effect: 'none',
   async run() {
     pcs.reports.info('Removing qdevice certificates from nodes...');
     for (const isLocal of [false, true]) {

@@ -15,7 +15,6 @@ import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { checkKnown } from '../pcsd/known.js';
 import { runTool } from '../system/tool.js';
 import { deletionStep, exchangeStep, hasOwnCertificates } from './certificates.js';
-import { checkSkipped } from './skipped.js';
 import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
@@ -73,7 +72,6 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   checkKnown(context, servers);
   const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
-    await checkSkipped(engine, nodes, root);
     const preparation = await Promise.all(servers.map((server) => exchangeStep(engine, nodes, server, cluster)));
     return deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true });
   });
@@ -113,7 +111,6 @@ export async function removeDeviceCommand(context: PcsContext): Promise<void> {
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root);
   await changeHosts(context, 'qdevice', { nodes }, async (engine) => {
-    await checkSkipped(engine, nodes);
     await breakTies(engine, root, nodes);
     return [
       ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),

@@ -3,7 +3,7 @@ import { errorMessageOf, type Form } from '../../../lib/clients/pcsd/request.js'
 import { DEFAULTS } from '../../../lib/clients/sbd/node.js';
 import { devicesOf, effectiveLines, readSettings, settingOf } from '../../../lib/clients/sbd/sysconfig.js';
 import type { Section } from '../../../lib/corosync/document.js';
-import type { Step } from '../../../lib/hosts/driver.js';
+import { reportStep, type Step } from '../../../lib/hosts/driver.js';
 import { nodesRunning } from '../../../lib/hosts/running.js';
 import { type SbdChange, sbdSteps } from '../../../lib/hosts/sbd/change.js';
 import { MAX_DISKS } from '../../../lib/hosts/sbd/disks.js';
@@ -23,7 +23,6 @@ import { onlineNodes, requestHosts } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine } from '../pcsd/engine.js';
 import type { SbdCheck } from '../pcsd/sbd.js';
 import { reporting } from '../pcsd/steps.js';
-import { checkSkipped } from '../quorum/skipped.js';
 import { allowsTie, lacksTieBreaker } from '../quorum/tie-breaker.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';
@@ -174,7 +173,6 @@ async function tieBreakerSteps(engine: PcsdEngine, root: Section): Promise<Step[
   );
   setQuorumOptions(root, new Map([['auto_tie_breaker', '1']]));
   const nodes = await readyNodes(engine.pcs, root, true);
-  await checkSkipped(engine, nodes);
   return [configurationStep(engine, nodes, layout(root), false)];
 }
 
@@ -202,6 +200,8 @@ async function peerCibStep(engine: PcsdEngine, nodes: readonly string[]): Promis
     name: 'sbd',
     title: `Resetting stonith-watchdog-timeout through ${peer}`,
     isIrreversible: true,
+    // The guard has only this host's stored CIB, which the request does not change.
+    effect: 'none',
     run: () => request(peer, 'set_stonith_watchdog_timeout_to_zero'),
   };
 }
@@ -213,7 +213,7 @@ async function switchSteps(engine: PcsdEngine, nodes: readonly string[], change:
     writing: reporting(engine.pcs, { heading: 'Distributing SBD config...', success: 'SBD config saved' }),
     switching: reporting(engine.pcs, { heading, success: `sbd ${change.service}d` }),
   });
-  return [...steps, { name: 'report', run: async () => engine.warn(RESTART) }];
+  return [...steps, reportStep(() => engine.warn(RESTART))];
 }
 
 /** Each node's reply. A failed request gives undefined and a warning. */

@@ -13,6 +13,7 @@ const directory = t.testdir();
 const PAIR = ['host', 'beta'];
 const STATE = '/var/lib/pacemaker/cib';
 const ADD = 'cluster node add gamma addr=10.0.0.3 --start';
+const BOTH_SIDES = /\[host.*\] and \[.*\] could both have quorum.*\nCannot reach .*: restore access/s;
 const EDITED: Layout = { members: NAMES, stopped: NAMES, edit: ['web', 'db'] };
 
 t.test('--force changes corosync.conf although the CIB is damaged', async (t) => {
@@ -167,7 +168,7 @@ t.test('only full permission lets a pcsd user name disks for root to open', asyn
 t.test('a node without quorum removes unreachable nodes only with --force', async (t) => {
   const site = new PcsdSite(directory, { members: NAMES, down: ['beta', 'gamma'] });
   const line = 'cluster node remove beta gamma --skip-offline';
-  t.match(await site.pcs(line), { code: 1, stderr: /may still run resources/ });
+  t.match(await site.pcs(line), { code: 1, stderr: BOTH_SIDES });
   t.same(site.withQuorum(), []);
   t.match(await site.pcs(`${line} --force`), { code: 0 });
   t.same(site.withQuorum(), ['host']);
@@ -186,7 +187,7 @@ for (const [line, layout] of [
     const site = new PcsdSite(directory, layout);
     site.shell.votes.serverAnswers = line === ADD_DEVICE;
     const before = site.withQuorum();
-    t.match(await site.pcs(`${line} --skip-offline`), { code: 1, stderr: /may still run resources/ });
+    t.match(await site.pcs(`${line} --skip-offline`), { code: 1, stderr: BOTH_SIDES });
     t.same(site.withQuorum(), before);
     t.match(await site.pcs(`${line} --skip-offline --force`), { code: 0 });
     t.same(site.withQuorum(), ['host']);
@@ -197,7 +198,7 @@ t.test('with lms, one skipped node of three may have quorum', async (t) => {
   t.match(await site.pcs(ADD_DEVICE), { code: 0 });
   site.shell.node('gamma').down = true;
   site.shell.votes.serverAnswers = false;
-  t.match(await site.pcs('quorum device remove --skip-offline'), { code: 1, stderr: /may still run resources/ });
+  t.match(await site.pcs('quorum device remove --skip-offline'), { code: 1, stderr: BOTH_SIDES });
   t.same(site.withQuorum(), []);
 });
 
@@ -218,7 +219,7 @@ t.test('a reload gives quorum to a minority only with --force', async (t) => {
     const site = new PcsdSite(directory, { members: NAMES, down: ['beta', 'gamma'] }, { options: { force } });
     t.same(site.withQuorum(), []);
     t.match(await site.shell.step('corosync del-node gamma'), { ok: true });
-    t.match(await site.shell.step('corosync reload'), { ok: force, said: /would give quorum to host/ });
+    t.match(await site.shell.step('corosync reload'), { ok: force, said: /\[host\] and \[beta, deleted nodes\]/ });
     t.same(site.withQuorum(), force ? ['host'] : []);
   }
 });

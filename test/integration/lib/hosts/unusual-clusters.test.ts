@@ -31,9 +31,17 @@ t.test('a reload does not give quorum to both sides of a split', async (t) => {
     for (const { services } of site.all) services.set('corosync-qdevice', { active: false, enabled: true });
     site.shell.votes.update();
     site.shell.votes.cutOff.add(site.shell.node('beta'));
-    t.match(await site.shell.step(line), { ok: false, said: /quorum to separate partitions/ });
+    t.match(await site.shell.step(line), { ok: false, said: /\[host\] and \[beta\] could both have quorum/ });
     t.same(site.withQuorum(), []);
   }
+});
+
+t.test('a split after the guard has checked the plan stops the reload', async (t) => {
+  const site = new Site(directory, { members: NAMES, stopped: ['gamma'] });
+  const { votes, node, step } = site.shell;
+  site.onChange = () => votes.fileOf(node('beta'))?.includes('gamma') || votes.cutOff.add(node('beta'));
+  t.match(await step('cluster remove -y gamma'), { ok: false, said: /quorum to separate partitions/ });
+  t.same(site.withQuorum(), []);
 });
 
 t.test('commands for all nodes include one that has never started, and no guest node', async (t) => {

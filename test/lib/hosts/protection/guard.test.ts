@@ -19,7 +19,7 @@ t.test('nodes that corosync.conf lists only by address are judged under their na
     configuration: nodeList(ADDRESSES),
     cib: parseXml(cibWith({ nodes, resources })),
     sbd: new Map(ADDRESSES.map((address) => [address, { configured: sbd, running: sbd, headers: [] }])),
-    running: new Set(ADDRESSES),
+    nodes: [],
     runsTieBreaker: false,
   };
   for (const label of ['n2', '10.0.0.2']) {
@@ -32,7 +32,7 @@ t.test('nodes that corosync.conf lists only by address are judged under their na
   }
   const pair = `quorum {\ntwo_node: 1\n}\n${nodeList(ADDRESSES.slice(0, 2))}`;
   t.same(
-    await newFindings(present, [editsCib((cib) => updateRaceDelays(cib, pair, 0)), writesConfiguration(pair)], 0),
+    await newFindings(present, [editsCib((cib) => updateRaceDelays(cib, pair, 0)), writesConfiguration([], pair)], 0),
     [],
   );
 });

@@ -7,8 +7,19 @@ import type { FakeNode, Program } from '../../../../lib/hosts/fake.js';
 import { SharedDisks } from '../../../../lib/hosts/sbd/disks.js';
 import { FIVE_NAMES, SBD_FILE } from '../../../../lib/hosts/site.js';
 import { PcsdSite } from '../pcsd-site.js';
-import { faultsOf, type ModelNode, NO_HEADER, nodeList, type SbdDaemon, startSbd, TIE } from './model.js';
-import { failNode, type Outage, repairNodes } from './outages.js';
+import {
+  divergenceFaults,
+  earlyFencing,
+  faultsOf,
+  haveSameVotes,
+  type ModelNode,
+  NO_HEADER,
+  nodeList,
+  type SbdDaemon,
+  startSbd,
+  TIE,
+} from './model.js';
+import { failNodes, isCut, type Outage, repairNodes } from './outages.js';
 
 export interface Start {
   /** Of each member. */
@@ -55,6 +66,8 @@ export class Cluster {
   outage: Outage | undefined;
   /** What commands have made worse during an outage. */
   private readonly harm: string[] = [];
+  /** The far side of a split keeps the CIB from before it. */
+  private farCib = '';
   readonly site: PcsdSite;
   private readonly daemons = new Map<FakeNode, SbdDaemon>();
 
@@ -111,12 +124,13 @@ export class Cluster {
     return this.sbd?.disks ?? [];
   }
 
-  /** @param target a disk or a node */
-  fail(kind: Outage, target: string): void {
+  /** @param targets disks or nodes */
+  fail(kind: Outage, ...targets: readonly string[]): void {
     this.outage = kind;
-    this.transcript.push(`outage: ${kind} ${target}`);
-    if (kind === 'disk') this.storage.failed.add(target);
-    else failNode(this.site, kind, target, this.members);
+    this.transcript.push(`outage: ${kind} ${targets.join(' ')}`);
+    this.farCib = this.site.shell.saved();
+    if (kind === 'disk') for (const disk of targets) this.storage.failed.add(disk);
+    else failNodes(this.site, kind, targets, this.members);
     this.followDaemons();
   }
 
@@ -146,7 +160,9 @@ export class Cluster {
     this.followDaemons();
     this.listNodes();
     this.storeCib();
-    const notes = said.split('\n').filter((each) => /^error|\]$/i.test(each));
+    const notes = said
+      .split('\n')
+      .filter((each) => /^error|\]$|have quorum|another partition|^Cannot check|Corosync member/i.test(each));
     this.transcript.push(`${ok ? 'done' : 'refused'}: ${line}`, ...notes.map((each) => `    ${each}`));
     // Starts and stops change no settings, and do what the operator has asked for.
     if (/cluster (start|stop|restart)/.test(line)) return ok;
@@ -177,11 +193,37 @@ export class Cluster {
     const { votes, node, saved } = this.site.shell;
     const sides = new Set(this.site.withQuorum().map((name) => votes.cutOff.has(node(name))));
     const nodes = this.site.all.filter(votes.fileOf).map((each) => this.restarted(each, votes.fileOf(each)));
-    const faults = faultsOf({ nodes, disks: this.storage.disks, cib: saved() });
+    const running = nodes.map((each) => this.running(node(each.name)) ?? each);
+    const isAbsent = (name: string): boolean =>
+      votes.cutOff.has(node(name)) || (Boolean(node(name).down) && !votes.silent.has(node(name)));
+    const { disks } = this.storage;
+    const faults = faultsOf({ nodes, disks, cib: saved() });
+    const farFencing = (all: readonly ModelNode[]): string[] => {
+      const targets = all.filter(({ name }) => !isAbsent(name));
+      return isCut(this.outage) && sides.has(true)
+        ? earlyFencing({ nodes: all, disks, cib: this.farCib }, targets)
+        : [];
+    };
+    const silent = [...votes.silent].filter((each) => votes.loaded.has(each));
+    const peers = running.filter(({ name }) => votes.loaded.has(node(name)));
+    const isBehind = silent.some((each) =>
+      peers.some(({ loaded }) => !haveSameVotes(loaded, votes.loaded.get(each) ?? '')),
+    );
     return [
       ...(sides.size > 1 ? ['both sides of the present split have quorum'] : []),
+      ...(isBehind ? ['a member runs with other votes than its peers'] : []),
       ...faults.flatMap((fault) => (fault.includes('both sides') ? `with an outdated file: ${fault}` : [])),
+      ...[running, nodes].flatMap((all) => divergenceFaults(all, isAbsent)),
+      ...[running, nodes].flatMap(farFencing).map((fault) => `with the far side's CIB: ${fault}`),
     ];
+  }
+
+  private running(node: FakeNode): ModelNode | undefined {
+    const { loaded, started } = this.site.shell.votes;
+    const text = loaded.get(node);
+    return text === undefined
+      ? undefined
+      : { name: node.name, started: started.get(node) ?? '', loaded: text, sbd: this.daemons.get(node) };
   }
 
   /** Of all members as they run or would start, and as they would run after a power failure. */
@@ -191,11 +233,8 @@ export class Cluster {
     const members = this.members.map(node);
     const restarted = (each: FakeNode): ModelNode =>
       this.restarted(each, each.down ? configuration : votes.fileOf(each));
-    const running = (each: FakeNode): ModelNode => {
-      const loaded = votes.loaded.get(each);
-      if (loaded === undefined || (each.down && loaded !== configuration)) return restarted(each);
-      return { name: each.name, started: votes.started.get(each) ?? '', loaded, sbd: this.daemons.get(each) };
-    };
+    const running = (each: FakeNode): ModelNode =>
+      (each.down && votes.loaded.get(each) !== configuration ? undefined : this.running(each)) ?? restarted(each);
     const judge = (nodes: readonly ModelNode[]): string[] => {
       const disks = structuredClone(storage);
       for (const { sbd } of nodes) if (sbd) for (const path of sbd.disks) disks.get(path)?.slots.add(sbd.slot);

@@ -83,6 +83,11 @@ function votequorum({ name, started, loaded }: ModelNode) {
   };
 }
 
+export function haveSameVotes(a: string, b: string): boolean {
+  const votesIn = (text: string): string => JSON.stringify([nodeList(text), text.includes('model: net')]);
+  return votesIn(a) === votesIn(b);
+}
+
 function isQuorate(side: Side, hasDeviceVote: boolean, isColdStart = false): boolean {
   const views = side.map(votequorum);
   const expected = Math.max(...views.map((view) => view.expected));
@@ -165,3 +170,35 @@ export function faultsOf(model: Model): string[] {
   }
   return faults;
 }
+
+/** Each node is on either side, or down. The first side has the votes of the quorum device. */
+export function* quorateSplits(nodes: Side): Generator<[Side, Side]> {
+  const subsets = Array.from({ length: 2 ** nodes.length }, (_, mask) => nodes.filter((_, at) => (mask >> at) & 1));
+  const sides = subsets.filter(isConnected);
+  const others = sides.filter((side) => isQuorate(side, false));
+  for (const favoured of sides.filter((side) => isQuorate(side, true)))
+    for (const other of others) if (!other.some((node) => favoured.includes(node))) yield [favoured, other];
+}
+
+/**
+ * The faults of nodes that do not all have the same file.
+ * @param isAbsent whether the local host neither reaches nor sees a node
+ */
+export function divergenceFaults(nodes: Side, isAbsent: (name: string) => boolean): string[] {
+  const faults = new Set<string>();
+  for (const [favoured, other] of quorateSplits(nodes)) {
+    const both = [...favoured, ...other];
+    const isPair = isConnected(both) && both.every(({ loaded }) => nodeList(loaded).length === 2);
+    const split = `${namesOf(favoured)} | ${namesOf(other)}`;
+    if (!isPair) faults.add(`${split}: both sides have quorum, and no race settles it`);
+    else if (both.some(({ name }) => isAbsent(name)))
+      faults.add(`${split}: both nodes have quorum while they are apart`);
+  }
+  return [...faults];
+}
+
+/** The fencing by one side that would be confirmed although its target still runs. */
+export const earlyFencing = (model: Model, targets: Side): string[] =>
+  targets
+    .flatMap((node) => [...nodeFaults(model, node)])
+    .filter((fault) => /outlives|the message for|msgwait/.test(fault));

@@ -61,12 +61,16 @@ t.test('a stopped node does not give itself quorum while its peer may run', asyn
   cluster.fail('isolated', 'beta');
   await run(cluster, 'crm cluster stop host');
   for (const line of ['pcs quorum update wait_for_all=0', 'pcs quorum update auto_tie_breaker=1', ENABLE])
-    t.match(await run(cluster, `${line} --skip-offline`), /may have quorum/, line);
+    t.match(await run(cluster, `${line} --skip-offline`), /could both have quorum/, line);
 });
 
 for (const [kind, line, reason] of [
   ['split', 'crm sbd configure watchdog-timeout=120', /another partition/],
-  ['isolated', `${ENABLE} SBD_WATCHDOG_TIMEOUT=120 --skip-offline`, /no quorum/],
+  [
+    'isolated',
+    `${ENABLE} SBD_WATCHDOG_TIMEOUT=120 --skip-offline`,
+    /\[host\] would get new fencing settings, but \[beta, gamma\]/,
+  ],
 ] as const)
   t.test(`SBD does not change while the other side keeps its own CIB: ${kind}`, async (t) => {
     const cluster = clusterWith([]);
@@ -128,7 +132,7 @@ t.test('a quorum device is not added past a node with an unknown watchdog timeou
   cluster.fail('down', 'gamma');
   await run(cluster, `${ENABLE} SBD_WATCHDOG_TIMEOUT=35 --skip-offline`, 'crm cluster restart --all');
   const add = 'pcs quorum device add model net host=arbiter algorithm=ffsplit --skip-offline';
-  t.match(await run(cluster, add), /Cannot check that SBD_WATCHDOG_TIMEOUT on 'gamma'/);
+  t.match(await run(cluster, add), /Cannot check that SBD_WATCHDOG_TIMEOUT on gamma/);
 });
 
 t.test('turning off the tie breaker of a pair needs a fencing delay', async (t) => {
@@ -157,7 +161,7 @@ t.test('removing a skipped node that has quorum with an lms device needs --force
   await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
   cluster.fail('down', 'delta');
   const remove = 'pcs cluster node remove delta --skip-offline';
-  t.match(await run(cluster, remove), /^refused.*may have quorum/s);
+  t.match(await run(cluster, remove), /^refused.*could both have quorum/s);
   t.ok(await cluster.run(`${remove} --force`));
 });
 
@@ -173,4 +177,55 @@ t.test('a pair that regains quorum by a removal gets its fencing delays', async 
       : Promise.reject(new CibError('no_quorum'));
   t.match(await step('cluster remove -y gamma delta'), { ok: true });
   t.ok(saved().includes('host:15s'));
+});
+
+t.test('a side without quorum does not take the quorum device from skipped nodes', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
+  cluster.fail('isolated', 'beta', 'gamma');
+  const add = 'pcs cluster node add delta addr=10.0.0.4 --start --no-watchdog-validation device=/dev/a --skip-offline';
+  t.match(await run(cluster, add), /\[host, delta\] would get new votes, but \[beta, gamma\] may have quorum/);
+});
+
+t.test('a reload does not give quorum to one half while the other is unknown', async (t) => {
+  const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
+  cluster.fail('isolated', 'gamma', 'delta');
+  for (const line of ['del-node delta', 'push beta']) await cluster.run(`crm corosync ${line}`);
+  t.notOk(await cluster.run('crm corosync reload'));
+  t.match(cluster.transcript.join('\n'), /\[host, beta\] and \[gamma, deleted nodes\] could both have quorum/);
+});
+
+t.test('an lms device is not removed past a node that it could vote for', async (t) => {
+  const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
+  await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
+  cluster.fail('isolated', 'delta');
+  await run(cluster, 'crm cluster stop --all');
+  t.match(await run(cluster, 'pcs quorum device remove --skip-offline'), /and \[delta\] could both have quorum/);
+});
+
+t.test('two sides do not get a qnetd host each', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
+  cluster.fail('isolated', 'gamma');
+  await run(cluster, 'crm cluster stop --all');
+  t.match(await run(cluster, 'pcs quorum device update model host=other --skip-offline'), /could both have quorum/);
+  t.match(await run(cluster, 'pcs quorum device update timeout=9000 --skip-offline'), /^done/);
+});
+
+t.test('a reload does not separate a running node that keeps quorum', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs cluster node remove gamma');
+  await cluster.run('crm corosync del-node beta');
+  t.notOk(await cluster.run('crm corosync reload'));
+  t.match(cluster.transcript.join('\n'), /\[host\] and \[beta\] could both have quorum/);
+  cluster.fail('stopped', 'beta');
+  t.ok(await cluster.run('crm corosync reload'));
+});
+
+t.test('crm removes the peer of a pair once the operator confirms that it is off', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs cluster node remove gamma');
+  cluster.fail('down', 'beta');
+  t.notOk(await cluster.run('crm cluster remove -y beta'));
+  t.ok(await cluster.run('crm cluster remove -y --force beta'));
 });

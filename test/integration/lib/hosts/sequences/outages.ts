@@ -2,21 +2,30 @@
 import type { FakeNode } from '../../../../lib/hosts/fake.js';
 import type { PcsdSite } from '../pcsd-site.js';
 
-/** `split` cuts only Corosync's links to a node; `isolated` also cuts SSH and pcsd. */
-export const OUTAGES = ['disk', 'down', 'stopped', 'isolated', 'split'] as const;
+/** `split` cuts only Corosync's links to a node; `isolated` also cuts SSH and pcsd, and `silent` cuts only those. */
+export const OUTAGES = ['disk', 'down', 'stopped', 'isolated', 'split', 'silent'] as const;
 export type Outage = (typeof OUTAGES)[number];
 
 function stopServices({ services }: FakeNode): void {
   for (const service of services.values()) service.active = false;
 }
 
-export function failNode({ shell }: PcsdSite, kind: Outage, name: string, members: readonly string[]): void {
-  const isCut = kind === 'isolated' || kind === 'split';
-  const affected = isCut && name === 'host' ? members.filter((each) => each !== name) : [name];
+export const isUnreachable = (kind: Outage | undefined): boolean =>
+  kind === 'down' || kind === 'isolated' || kind === 'silent';
+export const isCut = (kind: Outage | undefined): boolean => kind === 'isolated' || kind === 'split';
+
+export function failNodes(
+  { shell }: PcsdSite,
+  kind: Outage,
+  names: readonly string[],
+  members: readonly string[],
+): void {
+  const affected = isCut(kind) && names.includes('host') ? members.filter((each) => !names.includes(each)) : names;
   for (const node of affected.map(shell.node)) {
-    if (isCut) shell.votes.cutOff.add(node);
+    if (isCut(kind)) shell.votes.cutOff.add(node);
+    else if (kind === 'silent') shell.votes.silent.add(node);
     else stopServices(node);
-    node.down = kind === 'down' || kind === 'isolated';
+    node.down = isUnreachable(kind);
   }
 }
 
@@ -37,4 +46,5 @@ export function repairNodes(site: PcsdSite, members: readonly string[], configur
     node.down = false;
   }
   votes.cutOff.clear();
+  votes.silent.clear();
 }

@@ -8,7 +8,7 @@ import { scaled } from '../../../../harness/scale.js';
 import { FIRST_SEED, seedsOr } from '../../../../simulator/seeds.js';
 import { Cluster, type Start } from './cluster.js';
 import { canSkipNodes, DISKS, JOIN, OPERATIONS, type Pick, runsStopped } from './operations.js';
-import { OUTAGES } from './outages.js';
+import { isCut, isUnreachable, OUTAGES } from './outages.js';
 
 const USUAL_SEEDS = 24;
 const STEPS = 20;
@@ -43,8 +43,7 @@ async function operate(cluster: Cluster, pick: Pick): Promise<void> {
   const command = cluster.members.includes('host') ? pick(COMMANDS) : JOIN;
   const words = OPERATIONS[command]?.(cluster, pick);
   if (words === false) return operate(cluster, pick);
-  const skips =
-    (cluster.outage === 'down' || cluster.outage === 'isolated') && canSkipNodes(command) && pick([true, true, false]);
+  const skips = isUnreachable(cluster.outage) && canSkipNodes(command) && pick([true, true, false]);
   const line = `${command} ${words}${skips ? ' --skip-offline' : ''}`.replace('= ', '=').trim();
   // crm goes on without the nodes that it cannot reach.
   const client = skips ? 'crm' : 'pcs';
@@ -57,9 +56,10 @@ async function operate(cluster: Cluster, pick: Pick): Promise<void> {
 async function changeOutage(cluster: Cluster, pick: Pick): Promise<void> {
   if (cluster.outage) return cluster.repair();
   const kind = pick([...OUTAGES, 'disk'] as const);
-  const nodes = cluster.members.filter((name) => kind !== 'down' || name !== 'host');
+  const nodes = cluster.members.filter((name) => isCut(kind) || !isUnreachable(kind) || name !== 'host');
   const target = pick(kind === 'disk' ? cluster.disks : nodes);
-  if (target) cluster.fail(kind, target);
+  const second = kind !== 'disk' && nodes.length > 2 && pick([true, false, false]) ? [pick(nodes)] : [];
+  if (target) cluster.fail(kind, ...new Set([target, ...second]));
 }
 
 const seeds = seedsOr(scaled(USUAL_SEEDS));
