@@ -1,5 +1,6 @@
 /** What operators do to a running cluster. */
 import type { Request } from '../../../cib/operations/request.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
@@ -68,13 +69,18 @@ export function clearFailCounts({ dc }: Site): void {
     .catch(() => {});
 }
 
+/** The history records a probe that finds a resource active as its last failure, but a cleanup leaves that alone. */
+const isFinding = (entry: Element): boolean =>
+  entry.get('operation') === 'monitor' && entry.get('interval') === '0' && /^[08]$/.test(entry.get('rc-code') ?? '');
+
 /** As `crm_resource --cleanup`. */
 export async function cleanUp(site: Site): Promise<void> {
-  const cib = await site.query(site.dc);
-  if (cib === undefined || !/_last_failure_0|fail-count-/.test(cib)) return;
+  const cib = (await site.query(site.dc)) ?? '';
+  const entries = cib.match(/<lrm_rsc_op id="[^"]*_last_failure_0"[^>]*\/>/g)?.map((text) => parseXml(text)) ?? [];
+  const failed = entries.filter((entry) => !isFinding(entry)).map(({ id = '' }) => id.replace('_last_failure_0', ''));
+  if (failed.length === 0 && !cib.includes('fail-count-')) return;
   site.note('*** cleanup');
   clearFailCounts(site);
-  const failed = [...cib.matchAll(/id="([^"]*)_last_failure_0"/g)].map(([, resource]) => resource as string);
   for (const resource of new Set(failed)) refresh(site, resource, undefined, true);
 }
 
