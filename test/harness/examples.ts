@@ -14,7 +14,7 @@ export interface Example {
 }
 
 /** A root prompt, unlike the heading of an XPath match, is not followed by a path. */
-const PROMPT = /^(?:\[[^\]\n]+\] )?(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
+const PROMPT = /^(?:\[[^\]\n]+\] )?(\$|#(?! \/)|crm\(\S+#) (.*<<'END'\n(?:.*\n)*?END|(?:.*\\\n)*.*)\n/gm;
 
 const MOVE_PRIMARY = 'crm_resource --resource databases --promoted';
 /**

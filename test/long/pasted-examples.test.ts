@@ -1,12 +1,13 @@
 /** The tutorials work when they are pasted: each page runs as one script, and only its own commands wait. */
 import t from 'tap';
 import { outputPattern } from '../harness/examples.js';
-import { mask, shellCommands, startTutorialLab, TUTORIALS } from '../integration/docs/tutorials.js';
+import { maskOf, missingProgram, shellCommands, startTutorialLab, TUTORIALS } from '../integration/docs/tutorials.js';
 
 const SEPARATOR = 'end of example';
 
 for (const page of TUTORIALS)
-  t.test(page, async (t) => {
+  t.test(page, { skip: missingProgram(page) }, async (t) => {
+    const mask = maskOf(page);
     const { sh } = await startTutorialLab(t);
     const examples = shellCommands(page);
     const script = examples.map(({ command }) => `${command}\necho ${SEPARATOR}\n`).join('');

@@ -1,24 +1,11 @@
-import { join } from 'node:path';
 import t from 'tap';
-import { CHECKOUT, examplesOf, PROMOTE_ON_NODE1, stable } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
 
 t.setTimeout(600_000);
 const { sh } = await startLab(t, 3);
 
-t.test('the examples of the manual print what it shows', async (t) => {
-  t.match(await sh(`crm -w configure load update '${join(CHECKOUT, 'examples/lab.crm')}'`), { status: 0 });
-  t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
-  const examples = examplesOf('docs/shadow-copies.md');
-  t.ok(examples.length > 15);
-  for (const { command: line, output: expected } of examples) {
-    await sh('crm_resource --wait --timeout 120s');
-    const { status, output } = await sh(line);
-    t.same([stable(output), status === 0], [stable(expected), !expected.includes('ERROR')], line);
-  }
-});
-
 t.test('two operators and an agent change the configuration at once, and nothing is lost', async (t) => {
+  t.match(await sh('crm -w configure property fencing-enabled=false'), { status: 0 });
   const rounds = [1, 2, 3, 4, 5];
   const operator = (name: string, commit: string): string =>
     `crm cib new ${name}; for i in ${rounds.join(' ')}; do crm -c ${name} configure primitive ${name}$i ocf:metronome:Dummy; ${commit}; done`;

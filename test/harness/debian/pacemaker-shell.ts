@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tap';
-import { examplesOf, stable } from '../examples.js';
+import { examplesOf, outputPattern, stable } from '../examples.js';
 import { ROOT } from './cluster.js';
 import type { DebianHosts } from './hosts.js';
 import { installAndStart, PACKAGES } from './pacemaker.js';
@@ -41,7 +41,7 @@ const STAGES: Record<string, Stage> = {
       await terminal.dialogue([`${line}\r`, /\n.*configure# $/]);
     t.match(terminal.everything, /\[2 staged\] .*impact\nPlanned actions:\n +\* Start +queue on node2/);
     await hosts.until('node2', 'crm_resource --wait; crm_resource --locate -r queue', /running on: node2/);
-    await terminal.dialogue([`${examples.at(-1)}\r`, /did you mean ip\?.*# $/s]);
+    await terminal.dialogue([`${examples.find((line) => line.includes('ipp='))}\r`, /did you mean ip\?.*# $/s]);
 
     await hosts.run('node2', 'crm_attribute -n maintenance-mode -v true');
     await terminal.shows(/\[maintenance mode\] .*# $/);
@@ -56,13 +56,14 @@ const STAGES: Record<string, Stage> = {
   async 'the examples of shadow-copies.md print what the page shows'(t, hosts) {
     const group = readFileSync(join(ROOT, 'examples/lab.crm'), 'utf8').match(/^primitive address .*^group .*?$/ms);
     await hosts.run('node1', 'mcrm configure load update -', adapted(group?.[0] ?? ''));
-    for (const { command, output: expected } of examplesOf('docs/shadow-copies.md')) {
-      const { status, output } = await hosts.attempt('node1', `crm_resource --wait; ${adapted(command)}`);
-      t.same(
-        [withoutAuthors(output), status === 0],
-        [withoutAuthors(adapted(expected)), !expected.includes('ERROR')],
-        command,
-      );
+    const examples = examplesOf('docs/shadow-copies.md');
+    // The rest needs a journal and trials.
+    const end = examples.findIndex(({ command }) => command.startsWith('crm cib log'));
+    for (const example of examples.slice(0, end)) {
+      const { status, output } = await hosts.attempt('node1', `crm_resource --wait; ${adapted(example.command)}`);
+      const pattern = outputPattern(example, (text) => withoutAuthors(adapted(text)));
+      t.match(withoutAuthors(output), pattern, example.command);
+      t.equal(status === 0, !example.output.includes('ERROR'), 'exit status');
     }
     await hosts.run('node1', 'mcrm cib delete draft; crm_attribute -N node2 -n rack -D');
     await removeResources(hosts, 'queue', 'web');

@@ -22,6 +22,7 @@ const PAGES = [
   'README.md',
   'docs/agents.md',
   'docs/cluster-scripts.md',
+  'docs/commit-reference.md',
   'docs/concepts.md',
   'docs/differences.md',
   'docs/durability.md',
@@ -37,7 +38,10 @@ const PAGES = [
   'docs/remote-nodes.md',
   'docs/scripting.md',
   'docs/secrets.md',
+  'docs/shadow-copies.md',
+  'docs/shell-reference.md',
   'docs/shell.md',
+  'docs/tools.md',
   'docs/troubleshooting.md',
 ];
 /** It comes from the distribution, so it has no command table here. */
@@ -88,18 +92,6 @@ t.test('docs/labs.md', async (t) => {
 });
 
 t.test('docs/failover-tests.md', (t) => follow(t, examplesOf('docs/failover-tests.md')));
-
-t.test('docs/configuration-in-git.md', (t) => follow(t, examplesOf('docs/configuration-in-git.md')));
-
-t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
-
-t.test('docs/shell.md', async (t) => {
-  const commands = examplesOf('docs/shell.md').map(({ command }) => command);
-  // The other examples show what only a terminal does, which `test/integration/shell/terminal/person/` checks.
-  const script = commands.slice(commands.indexOf('configure'), commands.indexOf('commit') + 1);
-  t.match(await run(`crm -w <<'END'\n${script.join('\n')}\nEND`), { status: 0, output: /Start +queue on node2/ });
-  t.match(await run('crm -w resource stop queue; crm configure delete queue; crm_resource --wait'), { status: 0 });
-});
 
 t.test('listings are tables on a terminal', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
   for (const [command, table] of [

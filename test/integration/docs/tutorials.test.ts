@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { outputPattern } from '../../harness/examples.js';
 import { runUntil } from './polling.js';
-import { mask, shellCommands, startTutorialLab, TUTORIALS } from './tutorials.js';
+import { maskOf, missingProgram, shellCommands, startTutorialLab, TUTORIALS } from './tutorials.js';
 
 /** These change nothing, so they can be repeated until the cluster has reacted. */
 const QUERY = /^crm (resource (why|status|failcount)|history) |^cat /;
@@ -11,6 +11,7 @@ const WAIT_FOR_IDLE = 'crm_resource --wait --timeout=60';
 async function follow(t: Test, page: string): Promise<void> {
   const { lab, sh } = await startTutorialLab(t);
   const commands = shellCommands(page);
+  const mask = maskOf(page);
   t.ok(commands.length > 0, 'the page has examples');
   for (const example of commands) {
     const { command } = example;
@@ -24,4 +25,4 @@ async function follow(t: Test, page: string): Promise<void> {
   }
 }
 
-for (const page of TUTORIALS) t.test(page, (t) => follow(t, page));
+for (const page of TUTORIALS) t.test(page, { skip: missingProgram(page) }, (t) => follow(t, page));

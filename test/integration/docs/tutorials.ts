@@ -1,11 +1,16 @@
 /** The pages whose examples build on each other, and the lab that they run in. */
-import { chmodSync, cpSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { chmodSync, cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tap';
-import { CHECKOUT, type Example, examplesOf, PROMOTE_ON_NODE1 } from '../../harness/examples.js';
+import { CHECKOUT, type Example, examplesOf, PROMOTE_ON_NODE1, stable } from '../../harness/examples.js';
 import { startLab } from '../../harness/lab-shell.js';
 
+/** These show revisions, and placements that can differ between runs. */
+const GUIDES = ['docs/configuration-in-git.md', 'docs/scripting.md', 'docs/shadow-copies.md'];
+
 export const TUTORIALS = [
+  ...GUIDES,
   'docs/concepts.md',
   'docs/configuration.md',
   'docs/crm-and-pcs.md',
@@ -13,14 +18,25 @@ export const TUTORIALS = [
   'docs/remote-nodes.md',
   'docs/secrets.md',
   'docs/tools.md',
+  'docs/xpath.md',
 ];
 
+/** @returns the reason to skip a page, if its examples need a program that this host lacks */
+export function missingProgram(page: string): string | false {
+  const words = examplesOf(page).flatMap(({ command }) => command.split(' '));
+  const missing = ['git', 'jq'].find((name) => words.includes(name) && spawnSync(name, ['--version']).status !== 0);
+  return missing !== undefined && `${missing} is not installed`;
+}
+
 /** Masks what an incident and an alert show differently in each run. Other node names are part of the lesson. */
-export const mask = (text: string): string =>
+const maskTimes = (text: string): string =>
   text
     .replace(/^ERROR: lab: .*\n/m, '')
     .replace(/^resource node\d:/gm, 'resource NODE:')
     .replace(/\d\d:\d\d:\d\d/g, 'TIME');
+
+export const maskOf = (page: string): ((text: string) => string) =>
+  GUIDES.includes(page) ? (text) => maskTimes(stable(text)) : maskTimes;
 
 /** The commands of a page for a POSIX shell. Lines that it types in one crm shell are joined. */
 export function shellCommands(page: string): Example[] {
@@ -46,6 +62,7 @@ export async function startTutorialLab(t: Test) {
   // Under root, the alert agent runs as hacluster, which may have no access to the checkout
   cpSync(join(CHECKOUT, 'examples'), join(directory, 'examples'), { recursive: true });
   chmodSync(directory, 0o755);
+  writeFileSync(join(directory, '.gitconfig'), '[user]\nname = test\nemail = test@example.org\n');
   t.match(await sh('crm -w configure load update examples/lab.crm'), { status: 0 });
   t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
   return { directory, env, lab, sh };
