@@ -71,8 +71,9 @@ const changesConfiguration = ({ edits, from, version }: OperationOutput): boolea
 
 /** The CIB in memory. It performs requests, and turns their edits into journal records. */
 export class LiveDocument {
-  /** Read-only. */
-  term: number;
+  private term: number;
+  /** The daemon has started on such a file (`Terms`), and still holds it. Read-only. */
+  isNewerEdit: boolean;
   /** Read-only. */
   rank: Rank;
   private readonly serialized: SerializedCache;
@@ -85,10 +86,11 @@ export class LiveDocument {
 
   constructor(
     private readonly cib: Cib,
-    { term, configurationTerm, lineage = NO_LINEAGE }: Terms,
+    { term, configurationTerm, lineage = NO_LINEAGE, isNewerEdit = false }: Terms,
     private readonly log: Log,
   ) {
     this.term = term;
+    this.isNewerEdit = isNewerEdit;
     this.rank = { configurationTerm, lineage };
     this.serialized = new SerializedCache(cib);
     this.validation = new Validation(cib);
@@ -134,6 +136,7 @@ export class LiveDocument {
     editor.become(this.cib.root, ownStrings(parseXml(text)));
     this.validation.reset();
     this.term = term;
+    this.isNewerEdit = false;
     return this.buildResult({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
       configurationTerm,
       lineage,

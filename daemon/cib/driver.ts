@@ -17,7 +17,7 @@ import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
-import { EDITS_SINCE } from './late-edit.js';
+import { EDITS_SINCE, editRequest } from './late-edit.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, STANDALONE } from './ordering.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
@@ -26,7 +26,7 @@ import { Writer, type WriterOptions } from './writer.js';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
 const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit of cib.xml' };
-/** The client id of this daemon's own changes that are resubmitted if the term does not allow them yet. */
+/** The client id under which this daemon submits an edit. */
 const OWN_CLIENT = -3;
 const TOO_FEW_DISKS =
   'the configuration cannot be changed: too few nodes can write the CIB to disk, and some run an older release';
@@ -64,6 +64,8 @@ export class Driver {
   private readonly postponed: Job[] = [];
   /** The journal entries since the unconfirmed change, loaded for the next rollback attempt. */
   private trialJournal: readonly JournalEntry[] | undefined;
+  /** Applies the edit of this node's file, which has just lost a round. */
+  private edit: Request | undefined;
   private onIdle: (() => void) | undefined;
   /** Called when an asynchronous request starts and ends. Other requests wait meanwhile. */
   onBusy: (busy: boolean) => void = () => {};
@@ -161,17 +163,25 @@ export class Driver {
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);
-    this.applyEdit();
+    this.submitEdit();
+    this.edit = undefined;
     this.publishNotices(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
-  private applyEdit(): void {
-    if (!this.ordering.peers || this.ordering.protocol < EDITS_SINCE) return;
-    const request = this.dropped.takeEdit(this.document);
-    const node = this.ordering.peers.self;
-    if (request) this.submit(OWN_CLIENT, 0, { ...request, origin: { ...EDIT_ORIGIN, node } });
+  /** The protocol version may not be agreed yet when the edit loses, so this is also tried at the next tick. */
+  private submitEdit(): void {
+    const { edit, ordering, host } = this;
+    if (!edit || ordering.protocol < EDITS_SINCE) return;
+    this.edit = undefined;
+    this.attach(OWN_CLIENT, {
+      done: () => host.log('notice', "Applied the edit of this node's cib.xml to the cluster's configuration"),
+      failed: (_, { message }) => host.log('warning', `Could not apply the edit of this node's cib.xml: ${message}`),
+      event() {},
+      flush() {},
+    });
+    this.submit(OWN_CLIENT, 0, { ...edit, origin: { ...EDIT_ORIGIN, node: ordering.peers?.self ?? '' } });
   }
 
   /** Publishes notices in the status section. Runs at every tick, because a merge or cluster restart erases them. */
@@ -348,13 +358,16 @@ export class Driver {
       case 'capture':
         this.ordering.captured(entry.sequence, { ...this.document.capture(), pending });
         return;
-      case 'install':
+      case 'install': {
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
-        this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
+        const notice = this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
+        this.edit = notice === undefined ? undefined : editRequest(this.document, entry.document, notice);
         this.examineLosses();
         report(this.document.install(entry.document, entry.term, this.host.now()));
+        this.submitEdit();
         return;
+      }
       case 'request': {
         if (entry.sequence !== undefined) this.performed = entry.sequence;
         const result = this.document.perform(entry, pending);

@@ -3,7 +3,6 @@ import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/d
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
-import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -11,7 +10,6 @@ import { type JournalEntry, type Lineage, verbOf } from '../../lib/store/entry.j
 import { areRelated, countMissing, lacksSequence } from '../../lib/store/lineage.js';
 import { versionText } from '../../lib/store/record.js';
 import type { LiveDocument } from './document.js';
-import { configurationKey, editedConfiguration, editRequest } from './late-edit.js';
 import { NoticeFile, type NoticeKind } from './notice-file.js';
 import type { ReplicaDocument } from './replication/message.js';
 import type { WriterOptions } from './writer.js';
@@ -30,8 +28,6 @@ export class Losses {
   readonly changes: NoticeFile<JournalEntry>;
   readonly configurations: NoticeFile<JournalEntry>;
   private readonly unexamined: Loss[] = [];
-  /** The term in which an edit was last submitted. */
-  private editTerm: number | undefined;
 
   constructor(private readonly host: Omit<WriterOptions, 'historyBytes'>) {
     this.changes = new NoticeFile(noticeKind('dropped-changes'), host);
@@ -51,29 +47,19 @@ export class Losses {
     await this.configurations.load();
   }
 
-  /** Call before the winning CIB replaces the local one. */
-  record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): void {
+  /** Call before the winning CIB replaces the local one. @returns the id of the whole configuration's notice */
+  record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): string | undefined {
     const { element, version, rank } = local;
     const own = rank.lineage;
-    if (!winner) return;
+    if (!winner) return undefined;
     const isDisplaced = rank.configurationTerm > 0 && !areRelated(own, winner) && hasResources(element);
-    if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return;
+    if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return undefined;
     const author = { time: this.host.now(), user: 'root', client: 'cluster', node };
     const configuration = serialize(configurationOf(element));
-    const editOf = editedConfiguration(rank, version);
-    const to = { ...version, numUpdates: 0 };
-    const whole = { ...author, from: version, to, patch: '', configuration, ...(editOf && { editOf }) };
+    const whole = { ...author, from: version, to: { ...version, numUpdates: 0 }, patch: '', configuration };
     const isSame = isSameConfiguration(element, parseXml(text));
     this.unexamined.push({ own, winner, isDisplaced, whole: isSame ? undefined : whole });
-  }
-
-  /** The request that applies a dropped edit of the present configuration. It is returned once in each term. */
-  takeEdit({ rank, version, term }: LiveDocument): Request | undefined {
-    const edit = this.configurations.entries.find(({ editOf }) => editOf === configurationKey(rank, version));
-    if (!edit || term === this.editTerm) return undefined;
-    this.editTerm = term;
-    this.host.log('notice', "Applying the edit of this node's cib.xml to the cluster's configuration");
-    return editRequest(edit, changeOf(edit).id, version);
+    return isSame ? undefined : changeOf(whole).id;
   }
 
   /** Keep the lost changes one by one, and the whole configuration unless the journal has them all. */

@@ -3,35 +3,36 @@
  * nodes fenced. If it is an edit of exactly the cluster's configuration, its node then submits it as a change.
  */
 import { resolveRequest } from '../../cib/document/dropped.js';
-import type { Request, Version } from '../../cib/operations/request.js';
+import type { Request } from '../../cib/operations/request.js';
 import { guardedRequest } from '../../cib/patch/guarded.js';
+import { BOOKKEEPING } from '../../cib/patch/rebase.js';
 import { Element } from '../../cib/xml/element.js';
-import { parseXml } from '../../cib/xml/parse.js';
-import type { JournalEntry } from '../../lib/store/entry.js';
-import { endsWithFile, foundationOf } from '../../lib/store/lineage.js';
-import type { Rank } from './rank.js';
+import { areRelated, endsWithFile } from '../../lib/store/lineage.js';
+import type { LiveDocument } from './document.js';
+import type { ReplicaDocument } from './replication/message.js';
 
 /** From this protocol version on, the members agree on what an edit is. */
 export const EDITS_SINCE = 3;
 
-/** Identifies a configuration by its history, its term and its version. */
-export const configurationKey = (
-  { configurationTerm, lineage }: Rank,
-  { adminEpoch, epoch }: Pick<Version, 'adminEpoch' | 'epoch'>,
-): string => [foundationOf(lineage)?.time, configurationTerm, adminEpoch, epoch].join(' ');
-
-/** @returns the key of the configuration that was edited, if the edit is the last change of this one */
-export function editedConfiguration(rank: Rank, { adminEpoch }: Version): string | undefined {
-  const { isEdited, quorateEpoch } = rank.lineage;
-  if (!isEdited || quorateEpoch === undefined || !endsWithFile(rank.lineage)) return undefined;
-  return configurationKey(rank, { adminEpoch, epoch: quorateEpoch });
-}
-
-/** Replaces the configuration and resolves the notice of its loss. It fails if another change comes first. */
-export function editRequest({ configuration = '' }: JournalEntry, notice: string, version: Version): Request {
-  const edited = parseXml(configuration);
-  const schema = new Element('cib', { 'validate-with': edited.get('validate-with') ?? 'none' });
-  const { requests = [] } = guardedRequest(version.adminEpoch, version.epoch, { operation: 'modify', input: schema });
-  const replacement: Request = { operation: 'replace', section: 'configuration', input: edited.child('configuration') };
-  return { operation: 'transaction', requests: [...requests, replacement, resolveRequest([notice], 'restored')] };
+/**
+ * Call before the winning CIB replaces the local one.
+ * @param notice the id of the notice that the local configuration was dropped, which the request resolves
+ * @returns a request that fails unless the cluster still has the version that was edited
+ */
+export function editRequest(local: LiveDocument, winner: ReplicaDocument, notice: string): Request | undefined {
+  const { element, version, rank, isNewerEdit } = local;
+  const { lineage, configurationTerm } = rank;
+  const configuration = element.child('configuration');
+  if (!isNewerEdit || !configuration || lineage.quorateEpoch === undefined || !endsWithFile(lineage)) return undefined;
+  if (winner.configurationTerm !== configurationTerm || !winner.lineage || !areRelated(lineage, winner.lineage))
+    return undefined;
+  const attributes = new Element('cib');
+  for (const name of element.attributeNames())
+    if (!BOOKKEEPING.has(name)) attributes.set(name, element.get(name) ?? '');
+  const guarded = guardedRequest(version.adminEpoch, lineage.quorateEpoch, { operation: 'modify', input: attributes });
+  const replacement: Request = { operation: 'replace', section: 'configuration', input: configuration.clone() };
+  return {
+    operation: 'transaction',
+    requests: [...(guarded.requests ?? []), replacement, resolveRequest([notice], 'restored')],
+  };
 }

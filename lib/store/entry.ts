@@ -53,8 +53,6 @@ export interface JournalEntry {
   readonly resumesAt?: Version;
   /** Instead of a patch, a whole CIB without status that a merge has dropped. */
   readonly configuration?: string;
-  /** If that CIB was an edited file: which configuration was edited (`daemon/cib/late-edit.ts`). */
-  readonly editOf?: string;
 }
 
 /** Only known options are skipped: the word after an unknown one may be a secret value. */

@@ -28,7 +28,8 @@ export function adoptFile(root: Element, predecessor: Predecessor | undefined): 
   root.set('epoch', String(editedEpoch));
   const lastChanges = withFile(lineage?.lastChanges ?? {}, digest, Math.max(editedEpoch, 1));
   const quorateEpoch = lineage?.quorateEpoch ?? version[1];
-  return { term, configurationTerm, lineage: { lastChanges, quorateEpoch, isEdited: true } };
+  const isNewerEdit = epoch > version[1] && lineage?.quorateEpoch === undefined;
+  return { term, configurationTerm, lineage: { lastChanges, quorateEpoch, isEdited: true }, isNewerEdit };
 }
 
 function isEditOf({ version, lineage }: Predecessor, adminEpoch: number, epoch: number, digest: string): boolean {

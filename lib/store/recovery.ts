@@ -34,6 +34,8 @@ export interface Terms {
   readonly term: number;
   readonly configurationTerm: number;
   readonly lineage?: Lineage | undefined;
+  /** The file is an edit with a higher epoch of a configuration without provisional changes. It is not stored. */
+  readonly isNewerEdit?: boolean;
 }
 
 interface Candidate {

@@ -46,6 +46,10 @@ interface Episode {
   isLaterOnRealCib: boolean;
   /** A node has kept running, so the status must survive. */
   readonly keepsRunning: boolean;
+  /** A touched node that had the latest configuration was running whenever two nodes were. */
+  isEarly: boolean;
+  /** Such a node has joined a majority, and has not crashed before. */
+  hasJoined: boolean;
 }
 
 const objectsIn = (text: string): string[] => text.match(/(?<=")(?:resource|setting)-\d+(?=\\?")/g) ?? [];
@@ -206,6 +210,8 @@ export class OperatorStory {
       later: [],
       isLaterOnRealCib: false,
       keepsRunning: this.running.size > 0,
+      isEarly: this.running.size === 0,
+      hasJoined: false,
     };
     await this.startAll(episode);
     return episode;
@@ -235,12 +241,19 @@ export class OperatorStory {
     const { random } = this;
     const order = new Set([...(random.chance(0.5) ? episode.touched : []), ...random.shuffle(IDS)]);
     for (const id of [...order].filter((each) => !this.running.has(each))) {
+      const isCurrentEdit = (each: number) => episode.touched.includes(each) && episode.current.includes(each);
+      episode.isEarly &&=
+        this.running.size === 0 ||
+        [...this.running.keys()].some(isCurrentEdit) ||
+        (this.running.size === 1 && isCurrentEdit(id));
       if (this.running.size === 2 && random.chance(0.5)) {
         episode.isLaterOnRealCib = [...this.running.keys()].some((each) => !episode.touched.includes(each));
         episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']))));
       }
       // Every change of the membership raises the term.
-      for (let left = random.pick([0, 0, 1, 4]); left > 0; left--) await this.startAndCrash(id);
+      const crashes = random.pick([0, 0, 1, 4]);
+      for (let left = crashes; left > 0; left--) await this.startAndCrash(id);
+      episode.hasJoined ||= isCurrentEdit(id) && crashes === 0 && this.running.size > 0;
       await this.start(id);
     }
   }
@@ -272,7 +285,7 @@ export class OperatorStory {
 
 /** The oracle's rules. */
 function judge(episode: Episode, active: string[], recoverable: string[], notices: readonly string[]): void {
-  const { action, touched, current, before, edit, later, isLaterOnRealCib } = episode;
+  const { action, touched, current, before, edit, later, isLaterOnRealCib, isEarly, hasJoined } = episode;
   const isEdit = action.startsWith('edit');
   const isWipe = action === 'wipe the directory' || action === 'delete cib*';
   const isHarmless = isEdit || action === 'nothing';
@@ -281,7 +294,8 @@ function judge(episode: Episode, active: string[], recoverable: string[], notice
 
   if (isHarmless)
     assert.deepEqual(missingFrom(active, [...before, ...later]), [], 'an edit loses no acknowledged change');
-  if (isEdit && later.length === 0 && touched.some((id) => current.includes(id)))
+  const mustApply = isEarly || (action === 'edit with a tool' && hasJoined);
+  if (isEdit && mustApply && later.length === 0 && touched.some((id) => current.includes(id)))
     assert.ok(active.includes(edit), 'an edit of the latest configuration takes effect');
   if (survives && later.length === 0) assert.deepEqual(lost, [], 'an old or empty CIB does not displace the latest');
   // The new configuration has no resources, or fewer changes than the real one has objects.

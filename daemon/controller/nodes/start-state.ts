@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import { isTrue } from '../../../cib/options/boolean.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { STANDBY, setStandby } from '../../../lib/clients/cib/start-state.js';
@@ -129,7 +130,7 @@ export class StartState {
   private handleValues(values: readonly string[]): void {
     const hasChanged = values.length > 0 && this.known !== undefined && this.known !== values.join();
     this.known = values.join();
-    if (values.length > 0 && values.every((value) => value === this.value)) this.isStored = true;
+    if (values.length > 0 && values.every((value) => isTrue(value) === isTrue(this.value))) this.isStored = true;
     else if (this.isStored || hasChanged) this.finish();
   }
 

@@ -5,7 +5,7 @@ import { failedRollbacksIn } from '../../../cib/document/trial.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadMerge } from '../../../daemon/cib/rollback.js';
-import { editWithTool, restoreFile } from '../../simulator/cib-files.js';
+import { cibFileOf, editWithTool, restoreFile } from '../../simulator/cib-files.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
@@ -384,4 +384,39 @@ t.test('an edit of a stopped node is applied to the running cluster once', async
   await cluster.crash(3);
   await cluster.start(3);
   t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
+});
+
+t.test('an edit is only listed if it is not plainly an edit of the running configuration', async (t) => {
+  const cases: Record<string, (cluster: Replicas, backup: string) => Promise<void>> = {
+    async 'an older backup was edited'(cluster, backup) {
+      await cluster.crash(3);
+      cluster.disks.set(
+        3,
+        await editWithTool(restoreFile(new Disk(), backup, false), 'edited').then(withJournal(cluster)),
+      );
+    },
+    async 'the node had forced changes'(cluster) {
+      await cluster.isolate(3);
+      await cluster.add(3, 'forced', FORCE);
+      await cluster.crash(3);
+      await cluster.heal();
+      cluster.disks.set(3, await editWithTool(cluster.disks.get(3)!, 'edited'));
+    },
+  };
+  const withJournal = (cluster: Replicas) => (edited: Disk) =>
+    restoreFile(cluster.disks.get(3)!, cibFileOf(edited), true);
+  for (const [name, edit] of Object.entries(cases)) {
+    const cluster = await new Replicas().start(1, 2, 3);
+    await cluster.add(1, 'first');
+    const backup = await cluster.ask(1, { operation: 'query' });
+    await cluster.add(1, 'second');
+    await edit(cluster, backup);
+    await cluster.start(3);
+    t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"', name);
+    t.same((await cluster.state(1)).kept, ['first', 'second'], name);
+    t.ok(
+      (await cluster.notices(1)).some(({ scope }) => scope === 'configuration'),
+      name,
+    );
+  }
 });

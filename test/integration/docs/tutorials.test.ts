@@ -20,7 +20,7 @@ async function follow(t: Test, page: string): Promise<void> {
     const isQuery = QUERY.test(command);
     const { status, output } = isQuery ? await runUntil(run, (text) => pattern.test(mask(text))) : await run();
     t.match(mask(output), pattern, command);
-    t.equal(status !== 0, example.output.includes('ERROR'), 'exit status', { output });
+    t.equal(status !== 0, /ERROR|"errors"/.test(example.output), 'exit status', { output });
     if (!isQuery) t.match(await sh(WAIT_FOR_IDLE), { status: 0 }, 'the cluster becomes idle');
   }
 }

@@ -121,7 +121,11 @@ export class Outage {
     faults.hang(victim, daemons);
     if (isDc && random.chance(0.5)) return;
     const other = random.pick(this.survivors);
-    if (site.machineOf(other.name)?.env['PCMK_fail_fast']) return;
+    // That node would reboot instead of causing an election, so the hang shows only when its own node crashes.
+    if (site.machineOf(other.name)?.env['PCMK_fail_fast']) {
+      if (!isDc) faults.crash(victim.name);
+      return;
+    }
     for (const name of [other.name, REMOTE, GUEST]) this.disturbed.add(name);
     faults.kill(other, 'controller', 0);
   }

@@ -112,7 +112,8 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       site.switchFaults.hanging = 1;
       faults.fence(victim, 0, owner);
       await run.pass(1000);
-      fencerOf(run, owner)?.freeze();
+      // A launcher that works would kill the fencer.
+      faults.hang(owner, ['fencer']);
       site.switchFaults.hanging = 0;
       faults.crash(victim.name);
       // The device that hangs is free again after its timeout.

@@ -145,6 +145,16 @@ export const START_STATE: Readonly<Record<string, Scenario>> = {
       assert.equal(await standbyOn(run, node), 'true', "the operator's choice holds");
     },
   },
+  'a merge that drops a forced standby does not drop the start state': {
+    async play(run) {
+      const node = await prepare(run, 'standby');
+      await startAlone(run, node);
+      void run.site.change(run.site.machines.get(node.id), { ...standby(node, true), options: FORCE });
+      await run.pass(5000);
+      await merge(run);
+      assert.equal(await standbyOn(run, node), 'on');
+    },
+  },
   'an unknown start state changes nothing': {
     async play(run) {
       const node = await prepare(run, 'asleep');
