@@ -112,10 +112,12 @@ export class Analysis {
   /**
    * The last interruption of any of these resources that began by `time`. Among overlapping ones with the same cause,
    * it prefers the longest, and a service outage to the loss of one clone instance.
+   * @param others matches the ids of further resources
    */
-  async last(resources: readonly string[], time: number): Promise<Interruption | undefined> {
+  async last(resources: readonly string[], time: number, others?: RegExp): Promise<Interruption | undefined> {
     const candidates = this.outages.filter(({ resource, start }) => {
-      return start <= time && (resources.includes(resource) || resources.includes(withoutInstance(resource)));
+      const isNamed = resources.includes(resource) || resources.includes(withoutInstance(resource));
+      return start <= time && (isNamed || others?.test(resource));
     });
     let latest: ClassifiedOutage | undefined;
     while (!latest && candidates.length > 0) latest = await this.classify(candidates.pop() as Outage);

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type DescribedEvent, type DescribedTimeline, describeTimeline } from './describe.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
-import { openReport, type Report } from './report.js';
+import { containerPattern, openReport, type Report } from './report.js';
 import { type Scan, scan, shortName, type Transition } from './scan.js';
 import { clockText, stampOf } from './time.js';
 
@@ -59,15 +59,18 @@ export class Explorer {
     );
   }
 
-  /** Expands groups and clones to their primitives. */
+  /** Expands groups, clones and bundles to their primitives. */
   private membersOf(ids: readonly string[]): readonly string[] {
-    const { groups, clones } = this.report;
-    return ids.flatMap((id) => groups.get(id) ?? clones.get(id) ?? [id]);
+    const { groups, clones, bundles } = this.report;
+    return ids.flatMap((id) => {
+      const bundled = bundles.get(id);
+      return bundled ? [...bundled, containerPattern(id)] : (groups.get(id) ?? clones.get(id) ?? [id]);
+    });
   }
 
-  /** The event lines of resources, including the members of groups and clones. */
+  /** The event lines of resources, including the members of groups, clones and bundles. */
   resourceEvents(ids: readonly string[]): Promise<string[]> {
-    const cloned = new Set([...this.report.clones.values()].flat());
+    const cloned = new Set([...this.report.clones.values(), ...this.report.bundles.values()].flat());
     return this.events(
       'resource',
       this.membersOf(ids).map((id) => (cloned.has(id) ? `${id}(?::[0-9]+)?` : id)),

@@ -27,6 +27,8 @@ export interface Report {
   readonly primitives: readonly string[];
   readonly groups: ReadonlyMap<string, readonly string[]>;
   readonly clones: ReadonlyMap<string, readonly string[]>;
+  /** The primitive of each bundle, if it has one. */
+  readonly bundles: ReadonlyMap<string, readonly string[]>;
 }
 
 export interface Log {
@@ -167,8 +169,9 @@ function linesOf(file: string): string[] {
   return text.replace(/\n$/, '').split('\n');
 }
 
-function resourcesOf(file: string | undefined): Pick<Report, 'primitives' | 'groups' | 'clones'> {
+function resourcesOf(file: string | undefined): Pick<Report, 'primitives' | 'groups' | 'clones' | 'bundles'> {
   const [groups, clones] = [new Map<string, string[]>(), new Map<string, string[]>()];
+  const bundles = new Map<string, string[]>();
   const primitives: string[] = [];
   const root = file === undefined ? undefined : decodeFile(file, (bytes) => parseDocument(bytes.toString('utf8')));
   for (const element of root?.child('configuration')?.child('resources')?.walk() ?? []) {
@@ -176,6 +179,10 @@ function resourcesOf(file: string | undefined): Pick<Report, 'primitives' | 'gro
     if (element.name === 'primitive') primitives.push(element.id ?? '');
     else if (element.name === 'group') groups.set(element.id ?? '', inside());
     else if (element.name === 'clone' || element.name === 'master') clones.set(element.id ?? '', inside());
+    else if (element.name === 'bundle') bundles.set(element.id ?? '', inside());
   }
-  return { primitives, groups, clones };
+  return { primitives, groups, clones, bundles };
 }
+
+/** A regular expression for the ids of a bundle's container resources, whose number may have changed over time. */
+export const containerPattern = (bundle: string): string => `${bundle.replaceAll('.', '\\.')}-(?:docker|podman)-[0-9]+`;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readText } from '../../os/fs/text.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
-import type { Report } from './report.js';
+import { containerPattern, type Report } from './report.js';
 import { stampOf } from './time.js';
 
 /** A logged transition and its outcome. */
@@ -79,10 +79,10 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
   return { transitions: await withoutIdle(all), events, missing };
 }
 
-function searchFor({ nodes, primitives }: Report, detail: number): [EventKind, RegExp[]][] {
+function searchFor({ nodes, primitives, bundles }: Report, detail: number): [EventKind, RegExp[]][] {
   const names: Readonly<Record<EventKind, readonly string[]>> = {
     node: nodes,
-    resource: primitives,
+    resource: [...primitives, ...[...bundles.keys()].map(containerPattern)],
     quorum: [],
     events: [],
   };

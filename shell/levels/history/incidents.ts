@@ -3,6 +3,7 @@ import { CAUSE_KINDS, CHANGES } from '../../../lib/history/incidents/incident.js
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
 import { parseMoment } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
+import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { free, orAnyName } from '../../grammar/expectation.js';
@@ -133,10 +134,12 @@ export const WHY = command({
     const given = time === undefined ? undefined : latestMoment(time, session.now());
     if (given !== undefined) await refreshLive(session, { from: given - HOUR_MS });
     const explorer = await currentExplorer(session);
-    const { groups, clones, primitives } = explorer.report;
-    const members = groups.get(id) ?? clones.get(id);
+    const { groups, clones, bundles, primitives } = explorer.report;
+    const members = groups.get(id) ?? clones.get(id) ?? bundles.get(id);
+    const containers = bundles.has(id) ? new RegExp(`^${containerPattern(id)}$`) : undefined;
     const { analysis, messages } = await analyse(explorer, session);
-    const value = await analysis.last(members ?? [id], given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER));
+    const until = given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER);
+    const value = await analysis.last(members ?? [id], until, containers);
     if (value) return { value, messages };
     for (const { level, text } of messages) session.say(level, text);
     if (!members && !primitives.includes(id)) throw new CibError('ENXIO', `resource ${id} not found`);
