@@ -32,7 +32,8 @@ export function* checkOperations({ cluster, durations }: Survey): Iterable<Healt
 
 function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iterable<HealthFinding> {
   const { action, intervalMs, node, ms } = recorded;
-  const config = findConfig(primitive, action, intervalMs, false);
+  // Disabling prevents only a recurring operation. Any other still runs, with its configured timeout.
+  const config = findConfig(primitive, action, intervalMs, intervalMs === 0);
   if (intervalMs > 0 && !config) return;
   const where = primitive.cluster.nodes.find(({ name }) => name === node);
   const timeoutMs = Number(operationMeta(primitive, where, action, intervalMs, config).get('timeout'));
