@@ -64,7 +64,11 @@ export async function load(
       return [];
     }
   });
-  const isFollowUp = ({ code, place }: CibError): boolean => code === 'ENXIO' && standIns.ids.has(place.word ?? '');
+  // A statement that refers to itself is the cause of its own stand-in.
+  const defines = (entry: Entry | undefined, id: string): boolean =>
+    entry?.kind !== undefined && entry.ids.includes(id);
+  const isFollowUp = ({ code, place: { word = '', file, line = 0 } }: CibError): boolean =>
+    code === 'ENXIO' && standIns.ids.has(word) && !defines(entries.at(file, line), word);
   const knowsNodes = context.nodes().length > 0 || entries.all.some(({ kind }) => kind === NODE);
   return { entries, workspace, standIns, knowsNodes, errors: errors.filter((error) => !isFollowUp(error)) };
 }

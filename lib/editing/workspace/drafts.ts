@@ -51,11 +51,13 @@ export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Ma
   const drafts = new Map<string, PlacedDraft>();
   const values = new Map<string, StatedValue>();
   const additions = new Map<string, Element[]>();
+  const nodeIds = statedNodeIds(written);
   for (const draft of written) {
     const { kind, element } = draft;
     // A node may be given by its name alone.
-    const id = (kind === NODE && existingOf(configuration, draft)?.id) || idOf(kind, element);
-    const key = keyOf({ kind, id });
+    const nodeId =
+      kind === NODE && (existingOf(configuration, draft)?.id ?? element.id ?? nodeIds.get(nameOf(element)));
+    const key = keyOf({ kind, id: nodeId || idOf(kind, element) });
     const earlier = drafts.get(key);
     if (earlier && !canMerge(earlier, draft)) {
       refuse(duplicate(`Duplicate ${key}`, draft, earlier), draft);
@@ -69,6 +71,13 @@ export function draftsByKey(source: Source, written: readonly PlacedDraft[]): Ma
   for (const draft of [...drafts.values()]) separateMembers(source, draft, drafts);
   return drafts;
 }
+
+/** Node names are case-insensitive. */
+const nameOf = (node: Element): string => node.get('uname')?.toLowerCase() ?? '';
+
+/** The ids that the statements give to nodes, by name. */
+const statedNodeIds = (written: readonly PlacedDraft[]): Map<string, string> =>
+  new Map(written.flatMap(({ kind, element }) => (kind === NODE && element.id ? [[nameOf(element), element.id]] : [])));
 
 const duplicate = (problem: string, draft: PlacedDraft, { file, line }: PlacedDraft, word?: string): CibError =>
   new CibError('EEXIST', file === undefined ? problem : `${problem}, also defined at ${file}:${line}`, {

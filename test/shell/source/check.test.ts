@@ -30,6 +30,10 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
     'E object none',
   ],
   ['primitive a Web\ngroup g a\ngroup h «a»', 'E already in group:g'],
+  ['group g «g»\nlocation l g 1: n', 'E missing object g'],
+  ['clone c «c»', 'E missing object c'],
+  ['node 1: n1\nnode «n1»', 'E Duplicate node'],
+  ['node N1\nnode «1»: n1', 'E Duplicate node'],
   ['primitive a Web params «state»\ngroup g a', 'E has no value'],
   ['primitive «1a» Web\nprimitive b Web\ngroup g b 1a\nclone c g', 'E invalid object id'],
   // An object whose statement is broken counts as defined.
