@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { liveNotice } from '../../../lib/command/live-notice.js';
+import { differingObjects } from '../../../lib/editing/objects.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { parseAssignments } from '../../cluster-scripts/parameters.js';
 import { recordedProgress, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
@@ -66,14 +69,37 @@ async function runInNewSession(session: Session, mode: 'run' | 'load', file: str
   const options = { ...session.options, no: !force, force, wait: true, format: 'text' as const };
   const scriptSession = new Session({ ...session.env }, console, options, session.host, session.now, session.outside);
   scriptSession.stack.push(ROOT);
+  const load = async (): Promise<boolean> => (await runLine(scriptSession, `configure load update '${file}'`)).ok;
   try {
     const ok =
       mode === 'load'
-        ? (await runLine(scriptSession, `configure load update '${file}'`)).ok
+        ? await warningOfReplaced(session, scriptSession, file, load)
         : (await runCommands(scriptSession, file)) === 0;
     if (session.openWorkspace?.isChanged !== true) session.dropWorkspace();
     return { ok, output: captured.trim() };
   } finally {
     await scriptSession.disconnect();
   }
+}
+
+/** Runs `load`, and warns of each existing resource that the file has changed. A repeated run changes none. */
+async function warningOfReplaced(
+  session: Session,
+  scriptSession: Session,
+  file: string,
+  load: () => Promise<boolean>,
+): Promise<boolean> {
+  // `load` reports a CIB that cannot be read.
+  const configuration = () => scriptSession.workspace().then(({ base }) => base.clone(), ignoreCibError);
+  const before = await configuration();
+  if (!(await load())) return false;
+  scriptSession.dropWorkspace();
+  const after = await configuration();
+  // Other users may have changed resources meanwhile.
+  const words = new Set(readFileSync(file, 'utf8').split(/[\s"']+/));
+  for (const { earlier } of before && after ? differingObjects(before, after) : []) {
+    if (earlier?.kind.section === 'resources' && words.has(earlier.id))
+      session.say('warning', `the script replaced the existing ${earlier.kind.name} ${earlier.id}`);
+  }
+  return true;
 }

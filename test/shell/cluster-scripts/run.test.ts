@@ -306,3 +306,16 @@ t.test('the script health prints the findings of the health check', async (t) =>
   t.match(findings, /fencing/);
   t.match(output(), findings);
 });
+
+t.test('a script warns if it changes an existing resource', async (t) => {
+  const script = 'version: 2.2\nparameters:\n  - name: id\nactions:\n  - cib: primitive {{id}} Dummy\n';
+  const { on } = scripted(t.testdir(), { 'one/main.yml': script });
+  for (const [id, warnings] of [
+    ['fresh', null],
+    ['vip', ['WARNING: the script replaced the existing primitive vip']],
+    ['vip', null],
+  ] as const) {
+    t.ok(await on.run(`script run one id=${id}`));
+    t.same(on.output().match(/WARNING.*/g), warnings, id);
+  }
+});
