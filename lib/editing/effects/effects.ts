@@ -12,6 +12,7 @@ import { Workspace } from '../workspace/workspace.js';
 import {
   constraintFacts,
   type Fact,
+  isMandatoryColocation,
   limitsPlacement,
   lineageOf,
   operationFacts,
@@ -121,7 +122,7 @@ function hiddenOperations([old, now]: Versions): Difference[] {
 
 /**
  * The constraints that a resource loses or gains by a new id or container. Preferences are expected to change, and so
- * are colocations and orderings unless they are deleted.
+ * are colocations and orderings unless they are deleted, or a mandatory colocation stays behind with a group.
  */
 function constraintDifferences(
   [old, now]: Versions,
@@ -131,13 +132,19 @@ function constraintDifferences(
 ): Difference[] {
   const [was, is] = [constraintFacts(before, old), constraintFacts(after, now)];
   const copies = new Set(is.filter(({ source }) => !before.findResource(source)).map(({ value }) => value));
+  const group = old.parent?.element.name === 'group' ? after.findResource(old.parent.id) : undefined;
+  const hasLeftGroup = group !== undefined && group.element !== now.parent?.element;
   const isUnexpected = ({ source, value }: Fact): boolean => {
     const constraint = before.findResource(source)?.element;
     if (!constraint || copies.has(value)) return false;
     if (after.findResource(source)) return limitsPlacement(constraint);
     return !named.has(source) && (constraint.name !== 'rsc_location' || limitsPlacement(constraint));
   };
-  return differences(was.filter(isUnexpected), is.filter(isUnexpected)).filter(({ change }) => change !== 'changes');
+  const kept = new Set(is.map(({ source }) => source));
+  const isLeftBehind = ({ source }: Fact): boolean =>
+    hasLeftGroup && !kept.has(source) && isMandatoryColocation(after.findResource(source)?.element);
+  const earlier = was.filter((fact) => isUnexpected(fact) || isLeftBehind(fact));
+  return differences(earlier, is.filter(isUnexpected)).filter(({ change }) => change !== 'changes');
 }
 
 /** The changes of a role's access that it would also undergo without an edit of its own permissions. */

@@ -88,6 +88,9 @@ export function limitsPlacement(constraint: Element): boolean {
   return constraint.name === 'rsc_ticket' || constraint.some((part) => part.get('score')?.startsWith('-') === true);
 }
 
+export const isMandatoryColocation = (constraint: Element | undefined): boolean =>
+  constraint?.name === 'rsc_colocation' && constraint.some((part) => part.get('score')?.endsWith('INFINITY') === true);
+
 /** The kind of the permission that decides a role's access to an element; undefined if none applies. */
 export function permissionOn(marks: Marks, element: Element): string | undefined {
   const refusal = marks.refusal(element, 'read');

@@ -34,6 +34,11 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
   ],
   ['group g a b meta priority=5', 'pcs resource group add g c', 'side effect on c: priority=5 now applies'],
   ['group g a b; order o g c', 'crm configure modgroup g remove b'],
+  ...['crm configure modgroup g remove b', 'pcs resource group remove g b'].map(
+    (line) => ['group g a b; colocation k inf: g c', line, 'side effect on b: colocation k no longer applies'] as const,
+  ),
+  ['group g a b; colocation k 5: g c', 'crm configure modgroup g remove b'],
+  ['group g a b; colocation k inf: g c', 'crm configure delete g'],
   [
     'tag t a b; location l t -inf: n1',
     'pcs resource clone a --force',
