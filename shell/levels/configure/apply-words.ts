@@ -54,12 +54,19 @@ function isOtherSource(paths: readonly string[], word: string): boolean {
   return filesOf(word).some((file) => !read.has(file));
 }
 
+/** A pattern that selects only this id, and cannot be taken for a path. */
+const asPattern = (id: string): string => `'[${id.charAt(0)}]${id.slice(1)}'`;
+
+const EXTENSION = /\.[a-z]+$/;
+
 /**
- * A selector that names no object may be the id of one that an earlier run has deleted, or a mistyped path.
- * @returns a warning for the former
- * @throws CibError for the latter
+ * A selector that names no object may be the id of one that an earlier run has deleted, or a mistyped path. A name
+ * that merely resembles a path must not prevent the repetition of a run, which deletes nothing.
+ * @param deletes the run would delete objects, which a file that was left out may define
+ * @returns a warning
+ * @throws CibError if the word looks like a file name, or taking it for an id could do harm
  */
-export function unknownWord(paths: readonly string[], word: string): string {
+export function unknownWord(paths: readonly string[], word: string, deletes: boolean): string {
   const isFile = existsSync(word) && !isDirectory(word);
   const near = isFile
     ? `./${word}`
@@ -67,9 +74,10 @@ export function unknownWord(paths: readonly string[], word: string): string {
         word,
         listDirectory('.').filter((name) => isOtherSource(paths, name)),
       );
-  if (near !== undefined)
-    throw new CibError('EINVAL', `${word} selects no object (did you mean ${near}${isDirectory(near) ? '/' : ''}?)`);
-  return `${word} is no file, and selects no object`;
+  if (near === undefined) return `${word} is no file, and selects no object`;
+  const problem = `${word} selects no object (did you mean ${near}${isDirectory(near) ? '/' : ''}?)`;
+  if (!isFile && !EXTENSION.test(word) && !deletes) return problem;
+  throw new CibError('EINVAL', `${problem}; for a deleted object, write ${asPattern(word)}`);
 }
 
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
@@ -90,10 +98,9 @@ export function pathsAndSelectors(
     else selectors.push(checkSelector(word, isKnown));
   }
   for (const word of selectors.filter((each) => isDirectory(each) && isOtherSource(paths, each))) {
-    const pattern = `[${word.charAt(0)}]${word.slice(1)}`;
     throw new CibError(
       'EINVAL',
-      `${word} could be a path or a selector: write ${word}/ for the directory, or '${pattern}' for the object`,
+      `${word} could be a path or a selector: write ${word}/ for the directory, or ${asPattern(word)} for the object`,
     );
   }
   return { paths, selectors };

@@ -98,11 +98,14 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   const drafts = await readSources(session, workspace, sources);
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, paths.join(', '));
-  for (const word of unknownIds(workspace, selectors, drafts)) session.say('warning', unknownWord(paths, word));
+  const unknown = unknownIds(workspace, selectors, drafts);
   await warnOfOrder(session, workspace, drafts);
   const { declare } = await import('../../plan/declare.js');
   const unstated = unstatedAttributes(workspace, drafts);
-  const operations = declare(workspace, drafts, selectExisting(workspace, selectors), keepsOperations);
+  const selected = selectExisting(workspace, selectors);
+  const operations = declare(workspace, drafts, selected, keepsOperations);
+  const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
+  for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));
   if (unstated.length > 0)
     session.say(
       'warning',

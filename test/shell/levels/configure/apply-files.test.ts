@@ -148,7 +148,7 @@ t.test('a word means the same in every run', async (t) => {
   for (const [words, error] of [
     ['base more', /write more\/ for the directory, or '\[m]ore' for the object/],
     ['base empty.cmr', /did you mean empty.crm/],
-    ['base mroe', /did you mean more/],
+    ['base mroe type:primitive', /did you mean more.*'\[m]roe'/],
     ['base empty.crm', /empty.crm is empty/],
   ] as const) {
     t.notOk(await run(`configure apply ${words}`));
@@ -156,6 +156,24 @@ t.test('a word means the same in every run', async (t) => {
   }
   t.ok(await run("configure apply more/b.crm more 'more*'"), output());
   t.match(saved(), /id="db"[\s\S]*id="more"/);
+});
+
+t.test('an apply that has deleted an object can be repeated, whatever its id resembles', async (t) => {
+  const more = 'primitive more Dummy\n';
+  const files = { base: { 'a.crm': WANTED }, old: { 'b.crm': more }, 'database-server.crm': more };
+  const [start, directory] = [process.cwd(), t.testdir(files)];
+  process.chdir(directory);
+  t.teardown(() => process.chdir(start));
+  const { run, output, saved } = bench(directory);
+  for (const [id, near] of [
+    ['old1', 'old/'],
+    ['database-server', 'database-server.crm'],
+  ]) {
+    t.ok(await run(`configure primitive ${id} Dummy`, `configure apply base ${id}`), output());
+    t.notMatch(saved(), `id="${id}"`);
+    t.ok(await run(`configure apply base ${id}`));
+    t.equal(output(), `WARNING: ${id} selects no object (did you mean ${near}?)\nNothing to change.\n`);
+  }
 });
 
 t.test('nothing is left out in silence', async (t) => {
