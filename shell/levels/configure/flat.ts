@@ -4,7 +4,7 @@ import { type ConfiguredObject, valuesOf } from '../../../lib/editing/objects.js
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { list, object, type Shape, text } from '../../answer/shape.js';
 import type { Paint } from '../../syntax/paint.js';
-import { asWord, masked, onOneLine, pathOf } from './paths/text.js';
+import { asWord, masked, pathOf } from './paths/text.js';
 
 export interface FlatValue {
   readonly path: string;
@@ -39,7 +39,7 @@ export const flatValues = (workspace: Workspace, objects: readonly ConfiguredObj
     }));
 
 export const flatText = (values: readonly FlatValue[], paint: Paint): string =>
-  values.map(({ path, value }) => `${paint.name(asWord(path))} ${paint.value(asWord(onOneLine(value)))}\n`).join('');
+  values.map(({ path, value }) => `${paint.name(asWord(path))} ${paint.value(asWord(value))}\n`).join('');
 
 export const flatElements = ({ values }: FlatConfiguration): Element[] =>
   values.map((value) => new Element('value', { ...value }));

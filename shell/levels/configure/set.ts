@@ -7,6 +7,7 @@ import type { Word } from '../../grammar/words.js';
 import { type Command, command } from '../../level.js';
 import type { Outcome, Request } from './paths/stage.js';
 import { countSelectors, isXpath } from './paths/subjects.js';
+import { decodeEscapes } from './paths/text.js';
 import { splitAtExpression } from './xpath.js';
 
 /** Only the configuration tells a selector from a path, so the words are interpreted when the command runs. */
@@ -60,7 +61,7 @@ const COMMON = {
   skill: 'administrator',
   edits: () => true,
   split: (words: readonly Word[], line: string) =>
-    isXpath(words[0]?.text ?? '') ? splitAtExpression(words, line) : words,
+    (isXpath(words[0]?.text ?? '') ? splitAtExpression(words, line) : words).map((each) => decodeEscapes(each, line)),
   output: object({
     selected: maybe(number('Objects that the selectors matched')),
     changed: number('Objects that changed'),

@@ -24,7 +24,7 @@ import { headOf } from './heads.js';
 import { schemaOf } from './known.js';
 import { resolveInBulk, resolvePath } from './resolve.js';
 import { isXpath, subjectsOf } from './subjects.js';
-import { asWord, masked, onOneLine, pathOf, relativePath } from './text.js';
+import { asWord, masked, pathOf, relativePath } from './text.js';
 
 export interface Request {
   readonly selectors: readonly string[];
@@ -97,7 +97,7 @@ function assignment(workspace: Workspace, place: ValuePlace, value: string): Val
   const stored = isNew ? undefined : entriesIn(scope).find((entry) => entry.name === name)?.value;
   // What `show flat` prints in place of a value stands for that value.
   const shown = stored === undefined ? [] : [stored, HIDDEN, masked(place, stored, NO_NAMES)];
-  if (shown.some((text) => text === value || onOneLine(text) === value)) return undefined;
+  if (shown.includes(value)) return undefined;
   if (value === HIDDEN || hasMaskedPart(name, value))
     throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
   if (scope.type !== 'attributes') return { ...place, value };

@@ -2,6 +2,7 @@
 import { maskedValue } from '../../../../cib/options/secrets.js';
 import { type ConfiguredObject, isOptions, objectKey, type ValuePlace } from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
+import type { Word } from '../../../grammar/words.js';
 
 /** An object's id or a node's name. If another object takes precedence under that name, its kind comes first. */
 export function nameInPaths(workspace: Workspace, object: ConfiguredObject): string {
@@ -22,8 +23,30 @@ export function pathOf(workspace: Workspace, place: ValuePlace): string {
 
 const BARE = /^[\p{L}\p{N}_.,:@%+/-]+$/u;
 
-/** A word that the shell reads back as this text. */
-export const asWord = (text: string): string => (BARE.test(text) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`);
+/** The escapes inside `$'...'`, which mean the same to bash. */
+const ESCAPES: ReadonlyMap<string, string> = new Map([
+  ['\n', '\\n'],
+  ['\r', '\\r'],
+  ['\\', '\\\\'],
+  ["'", '\\x27'],
+]);
+const UNESCAPES: ReadonlyMap<string, string> = new Map([...ESCAPES].map(([char, sequence]) => [sequence, char]));
+
+/** A word that `set` reads back as this text. */
+export function asWord(text: string): string {
+  if (BARE.test(text)) return text;
+  // Other quotes leave `\n` as it is, as in a Windows path or a format string.
+  if (/[\n\r]/.test(text)) return `$'${text.replace(/[\n\r\\']/g, (char) => ESCAPES.get(char) ?? char)}'`;
+  return `"${text.replace(/["\\]/g, '\\$&')}"`;
+}
+
+/** Decodes a value in `$'...'`, which is a word of its own or follows `PATH=`. */
+export function decodeEscapes(word: Word, line: string): Word {
+  const [, path, quoted] = /^(.*?=)??\$'([^']*)'$/s.exec(line.slice(word.start, word.end)) ?? [];
+  if (quoted === undefined || !word.text.endsWith(`$${quoted}`) || path?.includes("'")) return word;
+  const value = quoted.replace(/\\(?:x27|.)/g, (sequence) => UNESCAPES.get(sequence) ?? sequence);
+  return { ...word, text: word.text.slice(0, -quoted.length - 1) + value };
+}
 
 /** A value with its secrets masked. The name of an XML attribute does not make its value a secret. */
 export const masked = ({ scope, name }: ValuePlace, value: string, secret: RegExp | undefined): string =>

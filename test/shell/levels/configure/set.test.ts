@@ -1,4 +1,5 @@
 import t from 'tap';
+import { serialize } from '../../../../cib/xml/serialize.js';
 import { complete } from '../../../../shell/complete/complete.js';
 import type { Bench } from '../../harness.js';
 import { clusterBench, found, installAgent } from '../cluster.js';
@@ -237,5 +238,22 @@ t.test('Tab offers the names that are set, those that could be, and values', asy
       offered,
       line,
     );
+  }
+});
+
+t.test('a line of show flat restores its value, also with line breaks and backslashes', async (t) => {
+  const { run, stdout, session } = await configure();
+  const stored = async () =>
+    found(serialize((await session.workspace()).cib), 'nvpair', { name: 'speed' })[0]?.get('value');
+  for (const value of ['a\nb', 'it\'s\r\n\\n "x" \\x27\\', 'C:\\new', "$'a\\nb'"]) {
+    await run(`set vip.params.speed "${value.replace(/["\\]/g, '\\$&')}"`, 'show flat vip');
+    const line =
+      stdout()
+        .split('\n')
+        .find((each) => each.startsWith('vip.params.speed ')) ?? '';
+    for (const words of [line, line.replace(' ', '='), `//primitive[@id='vip'] ${line.slice('vip.'.length)}`]) {
+      t.ok(await run('unset vip.params.speed', `set ${words}`));
+      t.equal(await stored(), value, words);
+    }
   }
 });
