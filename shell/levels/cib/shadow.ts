@@ -1,4 +1,5 @@
 import { accessSync } from 'node:fs';
+import { emptyCib } from '../../../cib/document/empty.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
@@ -50,7 +51,8 @@ export async function switchCib(session: Session, target: string | undefined): P
 /** At the exit, a temporary copy stays only if it has edits that would be lost. */
 export async function deleteIfUnedited(session: Session, name: string): Promise<void> {
   const { base, cib } = await readShadow(session, name);
-  if (base && isSameConfiguration(base.cib, cib)) await deleteTemporary(session, name);
+  // A copy that was created empty has no base.
+  if (isSameConfiguration(base?.cib ?? emptyCib(), cib)) await deleteTemporary(session, name);
 }
 
 async function deleteTemporary(session: Session, name: string): Promise<void> {

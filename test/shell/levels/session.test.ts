@@ -152,6 +152,17 @@ t.test('edits that were staged on an unnamed copy need a commit, and such a copy
   t.notOk(existsSync(file));
 });
 
+t.test('an unnamed empty copy stays at the exit only if it was edited', async (t) => {
+  for (const edits of [[], ['configure property stonith-enabled=false']]) {
+    const directory = t.testdir();
+    const { run, session } = bench(directory);
+    t.ok(await run('cib new empty', ...edits));
+    const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
+    await session.close();
+    t.equal(existsSync(file), edits.length > 0);
+  }
+});
+
 t.test('a CIB in a file becomes a shadow copy', async (t) => {
   const directory = t.testdir({
     'other.xml': SMALL.replace('"web"', '"other"').replaceAll('rsc="web"', 'rsc="other"'),
