@@ -13,7 +13,7 @@ import { parseStatements } from '../syntax/read.js';
 import type { Cursor } from './positions.js';
 import type { Project } from './projects.js';
 
-const PROBE = 'probe.0.of.lsp';
+export const PROBE = 'probe.0.of.lsp';
 const KINDS: readonly NameKind[] = ['reference', 'id', 'promotable', 'node'];
 /** The prefixes under which a place can have a name inside a word. */
 const PREFIXES = ['', 'master-', 'cli-prefer-'];
@@ -73,7 +73,7 @@ export function nameAt(project: Project, { entry, text, offset }: Cursor): Name 
 }
 
 /** The kinds of place in which a name stands for the same thing. */
-function kindsFor({ workspace }: Project, { text, kind }: Name): readonly Occurrence['kind'][] {
+export function kindsFor({ workspace }: Project, { text, kind }: Name): readonly Occurrence['kind'][] {
   const object = kind === 'user' ? undefined : workspace.findResource(text);
   const kinds = object ? kindsOf(object.element) : [];
   if (kind !== 'user' && kinds.includes(kind)) return kinds;

@@ -2,18 +2,23 @@
 import { type DocumentSymbol, SymbolKind } from 'vscode-languageserver';
 import { CibError } from '../../cib/result/error.js';
 import { isValidId, objectKey } from '../../lib/editing/objects.js';
-import { isMonitor } from '../source/entries.js';
+import { type Entry, isMonitor } from '../source/entries.js';
 import { headSpan, placeOf, spansOf } from '../source/places.js';
 import { type Name, type Occurrence, occurrencesOf } from './names.js';
 import { rangeOf } from './positions.js';
 import type { Project } from './projects.js';
+import { occurrencesInSteps } from './test-names.js';
 
 const refusal = (name: string, reason: string): CibError => new CibError('EINVAL', `Cannot rename ${name}: ${reason}`);
 
-/** The places that a rename changes. @throws CibError if it could miss one */
-export function renamedPlaces(project: Project, name: Name): Occurrence[] {
+/**
+ * The places that a rename changes.
+ * @param steps those of the failover tests
+ * @throws CibError if it could miss one
+ */
+export function renamedPlaces(project: Project, name: Name, steps: readonly Entry[]): Occurrence[] {
   const { entries, workspace, surroundings } = project;
-  const broken = entries.all.find(
+  const broken = [...entries.all, ...steps].find(
     ({ isBroken, statement }) => isBroken && spansOf(statement?.line.text ?? '', name.text).length > 0,
   );
   if (broken) throw refusal(name.text, `correct the syntax error at ${broken.file}:${broken.line} first`);
@@ -26,7 +31,7 @@ export function renamedPlaces(project: Project, name: Name): Occurrence[] {
       (object) => !surroundings.covered.has(objectKey(object)) && entries.of(object.id).length === 0,
     );
   if (isPartial) throw refusal(name.text, 'this file has only a part of the configuration; use `configure rename`');
-  return places;
+  return [...places, ...occurrencesInSteps(project, name, steps)];
 }
 
 /** @throws CibError if the id is invalid or in use */

@@ -1,11 +1,12 @@
 /** The open documents, and the configuration that each belongs to. */
-import { dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tryOrUndefined } from '../../cib/result/error.js';
-import { readIfReadable } from '../../lib/os/fs/read.js';
+import { isDirectory } from '../../lib/os/fs/kinds.js';
+import { listDirectory, readIfReadable } from '../../lib/os/fs/read.js';
 import { readText } from '../../lib/os/fs/text.js';
 import type { Session } from '../session.js';
-import { type Diagnosis, diagnose } from '../source/diagnose.js';
+import { type Diagnosis, diagnose, isTestFile } from '../source/diagnose.js';
 import type { Source } from '../source/entries.js';
 import { readExcerptContext } from '../source/excerpt-context.js';
 import { isSourceName, sourcesIn } from '../source/paths.js';
@@ -88,7 +89,22 @@ export class Projects {
 
   private async sourcesOf(file: string): Promise<Source[]> {
     const saved = isInDirectory(file) ? (tryOrUndefined(() => sourcesIn(dirname(file))) ?? []) : [];
-    const files = [...new Set([...saved, ...this.openIn(projectKey(file))])].sort();
+    return this.read([...saved, ...this.openIn(projectKey(file))]);
+  }
+
+  /** The failover tests in the directory of a file's configuration. */
+  async testsOf(file: string): Promise<Source[]> {
+    if (!isInDirectory(file)) return [];
+    const directory = dirname(file);
+    const saved = listDirectory(directory).map((name) => join(directory, name));
+    const isTest = (each: string): boolean =>
+      isTestFile(each) && dirname(each) === directory && !basename(each).startsWith('.') && !isDirectory(each);
+    return this.read([...saved, ...this.open.keys()].filter(isTest));
+  }
+
+  /** An open document takes precedence over its file. */
+  private async read(paths: readonly string[]): Promise<Source[]> {
+    const files = [...new Set(paths)].sort();
     // A file with a byte that is not UTF-8 still has statements, which a rename must reach.
     const texts = files.map(
       (each) => this.open.get(each)?.text ?? readText(each).catch(() => readIfReadable(each) ?? ''),

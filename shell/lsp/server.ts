@@ -16,6 +16,7 @@ import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } fr
 import { CibError } from '../../cib/result/error.js';
 import type { Session } from '../session.js';
 import { isTestFile } from '../source/diagnose.js';
+import type { Entry } from '../source/entries.js';
 import { formatText } from '../source/format.js';
 import { placeOf } from '../source/places.js';
 import { emptySurroundings } from '../source/surroundings.js';
@@ -25,6 +26,7 @@ import { type Name, nameAt, type Occurrence, occurrencesOf } from './names.js';
 import { checkNewId, outlineOf, renamedPlaces } from './navigation.js';
 import { cursorAt, linesIn, rangeOf } from './positions.js';
 import { fileOf, type Project, Projects } from './projects.js';
+import { occurrencesInSteps, stepsIn } from './test-names.js';
 import { TOKEN_TYPES, Tokenizer } from './tokens.js';
 
 const CAPABILITIES: ServerCapabilities = {
@@ -139,13 +141,13 @@ function answerOnNames(connection: Connection, projects: Projects): void {
     range: rangeOf(placeOf(entry, span)),
   });
   const onName = <Params extends TextDocumentPositionParams, Result>(
-    answer: (project: Project, name: Name, params: Params) => Result,
+    answer: (project: Project, name: Name, params: Params, steps: readonly Entry[]) => Result,
   ) =>
     handler(async (file, params: Params) => {
       const project = await projects.current(file);
       const cursor = cursorAt(project.entries, file, params.position);
       const name = cursor && nameAt(project, cursor);
-      return name ? answer(project, name, params) : null;
+      return name ? answer(project, name, params, stepsIn(project, await projects.testsOf(file))) : null;
     });
   connection.onDefinition(
     onName((project, name) =>
@@ -155,19 +157,21 @@ function answerOnNames(connection: Connection, projects: Projects): void {
     ),
   );
   connection.onReferences(
-    onName((project, name, { context }) =>
-      occurrencesOf(project, name)
+    onName((project, name, { context }, steps) =>
+      [...occurrencesOf(project, name), ...occurrencesInSteps(project, name, steps)]
         .filter(({ defines }) => context.includeDeclaration || !defines)
         .map(locationOf),
     ),
   );
   connection.onPrepareRename(
-    onName((project, name) => (renamedPlaces(project, name).length > 0 ? locationOf(name).range : null)),
+    onName((project, name, _, steps) =>
+      renamedPlaces(project, name, steps).length > 0 ? locationOf(name).range : null,
+    ),
   );
   connection.onRenameRequest(
-    onName((project, name, { newName }) => {
+    onName((project, name, { newName }, steps) => {
       const changes: Record<string, TextEdit[]> = {};
-      const places = renamedPlaces(project, name);
+      const places = renamedPlaces(project, name, steps);
       checkNewId(project, name, newName);
       for (const { uri, range } of places.map(locationOf)) (changes[uri] ??= []).push({ range, newText: newName });
       return { changes };

@@ -61,7 +61,7 @@ export function readTestFile(text: string, file: string, now: Date): TestFile {
   return { file, scenarios };
 }
 
-function readStatement(reader: Reader, now: Date): Statement {
+export function readStatement(reader: Reader, now: Date): Statement {
   const verb = oneOf(reader, 'expect', ...EVENTS, ...COMMANDS);
   switch (verb) {
     case 'expect':

@@ -158,6 +158,19 @@ t.test('definition, references and rename know what each word means', async (t) 
     t.match(await ask('rename', marked, { newName }), { error }, marked);
 });
 
+t.test('a rename reaches the failover tests of the directory', async (t) => {
+  const tests = (id: string): string =>
+    `# db\nscenario db\n  fail node of ${id}:Promoted\n  fail db\n  ticket grant db\n  expect ${id} \\\n  started on db\n  stop ${id}\n  expect ${id} stopped\n`;
+  const { ask, uriOf, client } = await start(t, { 'z.crm': NO_FENCING, 'a.test': tests('db') });
+  const text = 'primitive d‸b Web';
+  t.same(await client.open(uriOf('b.test'), tests('db')), []);
+  const { changes } = await ask('rename', text, { newName: 'store' });
+  for (const name of ['a.test', 'b.test']) t.equal(edited(tests('db'), changes[uriOf(name)]), tests('store'), name);
+  t.equal((await ask('references', text, { context: { includeDeclaration: false } })).length, 8);
+  await client.change(uriOf('b.test'), 'scenario x\nexpcet db stopped\n');
+  t.match(await ask('rename', text, { newName: 'store' }), { error: /syntax error at .*b.test:2/ });
+});
+
 t.test('in the file of configure edit, the other objects count as defined', async (t) => {
   const { client, directory, uriOf } = await start(t, {});
   mkdirSync(join(directory, 'cluster'));
