@@ -4,6 +4,7 @@
  * To load tap and what is tested takes longer than most tests do. So that files know nothing of each
  * other, `t` is to each of them a test of its own, and not tap's single one.
  */
+import { channel } from 'node:diagnostics_channel';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t as all } from 'tap';
@@ -22,6 +23,8 @@ for (const file of process.argv.splice(2)) {
     // Tap would name it after all files.
     t.testdirName = at('.tap', 'fixtures', name.replaceAll('/', '-'));
     begin(t);
+    // For mutate/probe.mjs.
+    channel('test-file').publish(file);
     await import(pathToFileURL(file).href);
   });
 }

@@ -32,7 +32,7 @@ const SLOW_DIRECTORIES = new Set([
   'system',
 ]);
 
-const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
+export const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
 const isSimulation = ([file]) => SIMULATIONS.test(nameOf(file));
 
 export async function runTests(files, suite) {
@@ -50,7 +50,7 @@ export async function runTests(files, suite) {
 }
 
 /** The files of each process: the longest first, so that none runs alone at the end. */
-function batchesOf(files) {
+export function batchesOf(files) {
   const shared = new Map();
   const single = [];
   for (const file of files) {
@@ -94,7 +94,7 @@ class FileResult {
   }
 }
 
-function argumentsFor(files) {
+export function argumentsFor(files) {
   if (files.length > 1) return [UNTRACKED, at('test', 'runner', 'process.mjs'), ...files];
   return isSimulation(files) ? [UNTRACKED, ...files] : files;
 }
