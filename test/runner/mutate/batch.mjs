@@ -50,10 +50,12 @@ export async function runBatch(files, { bails, timeoutSeconds }) {
   const child = start(files, bails);
   /** @type {string | undefined} */
   let failure;
+  const kill = () => child.kill('SIGKILL');
+  process.on('exit', kill);
   /** @param {string} reason */
   const stop = (reason) => {
     failure ??= reason;
-    child.kill('SIGKILL');
+    kill();
   };
   createInterface(child.stdout).on('line', (line) => {
     if (bails && FAILED_ASSERTION.test(line)) stop(line.trim());
@@ -64,6 +66,7 @@ export async function runBatch(files, { bails, timeoutSeconds }) {
   }, POLL_MS);
   const [status] = await once(child, 'close');
   clearInterval(watch);
+  process.off('exit', kill);
   if (status !== 0) failure ??= `exit status ${status}`;
   const log = readLog();
   return { log, begun: files.filter((file) => log.some(({ began }) => began === file)), failure };

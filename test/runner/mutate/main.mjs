@@ -59,6 +59,12 @@ function copyCheckout() {
   symlinkSync(at('node_modules'), join(COPY, 'node_modules'));
 }
 
+/** Removes the copy after the other exit handlers, which use it. @param {number} status */
+function exit(status) {
+  process.on('exit', () => rmSync(COPY, { recursive: true, force: true, maxRetries: 3 }));
+  process.exit(status);
+}
+
 const { values, positionals } = parseArguments();
 const limits = { count: positive('--count', values.count), seconds: positive('--seconds', values.seconds) };
 if (positionals.length === 0) fail('No path given');
@@ -70,13 +76,15 @@ const paths = positionals.map(sourcePath);
 await buildExecutablesQuickly();
 await buildIfStale('.generated', generate);
 
-process.on('SIGINT', () => process.exit(130));
-process.on('SIGTERM', () => process.exit(143));
-copyCheckout();
-/** @type {import('./campaign.mjs')} */
-const { runCampaign } = await import(pathToFileURL(join(COPY, 'test', 'runner', 'mutate', 'campaign.mjs')).href);
+process.on('SIGINT', () => exit(130));
+process.on('SIGTERM', () => exit(143));
+let status = 1;
 try {
-  process.exitCode = (await runCampaign({ ...values, ...limits, paths, cacheDirectory: HOME })) ? 0 : 1;
-} finally {
-  process.on('exit', () => rmSync(COPY, { recursive: true, force: true }));
+  copyCheckout();
+  /** @type {typeof import('./campaign.mjs')} */
+  const { runCampaign } = await import(pathToFileURL(join(COPY, 'test', 'runner', 'mutate', 'campaign.mjs')).href);
+  if (await runCampaign({ ...values, ...limits, paths, cacheDirectory: HOME })) status = 0;
+} catch (error) {
+  console.error(error);
 }
+exit(status);

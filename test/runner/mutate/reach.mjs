@@ -68,10 +68,12 @@ export async function measureReach(files, modules, cache) {
     console.error(`Measuring ${nameOf(batch[0])}${batch.length > 1 ? ` and ${batch.length - 1} more` : ''} …`);
     const { log, begun, failure } = await runBatch(batch, { bails: false, timeoutSeconds: () => TIMEOUT_SECONDS });
     if (failure) console.error(`It failed without a mutant: ${failure}`);
-    for (const [file, measurement] of measurementsIn(log, moduleOf)) known[nameOf(file)] = measurement;
+    const measured = [...measurementsIn(log, moduleOf)].map(([file, measurement]) => [nameOf(file), measurement]);
+    Object.assign(known, Object.fromEntries(measured));
+    // Another campaign may have added to the cache.
+    writeFileSync(cache, JSON.stringify({ ...readCache(), ...Object.fromEntries(measured) }));
     // A crash leaves the remaining files to a new process.
     if (begun.length < batch.length) batches.unshift(batch.slice(begun.length));
-    writeFileSync(cache, JSON.stringify(known));
   }
   for (const { path, text } of modules) writeFileSync(path, text);
 
