@@ -7,7 +7,15 @@ import { subscribe } from 'node:diagnostics_channel';
 import { appendFileSync } from 'node:fs';
 import { at } from '../../../build/bootstrap.mjs';
 
-/** @typedef {{ began?: string, reached?: string, loaded?: string, pid: number, time: number }} Entry */
+/**
+ * @typedef {object} Entry
+ * @property {number} pid
+ * @property {number} time
+ * @property {string} [began] a test file
+ * @property {string} [reached] a mutant's id
+ * @property {string} [loaded] a module whose top level has run
+ * @property {number} [cpuSeconds] what the process has used since its last such entry
+ */
 
 export const LOG = at('dist', 'probes.jsonl');
 
@@ -27,7 +35,18 @@ export function reach(id) {
 /** @param {string} source */
 export const loaded = (source) => log({ loaded: source });
 
+let loggedSeconds = 0;
+
+function logCpuTime() {
+  const { user, system } = process.cpuUsage();
+  const seconds = (user + system) / 1e6;
+  log({ cpuSeconds: seconds - loggedSeconds });
+  loggedSeconds = seconds;
+}
+
+process.on('exit', logCpuTime);
 subscribe('test-file', (file) => {
+  logCpuTime();
   seen.clear();
   log({ began: String(file) });
 });

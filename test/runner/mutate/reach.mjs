@@ -7,8 +7,9 @@ import { digest, withProbes } from './sites.mjs';
 
 /**
  * @typedef {import('./sites.mjs').Module} Module
- * @typedef {{ version: string, seconds: number, reached: string[], modules: Record<string, string> }} Measurement
- * @typedef {{ file: string, seconds: number, reached: Set<string> }} Test
+ * @typedef {{ seconds: number, cpuSeconds: number }} Cost
+ * @typedef {Cost & { version: string, reached: string[], modules: Record<string, string> }} Measurement
+ * @typedef {Cost & { file: string, reached: Set<string> }} Test
  */
 
 const TIMEOUT_SECONDS = 900;
@@ -34,13 +35,17 @@ function measurementsIn(log, moduleOf) {
   return new Map(
     starts.map((start, index) => {
       const entries = log.slice(start, starts[index + 1]);
-      const { began = '', time = 0 } = entries.findLast((entry) => entry.began) ?? {};
+      // In a shared process, the first file is logged again once Node.js and tap have loaded.
+      const own = entries.slice(entries.findLastIndex((entry) => entry.began));
+      const { began = '', time = 0 } = own[0] ?? {};
       const ids = entries.flatMap(({ reached }) => reached ?? []);
       const used = new Set(ids.flatMap((id) => moduleOf.get(id) ?? []));
       const shared = whileLoading.filter((id) => used.has(/** @type {Module} */ (moduleOf.get(id))));
       const seconds = ((log[starts[index + 1] ?? -1]?.time ?? Date.now()) - time) / 1000;
       const modules = Object.fromEntries([...used].map(({ source, text }) => [source, digest(text)]));
-      return [began, { version: versionOf(began), seconds, reached: [...new Set([...ids, ...shared])], modules }];
+      const cpuSeconds = own.reduce((sum, entry) => sum + (entry.cpuSeconds ?? 0), 0);
+      const reached = [...new Set([...ids, ...shared])];
+      return [began, { version: versionOf(began), seconds, cpuSeconds, reached, modules }];
     }),
   );
 }
@@ -78,7 +83,7 @@ export async function measureReach(files, modules, cache) {
   for (const { path, text } of modules) writeFileSync(path, text);
 
   return files.map((file) => {
-    const { seconds = 0, reached = [] } = known[nameOf(file)] ?? {};
-    return { file, seconds, reached: new Set(reached) };
+    const { seconds = 0, cpuSeconds = 0, reached = [] } = known[nameOf(file)] ?? {};
+    return { file, seconds, cpuSeconds, reached: new Set(reached) };
   });
 }

@@ -19,13 +19,13 @@ const LOAD_SECONDS = 0.2;
 const NEARNESS_WEIGHT = 5;
 
 /** Lower for a cheap test near the mutant. @param {Test} test @param {Mutant} mutant */
-function rank({ file, seconds }, { module }) {
+function rank({ file, cpuSeconds }, { module }) {
   const source = module.source.replace(/\.ts$/, '').split('/');
   const name = nameOf(file).replace(/^integration\//, '');
   const differsAt = name.split('/').findIndex((part, index) => part !== source[index]);
   // The simulations have the strictest oracles for the daemons.
   const shared = name.startsWith('simulator/') && source[0] === 'daemon' ? 2 : differsAt;
-  return (seconds + LOAD_SECONDS) / NEARNESS_WEIGHT ** (shared < 0 ? source.length : shared);
+  return (cpuSeconds + LOAD_SECONDS) / NEARNESS_WEIGHT ** (shared < 0 ? source.length : shared);
 }
 
 export class Trials {
@@ -34,7 +34,7 @@ export class Trials {
   /** Batches that have passed without a mutant. @type {Set<string>} */
   #sound = new Set();
 
-  /** @param {readonly Test[]} tests @param {number} budgetSeconds the measured time of one mutant's tests, at most */
+  /** @param {readonly Test[]} tests @param {number} budgetSeconds the measured CPU time of one mutant's tests, at most */
   constructor(tests, budgetSeconds) {
     this.#tests = new Map(tests.map((test) => [test.file, test]));
     this.#budgetSeconds = budgetSeconds;
@@ -46,9 +46,7 @@ export class Trials {
     if (reaching.length === 0) return { verdict: 'unreached', detail: '' };
     const files = this.#withinBudget(reaching.sort((a, b) => rank(a, mutant) - rank(b, mutant)));
     for (const batch of batchesOf(files).sort(([a], [b]) => files.indexOf(a) - files.indexOf(b))) {
-      writeFileSync(mutant.module.path, withMutant(mutant));
-      const { begun, failure } = await this.#runBatch(batch);
-      writeFileSync(mutant.module.path, mutant.module.text);
+      const { begun, failure } = await this.#runMutated(batch, mutant);
       if (!failure) continue;
       if (!(await this.#passesWithoutMutant(begun))) return this.run(mutant);
       const killer = nameOf(begun.at(-1));
@@ -61,11 +59,24 @@ export class Trials {
   /** @param {readonly Test[]} tests */
   #withinBudget(tests) {
     let spent = 0;
-    return tests.flatMap(({ file, seconds }) => {
-      if (spent > 0 && spent + seconds > this.#budgetSeconds) return [];
-      spent += seconds + LOAD_SECONDS;
+    return tests.flatMap(({ file, cpuSeconds }) => {
+      if (spent > 0 && spent + cpuSeconds > this.#budgetSeconds) return [];
+      spent += cpuSeconds + LOAD_SECONDS;
       return [file];
     });
+  }
+
+  /**
+   * A busy machine can also cause a timeout, so only a second one counts.
+   * @param {readonly string[]} files
+   * @param {Mutant} mutant
+   */
+  async #runMutated(files, mutant) {
+    writeFileSync(mutant.module.path, withMutant(mutant));
+    let result = await this.#runBatch(files);
+    if (result.failure === 'timeout') result = await this.#runBatch(files);
+    writeFileSync(mutant.module.path, mutant.module.text);
+    return result;
   }
 
   /** @param {readonly string[]} files */
