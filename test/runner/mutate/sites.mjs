@@ -71,16 +71,24 @@ function siteOf(node, text) {
   }
 }
 
+/**
+ * The compiler assigns parameter properties. Their mutants would only inflate the count of kills.
+ * @param {string} code
+ * @param {string} typescript
+ */
+const isGenerated = (code, typescript) => /^this\.(\w+) = \1$/.test(code) && !typescript.includes(`${code};`);
+
 /** A mutant's id survives edits elsewhere in its file. @param {string} source @returns {Module} */
 export function readModule(source) {
   const path = at('dist', 'js', source.replace(/ts$/, 'js'));
   const text = readFileSync(path, 'utf8');
+  const typescript = readFileSync(at(source), 'utf8');
   const map = new SourceMap(JSON.parse(readFileSync(`${path}.map`, 'utf8')));
   /** @type {Module} */
   const module = { source, path, text, mutants: [] };
   full(parse(text, { ecmaVersion: 'latest', sourceType: 'module' }), (node) => {
     const site = siteOf(node, text);
-    if (!site) return;
+    if (!site || isGenerated(text.slice(site.start, site.end), typescript)) return;
     const lines = text.slice(0, site.focus ?? site.start).split('\n');
     const entry = map.findEntry(lines.length - 1, lines.at(-1)?.length ?? 0);
     const place = `${source}:${'originalLine' in entry ? entry.originalLine + 1 : '?'}`;
