@@ -20,7 +20,10 @@ export const TRAITS: AgentTraits = {
 const MEMBERS = [1, 2, 3].map((id) => ({ id, name: `n${id}` }));
 
 export interface Setup {
-  /** Parameters by device. `takes_ACTION` (seconds), `fails` (an action) and `lists` steer the fake agent. */
+  /**
+   * Parameters by device. `takes_ACTION` (seconds), `fails` (an action), `unkillable` (an action and the node that runs
+   * it) and `lists` steer the fake agent.
+   */
   readonly devices?: Readonly<Record<string, Pairs>>;
   /** The devices of each level of n3. */
   readonly levels?: readonly string[];
@@ -64,21 +67,25 @@ export class Fencers {
   readonly host = new Host(new Timeline());
   /** Agent runs, panics and results, each after its time in seconds. */
   readonly events: string[] = [];
+  /** The log lines of all nodes. */
+  readonly log: string[] = [];
   readonly drivers = new Map<number, FencerDriver>();
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
   /** Milliseconds that a message takes. */
   latency = 1;
   private readonly listeners = new Map<number, GroupListener>();
+  private readonly viewListeners: ((quorate: boolean) => void)[] = [];
   private operations = 0;
   /** Deliveries that wait for the end of a stall. */
   private stalled: (() => void)[] | undefined;
 
-  async start(id: number): Promise<void> {
+  async start(id: number, boot?: string): Promise<void> {
     const driver = await FencerDriver.start({
+      boot,
       membership: this.membershipOf(id),
       clock: this.host.clock,
       followsCib: true,
-      log: () => {},
+      log: (level, text) => this.log.push(`n${id} ${level}: ${text}`),
       random: () => 0.999,
       uuid: () => `operation${++this.operations}`,
       describe: (agent) => this.describe(agent),
@@ -122,6 +129,10 @@ export class Fencers {
     this.drivers.get(id)?.stop();
   }
 
+  setQuorum(quorate: boolean): void {
+    for (const listener of this.viewListeners) listener(quorate);
+  }
+
   ask(request: Parameters<FencerDriver['ask']>[0], node = 1): unknown {
     return this.drivers.get(node)?.ask(request, 'client.1');
   }
@@ -143,6 +154,7 @@ export class Fencers {
     const { action, plug = '', fails, lists = '' } = parameters;
     this.note(`n${id} ${device} ${action} ${plug}`.trim());
     if (fails === 'spawn') return Promise.reject(new Error('ENOMEM'));
+    if (parameters['unkillable'] === `${action} n${id}`) return new Promise<never>(() => {});
     const duration = 1000 * Number(parameters[`takes_${action}`] ?? 0);
     const result = {
       status: duration > timeout ? 'timeout' : 'done',
@@ -165,8 +177,10 @@ export class Fencers {
   }
 
   private membershipOf(id: number): Membership {
+    const alone = aloneMembership({ id, name: `n${id}` }, 1);
     return {
-      ...aloneMembership({ id, name: `n${id}` }, 1),
+      ...alone,
+      onView: (listener) => void this.viewListeners.push((quorate) => listener({ ...alone.view, quorate })),
       nodes: async () => MEMBERS,
       join: async (group, listener) => {
         if (group === PRESENCE_GROUP) return { send() {}, backlog: 0, leave() {} };

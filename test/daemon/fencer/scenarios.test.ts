@@ -1,11 +1,15 @@
 /** Situations in which fencers are known to go wrong; many are from Pacemaker's ChangeLog. */
 import t from 'tap';
 import type { FencingAction, FencingRequest } from '../../../lib/clients/fencer/fencer.js';
+import type { AgentTraits } from '../../../lib/fencing/device.js';
+import { matchGolden } from '../../harness/golden.js';
 import { Fencers, type Setup, TRAITS } from './fencers.js';
 
 interface Scenario extends Setup {
   /** Nodes that are up; n1 alone if absent. */
   readonly up?: readonly number[];
+  /** Where the metadata of an agent differs from `TRAITS`, by device. */
+  readonly traits?: Readonly<Record<string, Partial<AgentTraits>>>;
   /** n1 requests it: a reboot of n3 within 20 s, unless this differs. */
   readonly request?: Partial<FencingRequest>;
   /** Done right before the request. */
@@ -415,6 +419,15 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
       }),
     events: '0 n2 a reboot n3, 38 failed',
   },
+  'ordinary round trips do not prolong the wait for a hung peer': {
+    up: [1, 2],
+    devices: { a: {} },
+    act(fencers) {
+      fencers.hang(2);
+      fencers.latency = 240;
+    },
+    events: '20 n1 a reboot n3, 21 success',
+  },
   'no self-fencing without a watchdog timeout': { up: [1, 3], devices: { watchdog: {} }, events: '0 failed' },
   'a watchdog timeout longer than all others': { watchdog: '70', events: '70 success' },
   'a long watchdog timeout for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },
@@ -466,12 +479,155 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     request: { target: 'far' },
     events: '0 failed',
   },
+  'a reboot becomes an off if the agent has no reboot': {
+    devices: { a: {} },
+    traits: { a: { actions: ['on', 'off'] } },
+    events: '0 n1 a off n3, 0 success',
+  },
+  'a device whose agent has no on leaves the target off': {
+    devices: { a: {}, b: {} },
+    levels: ['a,b'],
+    traits: { a: { actions: ['off'] } },
+    events: '0 n1 a off n3, 0 n1 b off n3, 0 n1 b on n3, 0 success',
+  },
+  'the base delay is limited to the maximum': {
+    devices: { a: { pcmk_delay_base: '9', pcmk_delay_max: '4' } },
+    events: '4 n1 a reboot n3, 4 success',
+  },
+  'a requested delay of -1 disables the delays of the device': {
+    devices: { a: { pcmk_delay_base: '9' } },
+    request: { delay: -1 },
+    events: AT_ONCE,
+  },
+  'a failed list is replaced by status': {
+    devices: { a: { fails: 'list', pcmk_list_retries: '1' } },
+    traits: { a: { actions: ['reboot', 'list', 'status'] } },
+    act: (fencers) => fencers.at(5, () => fencers.fence()),
+    events: '0 n1 a list, 0 failed, 5 n1 a status n3, 5 n1 a status n3, 5 n1 a reboot n3, 5 success',
+  },
+  'the list of targets is cached for a minute': {
+    devices: { a: DYNAMIC },
+    act: (fencers) => [59, 61].map((seconds) => fencers.at(seconds, () => fencers.fence())),
+    events: `0 n1 a list, ${AT_ONCE}, 59 n1 a reboot n3, 59 success, 61 n1 a list, 61 n1 a reboot n3, 61 success`,
+  },
+  'an action that must run on the target runs there': {
+    up: [1, 3],
+    devices: { a: {} },
+    traits: { a: { onTarget: ['on'] } },
+    request: { action: 'on' },
+    events: '0 n3 a on n3, 0 success',
+  },
+  'unfencing uses every device that requires it, also outside the level': {
+    devices: { a: {}, b: {}, c: {}, d: {} },
+    levels: ['a,b'],
+    traits: { b: { unfences: true }, c: { unfences: true } },
+    request: { action: 'on' },
+    events: '0 n1 a on n3, 0 n1 b on n3, 0 n1 c on n3, 0 success',
+  },
+  'unfencing fails while the target is being fenced': {
+    devices: { a: { takes_reboot: '5' } },
+    act: (fencers) => fencers.at(2, () => fencers.fence({ action: 'on' })),
+    events: '0 n1 a reboot n3, 2 failed, 5 success',
+  },
+  'fencing waits for a pending unfencing': {
+    devices: { a: { takes_on: '5', pcmk_action_limit: '2' } },
+    request: { action: 'on' },
+    act: (fencers) => fencers.at(2, () => fencers.fence()),
+    events: '0 n1 a on n3, 5 success, 5 n1 a reboot n3, 5 success',
+  },
+  'a recent success answers a request with a tolerance for it': {
+    devices: { a: {} },
+    act(fencers) {
+      fencers.at(5, () => fencers.fence({ tolerance: 10_000 }));
+      fencers.at(6, () => fencers.fence({ tolerance: 10_000, action: 'off' }));
+      fencers.at(15, () => fencers.fence({ tolerance: 10_000 }));
+    },
+    events: `${AT_ONCE}, 5 success, 6 n1 a off n3, 6 success, 15 n1 a reboot n3, 15 success`,
+  },
+  'a recent failure does not': {
+    devices: { a: { fails: 'reboot', pcmk_reboot_retries: '1' } },
+    act: (fencers) => fencers.at(5, () => fencers.fence({ tolerance: 10_000 })),
+    events: '0 n1 a reboot n3, 0 failed, 5 n1 a reboot n3, 5 failed',
+  },
+  'no agent begins after the loss of quorum': {
+    devices: { a: { pcmk_delay_base: '9' } },
+    act: (fencers) => fencers.at(2, () => fencers.setQuorum(false)),
+    events: '9 failed',
+  },
+  'no further level is tried after the loss of quorum, though it has returned': {
+    devices: { a: { takes_reboot: '5', fails: 'reboot', pcmk_reboot_retries: '1' }, b: {} },
+    levels: ['a', 'b'],
+    act: (fencers) => [false, true].map((quorate, at) => fencers.at(at + 1, () => fencers.setQuorum(quorate))),
+    events: '0 n1 a reboot n3, 5 failed',
+  },
+  'a request that was made with quorum fails if it arrives without': {
+    devices: { a: {} },
+    request: { hadQuorum: true },
+    act: (fencers) => fencers.setQuorum(false),
+    events: '0 failed',
+  },
+  'a request that was made without quorum is performed': {
+    devices: { a: {} },
+    request: { hadQuorum: false },
+    act: (fencers) => fencers.setQuorum(false),
+    events: AT_ONCE,
+  },
+  'the loss of quorum does not leave the target of a remapped reboot off': {
+    devices: { a: { takes_on: '5' }, b: {} },
+    levels: ['a,b'],
+    act: (fencers) => fencers.at(2, () => fencers.setQuorum(false)),
+    events: '0 n1 a off n3, 0 n1 b off n3, 0 n1 a on n3, 5 n1 b on n3, 5 success',
+  },
+  'the last level fails': {
+    devices: { a: { fails: 'reboot', pcmk_reboot_retries: '1' } },
+    levels: ['a'],
+    events: '0 n1 a reboot n3, 0 failed',
+  },
+  'the next level is tried after an agent that cannot be killed': {
+    devices: { a: { unkillable: 'reboot n1' }, b: {} },
+    levels: ['a', 'b'],
+    events: '0 n1 a reboot n3, 32 n1 b reboot n3, 32 success',
+  },
+  'an operation ends after its only agent could not be killed': {
+    devices: { a: { unkillable: 'reboot n1' } },
+    events: '0 n1 a reboot n3, 32 failed',
+  },
+  'an on that cannot be killed does not fail a remapped reboot': {
+    devices: { a: { unkillable: 'on n1' }, b: {} },
+    levels: ['a,b'],
+    events: '0 n1 a off n3, 0 n1 b off n3, 0 n1 a on n3, 24 n1 b on n3, 24 success',
+  },
+  'a remapped reboot succeeds though the only node with a device is lost before its on': {
+    up: [1, 2],
+    devices: { a: {}, b: { takes_off: '5' } },
+    levels: ['a,b'],
+    constraints: ban('a', 'n1') + ban('b', 'n2'),
+    act: (fencers) => fencers.at(2, () => fencers.lose(2)),
+    events: '0 n2 a off n3, 0 n1 b off n3, 5 n1 b on n3, 5 success',
+  },
+  'the device query times out': {
+    up: [1, 2],
+    devices: { a: { ...DYNAMIC, takes_list: '99', pcmk_list_timeout: '100' } },
+    constraints: ban('a', 'n1'),
+    events: '0 n2 a list, 24 failed',
+  },
+  'an unverified device is used once the device query has timed out': {
+    up: [1, 2],
+    devices: { a: { pcmk_reboot_timeout: '60' }, b: { ...DYNAMIC, takes_list: '99', pcmk_list_timeout: '100' } },
+    constraints: ban('b', 'n1'),
+    events: '0 n2 b list, 24 n1 a reboot n3, 24 success',
+  },
 };
 
-for (const [name, { up = [1], request, act, events, ...setup }] of Object.entries(SCENARIOS)) {
+/** By scenario, the log lines that no earlier one has. */
+const logs: string[] = [];
+const logged = new Set<string>();
+
+for (const [name, { up = [1], traits, request, act, events, ...setup }] of Object.entries(SCENARIOS)) {
   t.test(name, async (t) => {
     const fencers = new Fencers();
     const { timeline } = fencers.host;
+    fencers.describe = async (agent) => ({ ...TRAITS, ...traits?.[agent.replace('fence_', '')] });
     for (const id of up) await fencers.start(id);
     fencers.configure(setup);
     await timeline.play(10);
@@ -480,5 +636,13 @@ for (const [name, { up = [1], request, act, events, ...setup }] of Object.entrie
     fencers.fence(request);
     await timeline.play(300_000);
     t.equal(fencers.events.join(', '), events);
+    const fresh = fencers.log
+      .map((line) => line.replace(/^n\d | \| id=\w+$/g, ''))
+      .filter((line) => !logged.has(line) && logged.add(line));
+    if (fresh.length > 0) logs.push([name, ...fresh].join('\n  '));
   });
 }
+
+t.test('operators and their scripts can rely on the log', async (t) => {
+  matchGolden(t, 'fencer-log.txt', `${logs.join('\n')}\n`);
+});
