@@ -1,7 +1,7 @@
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { ControllerDriver } from '../../daemon/controller/driver.js';
+import { ControllerDriver, type ControllerHost } from '../../daemon/controller/driver.js';
 import type { Attributes, AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import type { Fencer, FencingAction, FencingEvent, FencingRequest } from '../../lib/clients/fencer/fencer.js';
@@ -26,6 +26,8 @@ interface RunningNode {
 
 export interface ClusterOptions {
   readonly seed: number;
+  /** Instead of the seed's numbers. */
+  readonly random?: Random;
   readonly nodes: number;
   readonly cib: string;
   readonly fails?: Fault;
@@ -33,6 +35,8 @@ export interface ClusterOptions {
   readonly watchdog?: number;
   /** Whether an attempt to fence a node works. */
   readonly fences?: (target: string) => boolean;
+  /** Replaces parts of a controller's I/O, to inject faults. */
+  readonly adapt?: (node: string, host: ControllerHost) => Partial<ControllerHost>;
 }
 
 /** For scripted scenarios: real controllers, executors and scheduler on one shared CIB. `stack/` has all daemons. */
@@ -58,7 +62,7 @@ export class SimulatedCluster {
 
   constructor(private readonly options: ClusterOptions) {
     const { seed, nodes, cib } = options;
-    this.random = new Random(seed);
+    this.random = options.random ?? new Random(seed);
     this.members = Array.from({ length: nodes }, (_, at) => ({ id: at + 1, name: `node${at + 1}` }));
     this.membership = new FakeMembership(this.timeline, this.random, this.members);
     this.outside = new Host(this.timeline);
@@ -83,7 +87,7 @@ export class SimulatedCluster {
     const attributes = this.attributes(host);
     const running: RunningNode = { host, cib };
     this.running.set(id, running);
-    const starting = ControllerDriver.start({
+    const io: ControllerHost = {
       clock: host.clock,
       log: (level, text, event) => {
         if (host.hasCrashed) return;
@@ -100,8 +104,8 @@ export class SimulatedCluster {
       attributes: async () => attributes,
       watchdog: this.options.watchdog,
       exit: (status) => this.ended(id, host, status),
-    });
-    void starting.then((driver) => {
+    };
+    void ControllerDriver.start({ ...io, ...this.options.adapt?.(node, io) }).then((driver) => {
       running.driver = driver;
     });
   }

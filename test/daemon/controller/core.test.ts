@@ -19,6 +19,8 @@ class Bench {
   private present: readonly number[] = [];
   /** This peer claims to be the long-standing DC. */
   rival: number | undefined;
+  /** Whether the peers claim to have run resources. */
+  hasServed = true;
   private now = 0;
 
   constructor(options: Readonly<Record<string, string>> = {}, isRespawned = false) {
@@ -60,7 +62,7 @@ class Bench {
         return [{ kind: 'message', from, message: { ...message, kind: 'synced' } }];
       if (message.kind !== 'hello') return [];
       const isDc = from === this.rival;
-      const rank = { isDc, hasServed: true, isUnfit: false, uptime: isDc ? 1e9 : 0 };
+      const rank = { isDc, hasServed: this.hasServed, isUnfit: false, uptime: isDc ? 1e9 : 0 };
       const candidate: Candidate = { ...message.candidate, ...rank, node: from, name: `node${from}` };
       return [{ kind: 'message', from, message: { ...message, candidate } }];
     });
@@ -340,4 +342,14 @@ t.test('an overloaded node no longer throttles the cluster once it is lost', asy
   t.equal(batchLimit(), 1);
   node.group([1, 2, 3]);
   t.equal(batchLimit(), 0);
+});
+
+t.test('a candidate that has run resources is fenced if it is lost, even before it joins', async (t) => {
+  for (const hasServed of [true, false]) {
+    const node = new Bench();
+    node.hasServed = hasServed;
+    node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node3'), state: 'pending' }] });
+    node.group([1, 2, 3]);
+    t.has(node.controller.nodes.get(3), { controller: 'joining', expected: hasServed ? 'member' : undefined });
+  }
 });

@@ -11,6 +11,9 @@ export const device = (inside = ''): string =>
 export const prefers = (id: string, node: string): string =>
   `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="100"/>`;
 
+export const countIn = (log: string, pattern: RegExp): number =>
+  log.split('\n').filter((line) => pattern.test(line)).length;
+
 type Options = Readonly<Record<string, string | number>>;
 
 interface Setting extends Partial<ClusterOptions> {
@@ -49,6 +52,19 @@ export class Scene extends SimulatedCluster {
 
   get text(): string {
     return serialize(this.cib.root);
+  }
+
+  get dc(): number {
+    return Number(this.cib.root.get('dc-uuid'));
+  }
+
+  get dcName(): string {
+    return `node${this.dc}`;
+  }
+
+  /** The last node that is not the DC. */
+  get follower(): number {
+    return this.members.findLast(({ id }) => id !== this.dc)?.id ?? 0;
   }
 
   /** Change an element of the configuration. */

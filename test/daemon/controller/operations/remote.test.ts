@@ -74,3 +74,15 @@ t.test('a guest node is down with its host', async (t) => {
   t.match(scene.reality.places('a'), [/^node/]);
   t.notMatch(scene.text, '<lrm id="guest"');
 });
+
+t.test('a remote node that has restarted loses its attributes when it is connected again', async (t) => {
+  const scene = await withRemote();
+  await scene.modify(`<primitive id="far">${meta('far', { 'target-role': 'Stopped' })}</primitive>`);
+  await scene.pass();
+  scene.writeAttributes([{ node: 'far', name: 'stale', value: '1' }]);
+  await scene.pass();
+  t.match(scene.text, 'name="stale"');
+  await scene.modify(meta('far', { 'target-role': 'Started' }));
+  t.match(await scene.pass(), 'start operation for far');
+  t.notMatch(scene.text, 'name="stale"');
+});
