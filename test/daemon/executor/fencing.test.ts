@@ -83,3 +83,77 @@ t.test('a monitor that completes after the stop does not make the device count a
   await host.timeline.play(5000);
   t.same(await start('monitor').ended, { status: 'done', exit: 7 });
 });
+
+const REQUEST = { resource: 'a', agent: { type: 'fence_a' }, interval: 0, timeout: 8000, parameters: {} };
+
+/** Devices behind a fencer that a test replaces in parts. */
+function devicesWith(overrides: Partial<Fencer>) {
+  const { host } = new Fencers();
+  const calls: string[] = [];
+  const state = { isUp: true, lose() {} };
+  const fencer: Partial<Fencer> = {
+    run: async () => ({ status: 'done', exitStatus: 0, reason: '', output: '' }),
+    register: async ({ parameters }) => void calls.push(`register ${Object.keys(parameters)}`),
+    deregister: async (id) => void calls.push(`deregister ${id}`),
+    onClosed: (lose) => void Object.assign(state, { lose }),
+    close: () => void calls.push('close'),
+    ...overrides,
+  };
+  const open = async () => (state.isUp ? (fencer as Fencer) : Promise.reject(new CibError('ENOTCONN')));
+  const devices = new FenceDevices(host.clock, open, () => calls.push('recheck'));
+  const run = async (action: string, more = {}) => {
+    const began = host.timeline.now;
+    const ended = devices.start({ ...REQUEST, action, ...more } as ResourceAction).ended.then((execution) => ({
+      ...execution,
+      seconds: Math.round((host.timeline.now - began) / 1000),
+    }));
+    await host.timeline.play(100_000);
+    return ended;
+  };
+  return { devices, calls, state, run };
+}
+
+t.test("the fencer's result becomes an OCF result", async (t) => {
+  const RESULTS: [DeviceResult['status'], exitStatus: number, action: string, status: string, exit: number][] = [
+    ['done', 0, 'start', 'done', 0],
+    ['done', 2, 'start', 'done', 1],
+    ['invalid', 0, 'start', 'error', 1],
+    ['noFenceDevice', 1, 'start', 'error', 5],
+    ['noFenceDevice', 1, 'monitor', 'error', 7],
+    ['notSupported', 1, 'start', 'notSupported', 3],
+  ];
+  for (const [given, exitStatus, action, status, exit] of RESULTS) {
+    const { run } = devicesWith({ run: async () => ({ status: given, exitStatus, reason: 'why', output: 'text' }) });
+    const interval = action === 'monitor' ? 1000 : 0;
+    t.same(await run(action, { interval }), { status, exit, reason: 'why', stdout: 'text', seconds: 0 });
+    t.has(await run('monitor'), { exit: exit === 0 ? 0 : 7 }, 'only a success counts as started');
+  }
+  t.has(await devicesWith({}).run('promote'), { status: 'error', exit: 3 });
+  const refusing = devicesWith({ register: () => Promise.reject(new CibError('EINVAL', 'refused')) });
+  t.has(await refusing.run('start'), { status: 'error', exit: 1, reason: 'refused' });
+});
+
+t.test('after the loss of the fencer a device is in doubt, but can be stopped', async (t) => {
+  const { devices, calls, state, run } = devicesWith({});
+  await run('start', { parameters: { ip: 'x', CRM_meta_timeout: '1', crm_feature_set: '3' } });
+  state.isUp = false;
+  state.lose();
+  t.has(await run('monitor'), { exit: 1, reason: 'No connection to fencer', seconds: 5 });
+  t.has(await run('start'), { exit: 1, reason: 'No connection to fencer', seconds: 50 });
+  t.has(await run('stop'), { status: 'done', exit: 0 });
+  t.has(await run('monitor'), { exit: 7 });
+  state.isUp = true;
+  await run('stop');
+  devices.close();
+  await run('monitor');
+  t.same(calls, ['register ip', 'recheck', 'deregister a', 'close']);
+});
+
+t.test('a stop fails unless the fencer has deregistered the device or is gone', async (t) => {
+  const stop = (deregister: Fencer['deregister']) => devicesWith({ deregister }).run('stop');
+  const hangs = () => new Promise<never>(() => {});
+  t.has(await stop(() => Promise.reject(new CibError('ENOTCONN'))), { exit: 0 });
+  t.has(await stop(() => Promise.reject(new CibError('EACCES'))), { exit: 1 });
+  t.has(await stop(hangs), { status: 'timeout', seconds: 8 });
+  t.has(await devicesWith({ register: hangs }).run('start'), { status: 'timeout', seconds: 58 });
+});

@@ -11,6 +11,7 @@ import type { ActionResult, ResourceAction } from '../../../lib/clients/executor
 import { connectRemoteExecutor } from '../../../lib/clients/executor/remote.js';
 import { type Caller, serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
+import type { SocketConnection } from '../../../lib/os/net/socket-listener.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
@@ -40,7 +41,9 @@ t.test('a remote node runs agents for a cluster node, and proxies its clients', 
   const directory = mkdtempSync(join(tmpdir(), 'remote-'));
   const [here, there] = [{ METRONOME_DIR: join(directory, 'c') }, { METRONOME_DIR: join(directory, 'r') }];
   for (const { METRONOME_DIR } of [here, there]) mkdirSync(join(METRONOME_DIR, 'run'), { recursive: true });
-  const common = { mode: 0o600, accounts: systemAccounts, log: () => {} };
+  const logged: string[] = [];
+  const log = (level: string, text: string) => void logged.push(`${level}: ${text}`);
+  const common = { mode: 0o600, accounts: systemAccounts, log };
   const request = (body: unknown, { remoteNode }: Caller) => ({ heard: body, remoteNode });
   const closeAttributes = await serve({ request }, { path: `${here.METRONOME_DIR}/run/attributes`, ...common });
   const driver = new ExecutorDriver({ agents, clock: systemClock, log: () => {} });
@@ -74,6 +77,9 @@ t.test('a remote node runs agents for a cluster node, and proxies its clients', 
   const result = new Promise<ActionResult>((resolve) => executor.onResult(resolve));
   await executor.execute(START);
   t.match(await result, { request: START, status: 'done', exitStatus: 0 });
+
+  t.equal(logged.filter((line) => line.startsWith('warning: Refused a connection from 127.0.0.1')).length, 1);
+  t.ok(logged.includes('notice: Remote client connection accepted from 127.0.0.1'));
 
   const client = await connectDaemon('attributes', there, 'agent');
   t.same(await client.request({ ask: 2, long: START.userData }), {
@@ -109,7 +115,12 @@ t.test('a remote node runs agents for a cluster node, and proxies its clients', 
 
 t.test('a shutdown request is repeated, and a dead cluster node is not waited for', async (t) => {
   const { clock, timeline } = new Host(new Timeline());
-  const service = new RemoteService(new ExecutorDriver({ agents, clock, log() {} }), () => {}, clock);
+  const logged: string[] = [];
+  const service = new RemoteService(
+    new ExecutorDriver({ agents, clock, log() {} }),
+    (_, text) => logged.push(text),
+    clock,
+  );
   let [requests, hasLeft] = [0, false];
   const callerWith = (send: () => void) => ({ privileged: true, send }) as unknown as Caller;
   const alive = callerWith(() => {
@@ -123,4 +134,58 @@ t.test('a shutdown request is repeated, and a dead cluster node is not waited fo
   service.gone(alive);
   await Promise.resolve();
   t.ok(hasLeft);
+  t.match(logged, { length: 2, 0: /^Sending shutdown request/, 1: /did not acknowledge the shutdown request/ });
+});
+
+t.test('local clients are proxied to the newest cluster node, and end with its connection', async (t) => {
+  const { clock } = new Host(new Timeline());
+  const service = new RemoteService(new ExecutorDriver({ agents, clock, log() {} }), () => {}, clock, 'standby');
+  const effects: string[] = [];
+  service.onHostChanged = (isConnected) => effects.push(isConnected ? 'host changed' : 'no host');
+  const hostOf = (name: string) =>
+    ({
+      privileged: true,
+      send: (event) => void effects.push(`${name}: ${Object.values(event).join(' ')}`),
+      sendData: (channel, data) => void effects.push(`${name}: ${channel} ${data ?? 'closed'}`),
+    }) as Caller;
+  const clientOf = (name: string) => {
+    const client = { write(_data: Buffer) {}, close() {} };
+    const connection: Partial<SocketConnection> = {
+      send: (data) => effects.push(`${name} gets ${data}`),
+      end: () => effects.push(`${name} ends`),
+      destroy: () => effects.push(`${name} is dropped`),
+      onData: (write) => Object.assign(client, { write }),
+      onClose: (close) => Object.assign(client, { close }),
+    };
+    service.accept(connection as SocketConnection, 'cib');
+    return client;
+  };
+  const [first, second] = [hostOf('first'), hostOf('second')];
+  const greet = (host: Caller) => service.request({ kind: 'greet' }, host);
+
+  t.same(greet(first), { isResumed: false, isHandover: false, startState: 'standby' });
+  service.request({ kind: 'listen' }, first);
+  const [a, b] = [clientOf('a'), clientOf('b')];
+  t.same(greet(second), { isResumed: true, isHandover: true, startState: undefined });
+  const c = clientOf('c');
+  t.same(effects.splice(0), [
+    'host changed',
+    'first: open 1 cib',
+    'first: open 2 cib',
+    'host changed',
+    'second: open 3 cib',
+  ]);
+
+  a.write(Buffer.from('question'));
+  for (const host of [first, second]) service.data(1, Buffer.from('answer'), host);
+  service.data(1, Buffer.alloc(0), first);
+  a.close();
+  t.same(effects.splice(0), ['first: 1 question', 'a gets answer', 'a ends']);
+
+  service.gone(first);
+  b.close();
+  c.close();
+  service.gone(second);
+  t.same(effects.splice(0), ['b is dropped', 'second: 3 closed', 'no host']);
+  t.has(greet(first), { isResumed: true, isHandover: false });
 });
