@@ -107,7 +107,10 @@ export class Decisions {
 
   choose(unit: Unit, aspect: string, side: Side): void {
     if (this.aspects.get(unit)?.get(aspect) === side) return;
-    if (aspect === VALUE) this.setMembers.delete(unit);
+    if (aspect === VALUE) {
+      this.setMembers.delete(unit);
+      this.agreed.delete(unit);
+    }
     this.aspects.set(unit, (this.aspects.get(unit) ?? new Map<string, Side>()).set(aspect, side));
     this.revision++;
   }

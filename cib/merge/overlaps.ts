@@ -20,7 +20,8 @@ export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string
   for (const attribute of ignored) decisions.choose(root, attribute, 'theirs');
   const restored: [Unit, Side][] = [];
   for (const unit of units) {
-    if (decisions.isDecided(unit)) continue;
+    // A member's deletion may have been agreed with that of its container.
+    if (decisions.isDecided(unit) || decisions.agreed.has(unit)) continue;
     const deleter = SIDES.find((side) => unit.base && !unit[side] && unit[otherSide(side)]);
     if (deleter && !unit.isWrapper) restored.push(...decideDeletion(decisions, unit, deleter));
     else if (unit.mine && unit.theirs) decideWhole(decisions, unit);

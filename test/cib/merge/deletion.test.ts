@@ -8,6 +8,7 @@ const CASES: readonly (readonly [base: string, mine: string, theirs: string, con
   ['', 'delete a', 'rename a location-a', ['deletion']],
   ['location l a 1: n1', 'delete l', 'rename l m', ['deletion']],
   ['resource ban a n1', 'delete cli-ban-a-on-n1', 'rename a z', []],
+  ['resource start a; group g a', 'delete g a', 'resource stop g', []],
 ];
 
 for (const [start, mine, theirs, expected] of CASES) {
