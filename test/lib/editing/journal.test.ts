@@ -1,0 +1,190 @@
+/** Reading the change history, and undoing or redoing its changes. The CIB manager runs in this process. */
+import t from 'tap';
+import { updateNotices } from '../../../cib/document/notices.js';
+import type { Origin, Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import type { JournalEntry, LiveClient, Reply } from '../../../lib/clients/cib/client.js';
+import {
+  blame,
+  changeAsOf,
+  changesSince,
+  configurationAt,
+  dismissNotices,
+  droppedChanges,
+  droppedConfiguration,
+  failedRollbacks,
+  pastChanges,
+  readJournal,
+  renamesSince,
+  revisionOf,
+} from '../../../lib/editing/journal.js';
+import { Disk } from '../../daemon/cib/disk.js';
+import { begin, DIRECTORY, randomFrom } from '../../daemon/cib/simulation.js';
+import { cibWith, pairs } from '../../harness/cib.js';
+import { bench } from '../../shell/harness.js';
+
+const START = cibWith({
+  crm_config: pairs('cluster_property_set', 'o', { 'stonith-enabled': 'false' }),
+  nodes: '<node id="7" uname="n1"/>',
+});
+
+async function liveClient(): Promise<LiveClient> {
+  const disk = new Disk();
+  disk.put(`${DIRECTORY}/cib.xml`, START);
+  const { driver, scheduler } = await begin(disk, randomFrom(1), { checkpointBytes: 1e6, checkpointDelay: 1e6 });
+  let clients = 0;
+  const call = (request: Request) =>
+    scheduler.until(
+      new Promise<Reply>((resolve, reject) => {
+        driver.attach(++clients, {
+          done: (_, version, text) => resolve({ version, output: text?.length ? parseXml(text.join('')) : undefined }),
+          failed: (_, error) => reject(error),
+          event() {},
+          flush() {},
+        });
+        const origin = { user: 'root', client: 'crm', ...request.note } as Origin;
+        driver.submit(clients, 1, { ...request, origin });
+      }),
+    );
+  return {
+    ...{ backend: 'live', location: 'memory', call, onClosed() {}, async close() {} },
+    queryText: async (request) => serialize((await call(request)).output as Element),
+    subscribe: async () => () => {},
+    history: (range = {}) => scheduler.until(driver.history(range)),
+  };
+}
+
+/** The first of the changes leads to revision 0.2.0. */
+async function after(directory: string, ...changes: string[]) {
+  const client = await liveClient();
+  const { run, output, stdout, session } = bench(directory, { env: { CIB_file: '' }, options: { force: true } });
+  session.openCib = async () => client;
+  for (const line of changes) if (!(await run(line))) throw new Error(`${line}: ${output()}`);
+  const show = async (id: string) => {
+    output();
+    await run(`configure show ${id}`);
+    return stdout()
+      .replaceAll(/ \\\n\s*/g, ' ')
+      .trim();
+  };
+  return { client, run, output, show };
+}
+
+const CHANGES = [
+  'configure primitive a lsb:a meta priority=1 is-managed=true',
+  'configure location l a rule 1: #uname eq n1',
+  'configure set a.meta.priority 2',
+  'configure primitive b lsb:b',
+  'configure rename a z',
+  'configure node n1 attributes rack=1',
+];
+const find = (cib: Element, id: string) => [...cib.walk()].find((each) => each.id === id) as Element;
+
+t.test('the history', async (t) => {
+  const { client } = await after(t.testdir(), ...CHANGES);
+  const journal = await readJournal(client);
+  const copy = (entries = journal.entries) => ({ cib: journal.cib.clone(), entries });
+
+  const blamed = (id: string, entries?: readonly JournalEntry[]) => {
+    const own = copy(entries);
+    return blame(find(own.cib, id), own).map(({ element, name, value, by }) =>
+      [element, name, value, by?.revision].filter(Boolean).join(' '),
+    );
+  };
+  t.same(blamed('z').slice(2), ['nvpair priority 2 0.4.0', 'nvpair is-managed true 0.2.0'], 'a rename changes no part');
+  t.same(blamed('l'), ['rsc_location 0.3.0', 'rule 0.3.0', 'expression n1 0.3.0']);
+  t.same(blamed('z', journal.entries.slice(1)).at(-1), 'nvpair is-managed true', 'older than the history');
+
+  const changes = (id?: string, own = copy()) =>
+    [...pastChanges(own, id)].map(
+      ({ entry, objects }) => `${entry.to.epoch} ${objects?.map((each) => `${each.change} ${each.id}`) ?? 'unknown'}`,
+    );
+  t.same(changes('z'), ['6 update z', '4 update a', '2 create a']);
+  t.same(changes('n1'), ['7 update 7']);
+  t.equal(changes().length, CHANGES.length);
+  t.same(changes('b', { ...copy(), cib: configurationAt(journal, '0.4.0') }), [], 'later than the CIB that was read');
+  const overwritten = copy();
+  overwritten.cib.child('configuration')?.child('resources')?.remove();
+  t.same(changes('a', overwritten), ['6 unknown', '4 unknown', '3 unknown', '2 unknown']);
+
+  const resourcesAt = (revision: string, entries?: readonly JournalEntry[]) =>
+    [...configurationAt(copy(entries), revision).walk()].flatMap(({ name, id }) => (name === 'primitive' ? id : []));
+  t.same(
+    ['0.1.0', '0.2.0', '0.5.0', '0.7.0'].map((revision) => resourcesAt(revision).join()),
+    ['', 'a', 'a,b', 'z,b'],
+  );
+  t.same(resourcesAt('0.7.0', []), ['z', 'b']);
+  t.throws(() => resourcesAt('0.1.0', journal.entries.slice(1)), {
+    message: 'revision 0.1.0 not found in the history',
+  });
+  const withGap = journal.entries.map((entry, at) => (at === 1 ? { ...entry, resumesAt: entry.to } : entry));
+  t.throws(
+    () => resourcesAt('0.2.0', withGap),
+    /^cannot rebuild revision 0\.2\.0: .* lacks the changes between 0\.3\.0/,
+  );
+  t.same(resourcesAt('0.4.0', withGap), ['a']);
+  t.same([renamesSince(journal, '0.5.0'), renamesSince(journal, '0.6.0')], [[['z', 'a']], []]);
+
+  const { time } = journal.entries[2] as JournalEntry;
+  const asOf = (moment: number) => revisionOf((changeAsOf(journal, moment) as JournalEntry).to);
+  t.same([asOf(time - 1), asOf(time)], ['0.3.0', '0.4.0']);
+});
+
+t.test('a history that cannot be read counts as empty', async (t) => {
+  const client = await liveClient();
+  const since = (code: CibError['code']) =>
+    changesSince({ ...client, history: () => Promise.reject(new CibError(code)) } as LiveClient, '0.1.0');
+  t.same([await since('EACCES'), await since('EIO')], [[], []]);
+  await t.rejects(since('ENOTCONN'), { code: 'ENOTCONN' });
+});
+
+t.test('undo and redo follow a later rename', async (t) => {
+  const { run, output, show } = await after(t.testdir(), ...CHANGES);
+  t.ok(await run('cib undo 0.4.0'), output());
+  t.match(await show('z'), 'priority=1');
+  t.notOk(await run('cib undo 0.4.0'));
+  t.match(output(), 'later changes have already reverted 0.4.0');
+  t.ok(await run('cib redo 0.4.0'), output());
+  t.match(await show('z'), 'priority=2');
+  t.notOk(await run('cib redo 0.99.0'));
+  t.match(output(), 'revision 0.99.0 not found in the history');
+  t.notOk(await run('cib dismiss 0.4.0'));
+  t.match(output(), "No dropped change or failed rollback has revision '0.4.0'");
+  t.ok(await run('cib dismiss all'));
+});
+
+t.test('a change of the status can be redone, but not undone', async (t) => {
+  const { client, run, output } = await after(t.testdir());
+  await client.call({ operation: 'create', section: 'status', input: parseXml('<node_state id="1"/>') });
+  t.notOk(await run('cib undo 0.1.1'));
+  t.match(output(), 'the history has no undo data for 0.1.1');
+  await client.call({ operation: 'delete', xpath: '//node_state' });
+  t.ok(await run('cib redo 0.1.1'), output());
+  t.match(await client.queryText({ operation: 'query', section: 'status' }), '<node_state id="1"/>');
+});
+
+t.test('dismissing a revision resolves its notices, and no others', async (t) => {
+  const { client } = await after(t.testdir());
+  for (const name of ['dropped_change', 'failed_rollback'])
+    for (const revision of ['0.8.0', '0.9.0'])
+      await client.call(updateNotices([new Element(name, { id: `${name}-${revision}`, revision })]));
+  const open = async () =>
+    [...(await droppedChanges(client)), ...(await failedRollbacks(client))].map(({ revision }) => revision);
+  t.equal(await droppedConfiguration(client, '0.8.0'), undefined, 'a single change is no configuration');
+  t.same([await dismissNotices(client, '0.8.0'), await open()], [{ dropped: 1, failed: 1 }, ['0.9.0', '0.9.0']]);
+  t.same([await dismissNotices(client, 'all'), await open()], [{ dropped: 1, failed: 1 }, []]);
+});
+
+t.test('changes that are made while the history is read are left out, also if there are no others', async (t) => {
+  for (const earlier of [0, 1]) {
+    const { client, run } = await after(t.testdir(), ...CHANGES.slice(0, earlier));
+    const history: LiveClient['history'] = async (range) => {
+      await run('configure primitive late lsb:late');
+      return client.history(range);
+    };
+    t.equal((await readJournal({ ...client, history } as LiveClient)).entries.length, earlier);
+  }
+});
