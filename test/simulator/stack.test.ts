@@ -30,6 +30,6 @@ for (const { name, seeds, hasFencing } of SUITES)
   });
 
 t.test('the tolerated limits are documented', async (t) => {
-  const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits.md'), 'utf8');
+  const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');
   for (const words of Object.values(KNOWN_LIMITS)) t.ok(page.includes(words), words);
 });

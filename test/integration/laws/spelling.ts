@@ -35,7 +35,7 @@ const isAboutSpelling = (line: string, spelling: Spelling): boolean =>
   (/^(?:crm configure delete|pcs .* defaults set delete) \w+-options|^pcs .* defaults (?:update )?[\w-]+=/.test(line) &&
     spelling.endsWith(' set'));
 
-/** In docs/limits.md: a rename misses a promotion score that a node takes from a resource's set. */
+/** In docs/limits-reference.md: a rename misses a promotion score that a node takes from a resource's set. */
 const isKnownFault = (line: string, spelling: Spelling): boolean =>
   line.startsWith('crm configure rename db ') && spelling.startsWith('a shared');
 

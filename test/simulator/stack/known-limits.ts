@@ -1,9 +1,9 @@
-/** Recognises the violations that docs/limits.md documents, each only in the circumstances that it names. */
+/** Recognises the violations that docs/limits-reference.md documents, each only in the circumstances that it names. */
 import type { Request } from '../../../cib/operations/request.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Site } from './site.js';
 
-/** Words of docs/limits.md. */
+/** Words of docs/limits-reference.md. */
 export const KNOWN_LIMITS = {
   lostDestination: 'can start on its old node again, if its destination fails',
   movingDevice: 'A fence device without stickiness can move twice while a node is probed',

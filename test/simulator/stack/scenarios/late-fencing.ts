@@ -51,7 +51,7 @@ const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) =
 });
 
 export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
-  // docs/limits.md lists this limit.
+  // docs/limits-reference.md lists this limit.
   'a remote node that has reconnected is not fenced when the node that saw it fail rejoins': {
     features: {
       remote: 'movable',
@@ -87,7 +87,7 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
     { pcmk_delay_base: '8s' },
     (run) => run.pass(4000),
   ),
-  // docs/limits.md lists this limit.
+  // docs/limits-reference.md lists this limit.
   'a host that is paused while its fence agent runs fences a target that has rejoined': {
     ...pauseDuringFencing({}, untilAgentRuns),
     violation: /healthy node\d was fenced/,

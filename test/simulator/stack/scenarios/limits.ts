@@ -1,4 +1,4 @@
-/** The limits that the cluster shares with Pacemaker; docs/limits.md lists them. */
+/** The limits that the cluster shares with Pacemaker; docs/limits-reference.md lists them. */
 
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
