@@ -200,7 +200,8 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       const { site } = run;
       const [dc, victim] = await restartFenced(run);
       const machine = site.machines.get(dc.id) as Machine;
-      site.reality.clear(victim.name);
+      for (const resource of [...site.reality.of(victim.name).keys()])
+        site.reality.set(victim.name, resource, undefined);
       void machine
         .connect(machine.system, 'fencer', 'stonith_admin')
         .then((connection) => fencerOver(connection).fence({ target: victim.name, action: 'on', timeout: 60_000 }));
