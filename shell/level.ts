@@ -64,6 +64,8 @@ export interface Command<Input = any, Value = any> {
   readonly previews?: boolean;
   /** Its result depends on the status section, which is outdated in a shadow copy. */
   readonly readsStatus?: boolean;
+  /** Its words after the first are another program's, so a final `--help` is that program's too. */
+  readonly runsProgram?: boolean;
   /** The exit status for a usage error; 1 by default. */
   readonly usageExitStatus?: number;
   /** The minimum `core.skill_level`. */

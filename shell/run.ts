@@ -200,7 +200,7 @@ function argumentsOf(command: Command, words: readonly Word[], line: string): Wo
 async function runCommand(session: Session, command: Command, words: readonly Word[]): Promise<CommandResult> {
   const last = words.at(-1)?.text;
   if (session.answer) session.answer.ran = true;
-  if (words.length > 1 && (last === '--help' || last === '-h')) {
+  if (words.length > 1 && (last === '--help' || last === '-h') && !(command.runsProgram && words.length > 2)) {
     await help(session, command, words.slice(1, -1));
     return {};
   }

@@ -7,6 +7,7 @@ import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
 import { verbOf } from '../../lib/store/entry.js';
@@ -66,6 +67,8 @@ export class Driver {
   private trialJournal: readonly JournalEntry[] | undefined;
   /** Applies the edit of this node's file, which has just lost a round. */
   private edit: Request | undefined;
+  /** The file that was rejected at the start, until this node's name is known for its notice. */
+  private rejected: Element | undefined;
   private onIdle: (() => void) | undefined;
   /** Called when an asynchronous request starts and ends. Other requests wait meanwhile. */
   onBusy: (busy: boolean) => void = () => {};
@@ -90,10 +93,12 @@ export class Driver {
   static async start(host: CibHost): Promise<Driver> {
     const { files, directory, boot, log, settings } = host;
     await files.makeDirectory(directory);
-    const { root, sequence, digest, unsaved, terms } = await recover(files, directory, boot, log, settings.replicated);
+    const recovered = await recover(files, directory, boot, log, settings.replicated);
+    const { root, sequence, digest, unsaved, terms } = recovered;
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(host, document, sequence, pending);
+    driver.rejected = recovered.rejected;
     await driver.dropped.load();
     await driver.failedRollbacks.load();
     /** Events from opening the journal, held until the ordering exists. */
@@ -160,6 +165,10 @@ export class Driver {
       else this.ordering.submit(job);
     }
     this.step({ kind: 'tick', now: this.host.now(), leads, isStalled });
+    if (peers && this.rejected) {
+      this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
+      this.rejected = undefined;
+    }
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);

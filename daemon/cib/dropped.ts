@@ -3,6 +3,7 @@ import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/d
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
+import { versionOf } from '../../cib/patch/patchset.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -49,17 +50,29 @@ export class Losses {
 
   /** Call before the winning CIB replaces the local one. @returns the id of the whole configuration's notice */
   record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): string | undefined {
-    const { element, version, rank } = local;
+    const { element, rank } = local;
     const own = rank.lineage;
     if (!winner) return undefined;
     const isDisplaced = rank.configurationTerm > 0 && !areRelated(own, winner) && hasResources(element);
     if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return undefined;
-    const author = { time: this.host.now(), user: 'root', client: 'cluster', node };
-    const configuration = serialize(configurationOf(element));
-    const whole = { ...author, from: version, to: { ...version, numUpdates: 0 }, patch: '', configuration };
+    const whole = this.wholeOf(element, node);
     const isSame = isSameConfiguration(element, parseXml(text));
     this.unexamined.push({ own, winner, isDisplaced, whole: isSame ? undefined : whole });
     return isSame ? undefined : changeOf(whole).id;
+  }
+
+  /** Keep a file that did not match its signature, since it is probably an operator's edit. */
+  recordRejected(file: Element, current: Element, node: string): void {
+    if (file.child('configuration') && !isSameConfiguration(file, current))
+      this.configurations.add([this.wholeOf(file, node)]);
+  }
+
+  private wholeOf(cib: Element, node: string): JournalEntry {
+    const author = { time: this.host.now(), user: 'root', client: 'cluster', node };
+    const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
+    const from = { adminEpoch, epoch, numUpdates };
+    const configuration = serialize(configurationOf(cib));
+    return { ...author, from, to: { ...from, numUpdates: 0 }, patch: '', configuration };
   }
 
   /** Keep the lost changes one by one, and the whole configuration unless the journal has them all. */

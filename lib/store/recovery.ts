@@ -27,6 +27,8 @@ export interface Recovered {
   readonly digest: string | undefined;
   /** The files do not hold the document yet: a checkpoint is due. */
   readonly unsaved: boolean;
+  /** The content of `cib.xml`, if that did not match its signature. */
+  readonly rejected: Element | undefined;
 }
 
 /** The current term, and the term of the last configuration change; 0 outside a cluster. */
@@ -78,7 +80,7 @@ export async function recover(
     ...segments.map(({ after, changes }) => changes.at(-1)?.sequence ?? after),
   );
   await tryWriting(store, () => reportTruncation(store, sequence));
-  const current = await readCurrent(store);
+  const { current, rejected } = await readCurrent(store);
   const candidate = current ?? (await readBackup(store));
   const digest = current?.intact ? current.digest : undefined;
   const result = candidate && (await catchUp(store, candidate, segments));
@@ -89,20 +91,20 @@ export async function recover(
     const root = candidate?.root ?? emptyCib();
     section(root, 'status');
     for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
-    if (!isReplica) return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
+    if (!isReplica) return { root, sequence, terms: NO_TERMS, digest, unsaved: true, rejected };
     // An administrator may have installed a saved CIB. Its tickets and resource history are stale.
     dropStatus(root);
     const predecessor = await readPredecessor(store, segments);
     const terms = current ? adoptFile(root, predecessor) : { ...NO_TERMS, term: predecessor?.term ?? 0 };
     if (terms.lineage?.isEdited) log('notice', `${directory}/${CIB_FILE} was edited while the node was stopped`);
     // The file takes a sequence number, so that its base file is the newest.
-    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, unsaved: true };
+    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, unsaved: true, rejected };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = result;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
   const unsaved = replayed > 0 || isIncomplete || digest === undefined || !candidate.state || last !== boot;
-  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
+  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved, rejected };
 }
 
 /** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
@@ -166,16 +168,17 @@ async function repair({ files, directory, log }: Store, segment: ReadSegment): P
   await file.close();
 }
 
-async function readCurrent(store: Store): Promise<Candidate | undefined> {
-  const { names, directory, log } = store;
-  if (!names.includes(CIB_FILE)) return undefined;
+async function readCurrent(store: Store): Promise<{ current?: Candidate; rejected?: Element }> {
+  const { files, names, directory, log } = store;
+  if (!names.includes(CIB_FILE)) return {};
   try {
-    return await readCandidate(store, CIB_FILE);
+    return { current: await readCandidate(store, CIB_FILE) };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     log('error', `${directory}/${CIB_FILE} cannot be used: ${error.located}`);
+    const text = error.code === 'cib_modified' ? String(await files.read(`${directory}/${CIB_FILE}`)) : undefined;
     await tryWriting(store, async () => log('notice', `Archived the unusable CIB as ${await archive(store)}`));
-    return undefined;
+    return text === undefined ? {} : { rejected: parseXml(text) };
   }
 }
 

@@ -131,6 +131,7 @@ export class Reader {
   finish(): void {
     if (this.done) return;
     const rest = this.words.slice(this.position, this.end).map(({ text }) => text);
-    this.fail(`Unknown arguments: ${rest.join(' ')}`);
+    const hint = rest.includes('--force') ? ' (put --force before the command: crm --force ...)' : '';
+    this.fail(`Unknown arguments: ${rest.join(' ')}${hint}`);
   }
 }

@@ -47,6 +47,14 @@ export function writeClusterFile(path: string, root: Element, now: number): void
   writeDurably(signatureOf(path), diskDigest(stored));
 }
 
+/** Write a copy of a cluster's file, as on a disk that a rescue system has mounted. A valid signature stays valid. */
+export function writeCopy(path: string, text: string): void {
+  const signed = readIfPresent(signatureOf(path))?.trim();
+  const isSigned = signed !== undefined && signed === diskDigest(parseDocument(readIfPresent(path) ?? text));
+  writeDurably(path, text);
+  if (isSigned) writeDurably(signatureOf(path), diskDigest(parseDocument(text)));
+}
+
 function verify(path: string): void {
   const digest = readIfPresent(signatureOf(path))?.trim();
   const text = readIfPresent(path);

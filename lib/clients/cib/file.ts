@@ -114,9 +114,9 @@ export class FileClient implements CibClient {
       // Replacing the file would need only write access to its directory.
       if (this.backend === 'file') accessSync(location, constants.W_OK);
       if (basename(location) === CIB_FILE) {
-        const { isClusterFile, writeClusterFile } = await import('./cluster-file.js');
+        const { isClusterFile, writeClusterFile, writeCopy } = await import('./cluster-file.js');
         if (isClusterFile(location)) writeClusterFile(location, cib.root, Date.now());
-        else writeDurably(location, text);
+        else writeCopy(location, text);
       } else writeDurably(location, await compressed(text, location));
     } catch (error) {
       this.loaded = await read(location);

@@ -61,6 +61,7 @@ export const SH = command({
     'Without a command, starts a shell, which reads standard input if there is no terminal. A quoted command is ' +
     'run by a shell on the node. In a lab started with `up --netns`, `client` is an extra host on the same network.',
   examples: ['sh node1', 'sh node1 crm_mon -1', "sh node1 'pcs status | head -3'", 'sh client ping 192.0.2.1'],
+  runsProgram: true,
   grammar: sequence({ node: labMachine, words: many(word(verbatim('<command>'))) }),
   async run({ node, words }, session) {
     const lab = openLab(session);

@@ -86,8 +86,8 @@ export const ADD = command({
 
 export const DOWN = command({
   name: 'down',
-  summary: 'Stop all lab nodes and keep their files',
-  help: `The next \`up\` starts them again, with the same configuration.\n\n${optionsHelp(DOWN_OPTIONS)}`,
+  summary: 'Power off all lab nodes and keep their files',
+  help: `The next \`up\` starts them again, with the same configuration. For a clean shutdown, first run \`crm cluster stop --all\` on a node.\n\n${optionsHelp(DOWN_OPTIONS)}`,
   examples: ['down', 'down --delete'],
   grammar: withOptions(DOWN_OPTIONS),
   run({ options }, session) {

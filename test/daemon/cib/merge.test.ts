@@ -5,7 +5,7 @@ import { failedRollbacksIn } from '../../../cib/document/trial.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadMerge } from '../../../daemon/cib/rollback.js';
-import { cibFileOf, editWithTool, restoreFile } from '../../simulator/cib-files.js';
+import { cibFileOf, editByHand, editWithTool, restoreFile } from '../../simulator/cib-files.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
@@ -419,4 +419,15 @@ t.test('an edit is only listed if it is not plainly an edit of the running confi
       name,
     );
   }
+});
+
+t.test('an edit that does not match the signature is listed as dropped', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'before');
+  await cluster.crash(3);
+  const disk = cluster.disks.get(3)!;
+  disk.put('/var/lib/pacemaker/cib/cib.xml', cibFileOf(editByHand(disk, 'edited')));
+  await cluster.start(3);
+  t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
+  t.match(await cluster.notices(1), [{ scope: 'configuration', node: 'node3' }]);
 });

@@ -37,7 +37,11 @@ export const LAB_ROWS: LevelRows = {
     heal: [{ run: 'lab heal', prints: 'INFO: All network partitions healed\n' }, refused('heal')],
     kill: [{ run: 'lab kill node3', fails: true, prints: /^ERROR: lab\.kill: .*node3/ }, refused('kill node1')],
     logs: [refused('logs')],
-    sh: [refused('sh node1'), { run: 'lab sh client', fails: true, prints: /the lab has no node client/ }],
+    sh: [
+      refused('sh node1'),
+      refused('sh node1 df -h'),
+      { run: 'lab sh client', fails: true, prints: /the lab has no node client/ },
+    ],
     page: [refused('page')],
     start: [refused('start node1')],
     stop: [refused('stop node1')],

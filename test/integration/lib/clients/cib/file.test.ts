@@ -217,6 +217,20 @@ t.test("the cluster's own file", async (t) => {
   t.equal(readFileSync(path, 'utf8'), stored, 'what somebody wrote by hand is not lost');
 });
 
+t.test('a signed file outside the CIB directory, as on a mounted disk, stays signed', async (t) => {
+  const path = join(mkdtempSync(join(directory, 'mounted-')), 'cib.xml');
+  writeClusterFile(path, parseXml(CIB), 0);
+  const client = await openCib({ CIB_file: path }, 'test');
+  await client.call({
+    operation: 'create',
+    section: 'crm_config',
+    input: parseXml('<cluster_property_set id="new"/>'),
+  });
+  const stored = readFileSync(path, 'utf8');
+  t.match(stored, 'id="new"');
+  t.equal(readFileSync(`${path}.sig`, 'utf8'), diskDigest(parseXml(stored)));
+});
+
 t.test('one at a time', async (t) => {
   const path = file('');
   const order: string[] = [];
