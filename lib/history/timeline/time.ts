@@ -1,6 +1,6 @@
 /** Where and when a line of a log was written. */
 export interface Stamp {
-  /** Seconds since 1970; see `stampOf` for logs from another time zone. */
+  /** Seconds since 1970. */
   readonly time: number;
   readonly node: string | undefined;
 }
@@ -18,11 +18,9 @@ export function stampOf(line: string, now: Date): Stamp | undefined {
   const exact = RFC3339.exec(line);
   if (exact) {
     const [, y, month, day, hour, minute, second, fraction, sign, hours, minutes, node] = exact as unknown as string[];
-    const local = new Date(Number(y), Number(month) - 1, Number(day), Number(hour), Number(minute), Number(second));
+    const clock = Date.UTC(Number(y), Number(month) - 1, Number(day), Number(hour), Number(minute), Number(second));
     const offset = (Number(hours) * 3600 + Number(minutes) * 60) * (sign === '-' ? -1 : 1);
-    // crmsh adds the UTC offset to the local time. We do the same only for logs from another time zone.
-    const shift = offset === -60 * local.getTimezoneOffset() ? 0 : offset;
-    return { time: local.getTime() / 1000 + shift + Number(`0.${fraction ?? 0}`), node };
+    return { time: clock / 1000 - offset + Number(`0.${fraction ?? 0}`), node };
   }
   const [, iso, isoNode] = ISO.exec(line) ?? [];
   if (iso !== undefined) return stamp(iso, isoNode);

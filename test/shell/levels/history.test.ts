@@ -25,3 +25,14 @@ for (const [bundle, member] of [
     t.match(output(), `${member}_stop_0`);
   });
 }
+
+t.test("a timestamp's offset counts, whatever the local time zone is", async (t) => {
+  const local = new Date(Date.UTC(2020, 0, 2, 2)).toLocaleString('sv');
+  for (const time of ['10:00:00.25+08:00', '07:30:00+0530', '01:00:00-01:00']) {
+    const alpha = { 'ha-log.txt': `2020-01-02T${time} alpha line\n` };
+    const directory = t.testdir({ report: { 'description.txt': '', alpha } });
+    const { run, output } = bench(directory);
+    await run(`history source ${directory}/report`, 'history info');
+    t.match(output(), `Period: ${local}`, time);
+  }
+});
