@@ -14,6 +14,15 @@ import type { ReplicaDocument } from './replication/message.js';
 /** From this protocol version on, the members agree on what an edit is. */
 export const EDITS_SINCE = 3;
 
+/** The attributes of `cib` that the cluster maintains. The file has stale values. */
+const MAINTAINED: ReadonlySet<string> = new Set([
+  ...BOOKKEEPING,
+  'dc-uuid',
+  'have-quorum',
+  'crm_feature_set',
+  'no-quorum-panic',
+]);
+
 /**
  * Call before the winning CIB replaces the local one.
  * @param notice the id of the notice that the local configuration was dropped, which the request resolves
@@ -27,8 +36,7 @@ export function editRequest(local: LiveDocument, winner: ReplicaDocument, notice
   if (winner.configurationTerm !== configurationTerm || !winner.lineage || !areRelated(lineage, winner.lineage))
     return undefined;
   const attributes = new Element('cib');
-  for (const name of element.attributeNames())
-    if (!BOOKKEEPING.has(name)) attributes.set(name, element.get(name) ?? '');
+  for (const name of element.attributeNames()) if (!MAINTAINED.has(name)) attributes.set(name, element.get(name) ?? '');
   const guarded = guardedRequest(version.adminEpoch, lineage.quorateEpoch, { operation: 'modify', input: attributes });
   const replacement: Request = { operation: 'replace', section: 'configuration', input: configuration.clone() };
   return {

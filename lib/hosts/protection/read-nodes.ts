@@ -73,7 +73,8 @@ export function nodeStates(
   const deleted = seen.some(({ isQuorate }) => isQuorate) ? seen.flatMap(({ members }) => members) : loaded?.nodes;
   const absent = [...configured.nodes, ...(deleted ?? [])].map(({ id, name }): NodeState => {
     const view = seen.find(({ members }) => members.some((member) => isSameNode(member, { id, name })));
-    const running = presumed.find((votes) => entryOf(votes, { id, name }));
+    // Only another partition may know of a node that the operator has deleted from the file.
+    const running = presumed.find((votes) => entryOf(votes, { id, name })) ?? (view && runningVotes(file, view));
     return { id, name, access: view ? 'member' : 'unknown', file, running, partition: partitionOf(view) };
   });
   return [...reachable, ...absent].filter((node, _, all) => all.find((other) => isSameNode(node, other)) === node);

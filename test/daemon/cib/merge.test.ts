@@ -374,11 +374,14 @@ t.test('an older file does not displace a cluster whose resources were all delet
 
 t.test('an edit of a stopped node is applied to the running cluster once', async (t) => {
   const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.ask(1, { operation: 'modify', input: parseXml('<cib have-quorum="0" dc-uuid="3"/>') });
   await cluster.add(1, 'before');
   await cluster.crash(3);
   cluster.disks.set(3, await editWithTool(cluster.disks.get(3)!, 'edited'));
+  await cluster.ask(1, { operation: 'modify', input: parseXml('<cib have-quorum="1" dc-uuid="1"/>') });
   await cluster.start(3);
   t.match(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
+  t.match(await cluster.ask(1, { operation: 'query' }), 'have-quorum="1" dc-uuid="1"');
   t.same(await cluster.state(1), { kept: ['before'], dropped: [] });
   await cluster.ask(1, { operation: 'delete', xpath: '//primitive[@id="edited"]' });
   await cluster.crash(3);

@@ -125,6 +125,11 @@ t.test('HealthSMART', async (t) => {
   sandbox.write('raid.megaraid,1', ata(58));
   sandbox.agent('HealthSMART', 'monitor', { smartctl, drives: sandbox.path('raid'), devices: 'megaraid,0 megaraid,1' });
   t.same(sandbox.attributes(), { '#health-smart': 'yellow' }, 'each device type is queried');
+  sandbox.write('first.sat', ata(30));
+  sandbox.write('second.nvme', ata(31));
+  const drives = `${sandbox.path('first')} ${sandbox.path('second')}`;
+  sandbox.agent('HealthSMART', 'monitor', { smartctl, drives, devices: 'sat nvme' });
+  t.same(sandbox.attributes(), { '#health-smart': 'green' }, 'as many types as drives are paired');
 });
 
 t.test('SysInfo', { skip: withoutMounts }, async (t) => {

@@ -46,6 +46,8 @@ const PAGES = [
 ];
 /** It comes from the distribution, so it has no command table here. */
 const DISTRIBUTED_AGENT = /^fence_ipmilan /;
+/** The shell takes this option off the end of a line before it parses the command. */
+const GLOBAL_DRY_RUN = /(?<=^crm (?:node|resource) .*) --dry-run$/;
 /** These change nothing, so they can be repeated until a failover has finished. */
 const QUERY = /^status$|^history why |--dry-run$/;
 /** An incident's times and durations differ from run to run, and so does the new node. */
@@ -119,7 +121,7 @@ t.test('commands for real hosts, and those in the text, match the command tables
     const mentioned = [...readPage(page).matchAll(/`([^`\n]+)`|^ +fix: (.*)/gm)]
       .map(([, inline, fix]) => (inline ?? fix ?? '').replace(/[[\]…]/g, ''))
       .filter(hasCommandTable);
-    for (const line of new Set([...shown.map(lineOf), ...mentioned]))
+    for (const line of new Set([...shown.map((example) => lineOf(example).replace(GLOBAL_DRY_RUN, '')), ...mentioned]))
       await t.resolves(checkUsage(line, session), `${page}: ${line}`);
   }
   for (const line of ['crm node nosuch', 'crm lab up --nosuch', 'pcs quorum nosuch', 'crm_mon --nosuch'])

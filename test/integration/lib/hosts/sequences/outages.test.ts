@@ -195,6 +195,15 @@ t.test('a reload does not give quorum to one half while the other is unknown', a
   t.match(cluster.transcript.join('\n'), /\[host, beta\] and \[gamma, deleted nodes\] could both have quorum/);
 });
 
+t.test('a reload does not give quorum to a minority that has deleted a node of the majority', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'crm resource param fence_sbd set pcmk_delay_base host:15s');
+  cluster.fail('split', 'beta', 'gamma');
+  await cluster.run('crm corosync del-node gamma');
+  t.notOk(await cluster.run('crm corosync reload'));
+  t.match(cluster.transcript.join('\n'), /could both have quorum/);
+});
+
 t.test('an lms device is not removed past a node that it could vote for', async (t) => {
   const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
   await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
