@@ -1,4 +1,5 @@
 import type { CibError } from '../cib/result/error.js';
+import { isLab } from '../lib/os/lab.js';
 import { SyntaxFault } from './grammar/fault.js';
 import type { Session } from './session.js';
 
@@ -7,4 +8,6 @@ export function report(session: Session, error: CibError): void {
   const plain = error instanceof SyntaxFault || session.command === '' || error.place.object !== undefined;
   session.say('error', `${plain ? '' : `${session.command}: `}${error.located}`);
   for (const detail of error.details) session.say('error', detail);
+  if (error.code === 'ENOTCONN' && session.env['METRONOME_LAB'] && !isLab(session.env))
+    session.say('info', 'this shell is not on a lab node: enter one with `crm lab sh NODE`');
 }

@@ -109,7 +109,7 @@ export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
   const { kind, base, mine, theirs } = conflict;
   const isElement = (side: ConflictValue): boolean => typeof side === 'object' && 'kind' in side;
   if (![base, mine, theirs].some(isElement)) return conflictText(conflict, secret);
-  const deleted = mine ? 'theirs is deleted' : 'mine is deleted';
+  const deleted = mine ? 'theirs is deleted' : 'mine is deleted, theirs is changed';
   const what = kind === 'creation' ? 'created on both sides' : mine && theirs ? 'changed on both sides' : deleted;
   return `${subjectOf(conflict)}: ${what}${reasonOf(conflict)}`;
 }

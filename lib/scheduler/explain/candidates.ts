@@ -108,7 +108,8 @@ function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
 function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator<Edit> {
   const { resource, primitives } = subject;
   const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
-  for (const each of involved) {
+  // Outermost first: members inherit the role, and starting one would leave the others stopped.
+  for (const each of new Set([...[...withAncestors(resource)].reverse(), ...involved])) {
     const id = each.xml.id ?? each.id;
     const role = each.meta.get('target-role')?.toLowerCase();
     if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');

@@ -92,7 +92,9 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   const limit = targetRole(primitive);
   if (limit === Role.stopped || limit === Role.unpromoted) {
     const role = limit === Role.stopped ? 'Stopped' : meta.get('target-role');
-    yield { kind: 'target-role', resource: id, text: `target-role of ${id} is ${role}` };
+    const source = [...withAncestors(primitive)].findLast((each) => targetRole(each) === limit) ?? primitive;
+    const origin = source === primitive ? '' : ` (set on ${source.xml.id})`;
+    yield { kind: 'target-role', resource: id, text: `target-role of ${id} is ${role}${origin}` };
   }
   if (removed) yield { kind: 'removed', resource: id, text: removedText(primitive) };
   if (blocked) yield { kind: 'blocked', resource: id, text: blockedText(primitive) };

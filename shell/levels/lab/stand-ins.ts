@@ -28,7 +28,11 @@ const RESOURCE = word(free('<rsc>'));
 function openLabCopy(session: Session): { readonly lab: Lab; readonly store: CopyStore } {
   const lab = openLab(session);
   const store = lab.layout.settings.isCopy && lab.layout.copy;
-  if (!store) throw new CibError('ENOTSUP', "this lab has no stand-ins: create one with 'crm lab up --from FILE'");
+  if (!store)
+    throw new CibError(
+      'ENOTSUP',
+      "this lab has no stand-ins: create one with 'crm lab up --from FILE', or fail a resource with 'crm_resource --fail'",
+    );
   return { lab, store };
 }
 

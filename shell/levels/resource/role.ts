@@ -58,6 +58,7 @@ const promotable = word(
 export const PROMOTE = command({
   name: 'promote',
   summary: 'Promote a promotable clone',
+  help: 'The cluster chooses the node. To switch the primary to another node, use `move`.',
   grammar: promotable,
   waits: true,
   output: SETTINGS_OUTPUT,

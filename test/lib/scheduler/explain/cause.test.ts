@@ -26,6 +26,11 @@ const CASES: Readonly<Record<string, readonly [Situation, cause: string, command
     'x cannot run on n1: location constraint cli-ban-x-on-n1',
     'crm resource clear x',
   ],
+  'a stopped group': [
+    { resources: `<group id="g">${meta('g', { 'target-role': 'Stopped' })}${x}${y}</group>`, constraints: NO_DATA },
+    'target-role of x is Stopped (set on g)',
+    'crm resource start g',
+  ],
   standby: [
     { resources: x, constraints: NO_DATA, attributes: { n1: STANDBY, n2: STANDBY } },
     'x cannot run on n1, n2: in standby',
