@@ -172,7 +172,7 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
     const verb = plural(others.length, 'is');
     throw new CommandLineError(
       `Specified ${plural(others.length, 'option')} ${listed(others)} ${verb} not supported in this command`,
-      changed === undefined
+      changed === undefined || others.includes('--dry-run')
         ? {}
         : { hint: `Syntax has changed from previous version. See 'man pcs' -> Changes in pcs-${changed}.` },
     );

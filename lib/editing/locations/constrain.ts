@@ -76,6 +76,8 @@ export function constraintFor(
   });
   if (until === undefined) constraint.set('node', node).set('score', score);
   else constraint.append(rule(ids, node, until, score));
+  // The scheduler ignores the role of a constraint that has a rule, and would ban every role.
+  if (promoted) constraint.child('rule')?.set('role', promotedRole);
   return constraint;
 }
 

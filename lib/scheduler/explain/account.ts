@@ -108,12 +108,17 @@ const IMPLIED: Readonly<Record<string, string>> = {
   '#replica-remote-with-host-remote': "the remote connection to its container's host",
 };
 
+const unhealthy = ({ attributes }: Node): string[] =>
+  [...attributes]
+    .filter(([name, value]) => name.startsWith('#health') && value !== 'green')
+    .map((pair) => pair.join('='));
+
 function textOf({ source, id, other, resource, node, score, detail }: Contribution): string {
   switch (source) {
     case 'location':
       return `location constraint ${id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
-      return `node health (${id})`;
+      return `node health (${[id, ...unhealthy(node)].join('; ')})`;
     case 'stickiness':
       return 'stickiness on the current node';
     case 'failure':

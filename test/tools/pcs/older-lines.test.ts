@@ -16,6 +16,7 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'resource create db ocf:a:b x=1 --master notify=true':
     'resource create db ocf:a:b x=1 promotable db-master notify=true',
   'resource create db ocf:a:b master': 'resource create db ocf:a:b promotable db-master',
+  'resource create db ocf:a:b --master meta notify=true': 'resource create db ocf:a:b promotable db-master notify=true',
   'resource move db --master': 'resource move db --promoted',
   'resource show --groups': 'resource group list',
   'resource create a ocf:a:b --clone': 'resource create a ocf:a:b clone',

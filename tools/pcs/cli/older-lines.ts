@@ -75,6 +75,8 @@ const PRECEDES_ID = /^(?:(?:--)?(?:group|before|after)|bundle|clone|promotable)$
 const create: Translation = (rest) => {
   const [idAt = -1] = positionsOfNames(rest);
   const words = rest.flatMap((word, at) => {
+    // With this option, the meta attributes were the clone's.
+    if (word === 'meta' && rest[at - 1] === '--master') return [];
     const isId = at === idAt || (word === 'master' && PRECEDES_ID.test(rest[at - 1] ?? ''));
     const current = (!isId && KEYWORDS.get(word)) || word;
     const next = rest[at + 1] ?? '-';

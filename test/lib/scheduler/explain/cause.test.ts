@@ -88,6 +88,12 @@ t.test('the root cause and the fix come first, however long the details are', as
   t.ok(lines.slice(0, 12).includes('  crm resource start vip'));
 });
 
+t.test('a red node is explained by its attribute', async (t) => {
+  const attributes = { n1: { '#health-cpu': 'red', '#health_disk': 'green' } };
+  const xml = cibOf({ nodes: ['n1'], resources: x, attributes, options: { 'node-health-strategy': 'migrate-on-red' } });
+  t.match(explanationText(whyIn(xml)), 'node health (migrate-on-red; #health-cpu=red)');
+});
+
 t.test('on a terminal, the details do not scroll them away', async (t) => {
   const { run, output } = bench(t.testdir(), { cib: LONG, rows: 24, now });
   await run('resource why x');
