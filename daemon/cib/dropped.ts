@@ -63,8 +63,10 @@ export class Losses {
 
   /** Keep a file that did not match its signature, since it is probably an operator's edit. */
   recordRejected(file: Element, current: Element, node: string): void {
-    if (file.child('configuration') && !isSameConfiguration(file, current))
-      this.configurations.add([this.wholeOf(file, node)]);
+    if (!file.child('configuration') || isSameConfiguration(file, current)) return;
+    const whole = this.wholeOf(file, node);
+    // An editor leaves the version alone, so the notice would hide the real revision of that number.
+    this.configurations.add([{ ...whole, to: { ...whole.to, numUpdates: 1 } }]);
   }
 
   private wholeOf(cib: Element, node: string): JournalEntry {

@@ -110,7 +110,7 @@ const IMPLIED: Readonly<Record<string, string>> = {
 
 const unhealthy = ({ attributes }: Node): string[] =>
   [...attributes]
-    .filter(([name, value]) => name.startsWith('#health') && value !== 'green')
+    .filter(([name, value]) => name.startsWith('#health') && !/^(?:green|\d+)$/i.test(value))
     .map((pair) => pair.join('='));
 
 function textOf({ source, id, other, resource, node, score, detail }: Contribution): string {

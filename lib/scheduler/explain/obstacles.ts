@@ -93,7 +93,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   if (limit === Role.stopped || limit === Role.unpromoted) {
     const role = limit === Role.stopped ? 'Stopped' : meta.get('target-role');
     const source = [...withAncestors(primitive)].findLast((each) => targetRole(each) === limit) ?? primitive;
-    const origin = source === primitive ? '' : ` (set on ${source.xml.id})`;
+    const origin = source === primitive ? '' : `, as is that of ${source.xml.id}`;
     yield { kind: 'target-role', resource: id, text: `target-role of ${id} is ${role}${origin}` };
   }
   if (removed) yield { kind: 'removed', resource: id, text: removedText(primitive) };

@@ -99,7 +99,7 @@ export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
   summary: 'Move a resource to another node',
-  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `move CLONE NODE`, then `clear CLONE`.',
+  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `crm -w resource move CLONE NODE`, then `clear CLONE`. It stays there if the agent raises its promotion score, as most do, or with stickiness.',
   examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
   grammar: GRAMMAR,
   skill: 'administrator',

@@ -432,5 +432,5 @@ t.test('an edit that does not match the signature is listed as dropped', async (
   disk.put('/var/lib/pacemaker/cib/cib.xml', cibFileOf(editByHand(disk, 'edited')));
   await cluster.start(3);
   t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
-  t.match(await cluster.notices(1), [{ scope: 'configuration', node: 'node3' }]);
+  t.match(await cluster.notices(1), [{ scope: 'configuration', node: 'node3', revision: /\.1$/ }]);
 });

@@ -28,7 +28,7 @@ const CASES: Readonly<Record<string, readonly [Situation, cause: string, command
   ],
   'a stopped group': [
     { resources: `<group id="g">${meta('g', { 'target-role': 'Stopped' })}${x}${y}</group>`, constraints: NO_DATA },
-    'target-role of x is Stopped (set on g)',
+    'target-role of x is Stopped, as is that of g',
     'crm resource start g',
   ],
   standby: [
@@ -89,7 +89,7 @@ t.test('the root cause and the fix come first, however long the details are', as
 });
 
 t.test('a red node is explained by its attribute', async (t) => {
-  const attributes = { n1: { '#health-cpu': 'red', '#health_disk': 'green' } };
+  const attributes = { n1: { '#health-cpu': 'red', '#health_disk': 'GREEN', '#health-x': '0' } };
   const xml = cibOf({ nodes: ['n1'], resources: x, attributes, options: { 'node-health-strategy': 'migrate-on-red' } });
   t.match(explanationText(whyIn(xml)), 'node health (migrate-on-red; #health-cpu=red)');
 });
