@@ -64,6 +64,15 @@ for (const [start, mine, theirs, kind] of [
   });
 }
 
+for (const start of [`${PLAIN}; group g old`, 'rsc_template old lsb:x params x=1', 'location old a 1: n1']) {
+  t.test(`a pattern matches only top-level resources, so it merges with a rename after '${start}'`, async (t) => {
+    const base = await edited(directory, start);
+    const mine = await edited(directory, 'rename old new', base);
+    const theirs = await edited(directory, 'location l /^ol/ -inf: n1', base);
+    t.same(mergeThreeWay({ base, mine, theirs }, { resolve }).conflicts, []);
+  });
+}
+
 t.test('a name that the renaming side kept stays', async (t) => {
   const base = await edited(directory, `${PLAIN}; role r deny meta:old`);
   const mine = await edited(directory, 'rename old new; role r deny meta:old', base);

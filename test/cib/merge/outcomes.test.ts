@@ -142,6 +142,7 @@ t.test('an object that is recorded as deleted is not its successor of the same n
   const merge = (recorded: Renames) =>
     mergeThreeWay({ base, mine, theirs }, { resolve: () => 'mine', recorded: { mine: recorded, theirs: [] } });
   t.match(merge([]), { conflicts: { length: 0 } });
+  t.match(merge([[undefined, 'a']]), { conflicts: [{ kind: 'replacement' }] }, 'nor is one that is recorded as new');
   const { conflicts, renames } = merge([['a', undefined]]);
   t.same([conflicts.map(({ kind }) => kind), renames], [['replacement'], [['a', undefined]]]);
 });
@@ -161,10 +162,10 @@ t.test('of two parts with one id, theirs keeps it, and mine gets a free one', as
 
 t.test("one side's upgrade of the schema is no edit", async (t) => {
   const directory = t.testdir();
-  const base = await edited(directory, 'ms m a');
+  const base = await edited(directory, 'ms m a; location l b rule 1: #uname eq n1 rule 2: #uname eq n2');
   const [upgraded, changed] = [
     await edited(directory, 'upgrade force', base),
-    await edited(directory, 'resource stop m', base),
+    await edited(directory, 'resource stop m; location l b rule 1: #uname eq n1 rule 3: #uname eq n2', base),
   ];
   t.not(upgraded.get('validate-with'), base.get('validate-with'));
   for (const [mine, theirs] of [
@@ -173,6 +174,9 @@ t.test("one side's upgrade of the schema is no edit", async (t) => {
   ] as const) {
     const { cib, conflicts } = mergeThreeWay({ base, mine, theirs }, { resolve: () => 'mine' });
     t.same([conflicts, cib.get('validate-with')], [[], upgraded.get('validate-with')]);
-    t.match(await shown(directory, cib), /^clone m a (?=.*promotable=true)(?=.*target-role=Stopped)/);
+    t.match(
+      await shown(directory, cib),
+      /^clone m a (?=.*promotable=true)(?=.*target-role=Stopped).*; location \S*l-2 b rule 3: #uname eq n2$/,
+    );
   }
 });

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { meta } from '../../harness/cib.js';
+import { nonEmptyCollections } from '../../harness/retained.js';
 import { device, Scene, service } from './scene.js';
 
 t.test('a restored copy of an old status is overwritten', async (t) => {
@@ -113,4 +114,12 @@ t.test("root's malformed requests are refused, and change nothing", async (t) =>
   for (const body of [...bodies, { kind: 'forget', resource: 'a\0' }, { kind: 'shutdown', node: {} }])
     await t.rejects(async () => scene.driverOf(1)?.request(body), { code: 'EPROTO' }, JSON.stringify(body));
   t.notMatch(await scene.pass(), /Result of|Shutting down|internal error/);
+});
+
+t.test('the controller keeps nothing of the requests and writes that have ended', async (t) => {
+  const scene = await Scene.of();
+  const driver = scene.driverOf(1);
+  for (const node of ['node1', 'node2', 'unknown']) void driver?.request({ kind: 'status', node }).catch(() => {});
+  await scene.pass(1);
+  t.same(nonEmptyCollections(driver as object), []);
 });

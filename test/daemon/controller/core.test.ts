@@ -353,3 +353,28 @@ t.test('a candidate that has run resources is fenced if it is lost, even before 
     t.has(node.controller.nodes.get(3), { controller: 'joining', expected: hasServed ? 'member' : undefined });
   }
 });
+
+t.test("a guest node's fencing is written to the CIB before the actions that wait for it begin", async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const graph = readGraph(
+    parseXml(`<transition_graph transition_id="1">
+      <synapse><action_set><pseudo_event id="1" operation="stonith" on_node="guest" on_node_uuid="guest"/></action_set></synapse>
+      <synapse><action_set><rsc_op id="2" operation="start" on_node="node4" on_node_uuid="4"/></action_set>
+        <inputs><trigger><pseudo_event id="1"/></trigger></inputs></synapse></transition_graph>`),
+  );
+  const steps = node
+    .step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined })
+    .flatMap((effect) => {
+      if (effect.kind === 'forget-attributes') return `erase ${effect.node}`;
+      return effect.kind === 'send' && effect.message.kind === 'ask' ? 'start' : [];
+    });
+  t.same(steps, ['erase guest', 'start']);
+});
+
+t.test('a step that leaves the state inconsistent ends the process', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  Object.assign(node.controller.nodes.get(4) ?? {}, { expected: 'down' });
+  t.throws(() => node.wait(), /a joined node is fenced if it is lost/);
+});

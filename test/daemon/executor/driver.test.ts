@@ -8,6 +8,7 @@ import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { ExecutorEvent } from '../../../lib/clients/executor/live.js';
 import type { Caller } from '../../../lib/ipc/service.js';
 import type { ProgramEnd } from '../../../lib/os/processes/program.js';
+import { nonEmptyCollections } from '../../harness/retained.js';
 import { EPOCH_MS, Host } from '../../simulator/host.js';
 import { ProcessTable } from '../../simulator/process-table.js';
 import { Timeline } from '../../simulator/timeline.js';
@@ -131,11 +132,7 @@ t.test('the executor keeps nothing of a run that has ended', async (t) => {
   await node.execute(actionOf('monitor', { interval: 100 }));
   await node.request({ kind: 'forget', resource: 'a' });
   await node.pass();
-  const collections = Object.entries(node.driver).filter(([, value]) => value instanceof Map || value instanceof Set);
-  t.same(
-    collections.filter(([, { size }]) => size > 0).map(([name]) => name),
-    ['clients', 'listeners'],
-  );
+  t.same(nonEmptyCollections(node.driver), ['clients', 'listeners']);
 });
 
 t.test('a monitor failure that is ignored is logged with its cause', async (t) => {

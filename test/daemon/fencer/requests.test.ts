@@ -5,6 +5,7 @@ import { type Entry, FencingHistory } from '../../../daemon/fencer/history.js';
 import { equivalentRequests } from '../../../daemon/fencer/permission.js';
 import { type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../../../lib/clients/fencer/fencer.js';
 import type { Caller } from '../../../lib/ipc/service.js';
+import { nonEmptyCollections } from '../../harness/retained.js';
 import { Fencers, type Setup } from './fencers.js';
 
 const N3 = { kind: 'name', name: 'n3' } as const;
@@ -100,6 +101,13 @@ t.test(
     );
   },
 );
+
+t.test('the fencer keeps nothing of the requests that have ended', async (t) => {
+  const { fencers, ask } = await started({ devices: { a: {} } });
+  fencers.fence();
+  await ask({ kind: 'pending' });
+  t.same(nonEmptyCollections(fencers.drivers.get(1) as object), ['listeners', 'names']);
+});
 
 t.test('devices are listed, or searched by target', async (t) => {
   const { ask } = await started({ devices: { a: { pcmk_host_list: 'n2' }, b: { pcmk_host_list: 'n3' } } });

@@ -30,6 +30,7 @@ const CASES: readonly (readonly [start: readonly (string | undefined)[], ...comm
   [[], 'primitive a lsb:a meta priority=1 priority=2 is-managed=true is-managed=true', 'verify'],
   [[TEMPLATE, 'primitive a @t'], 'monitor a 20', 'primitive b @t', 'monitor b:Promoted 5'],
   [[OPERATIONS, 'primitive b lsb:b operations $id-ref=ops op start timeout=9'], 'monitor b 20'],
+  [[TEMPLATE, 'primitive a @t'], 'monitor a 20', 'undo'],
   [[SHARED, 'primitive b lsb:b meta @shared'], 'unset b.meta.priority'],
   [[], 'node n1 attributes $id=one x=1', 'node n1 attributes $id=two x=2', 'node n1 attributes $id=two x=3'],
   [[], `load update :: ${GROUP.replace('/>', '><meta_attributes id="m"/></primitive>')} :: ${A} meta priority=1`],
