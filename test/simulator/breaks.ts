@@ -58,7 +58,7 @@ export const BREAKS: readonly Break[] = [
       },
     ],
     violation: /starts on \w+, which began in standby/,
-    seed: 6,
+    seed: 94,
   },
   {
     name: 'the first write of the start state is final',
@@ -76,7 +76,7 @@ export const BREAKS: readonly Break[] = [
     from: 'host.startedMark?.isSet()',
     to: 'false',
     violation: /is in standby again without a new start/,
-    seed: 27,
+    seed: 30,
   },
   {
     name: 'the DC does not assume a refused start state',
@@ -1211,7 +1211,7 @@ export const BREAKS: readonly Break[] = [
     from: 'adoptFile(root, predecessor)',
     to: 'NO_TERMS',
     violation: /an edit of the latest configuration takes effect|an edit loses no acknowledged change/,
-    seed: 1,
+    seed: 3,
   },
   {
     name: 'CIB: an edit that meets a running cluster is not applied',
@@ -1220,7 +1220,7 @@ export const BREAKS: readonly Break[] = [
     from: 'editRequest(this.document, entry.document, notice)',
     to: 'undefined',
     violation: /an edit of the latest configuration takes effect/,
-    seed: 14,
+    seed: 34,
   },
   {
     name: 'CIB: an edit beats a running cluster',
@@ -1229,7 +1229,7 @@ export const BREAKS: readonly Break[] = [
     from: 'a.establishedTerm - b.establishedTerm ||',
     to: 'edits(a) - edits(b) || a.establishedTerm - b.establishedTerm ||',
     violation: /an edit does not replace the status of a running cluster/,
-    seed: 8,
+    seed: 14,
   },
   {
     name: 'CIB: terms are compared after a majority has lost them',
@@ -1238,7 +1238,7 @@ export const BREAKS: readonly Break[] = [
     from: 'compareHistories(a, b) ||',
     to: '',
     violation: /changes of an empty CIB do not displace the real one/,
-    seed: 27,
+    seed: 117,
   },
   {
     name: 'CIB: a CIB without resources wins by its epoch',
@@ -1247,7 +1247,7 @@ export const BREAKS: readonly Break[] = [
     from: 'Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||',
     to: '',
     violation: /changes of an empty CIB do not displace the real one/,
-    seed: 141,
+    seed: 169,
   },
   {
     name: 'CIB: a losing configuration is not kept',
@@ -1256,7 +1256,7 @@ export const BREAKS: readonly Break[] = [
     from: 'whole && !isComplete',
     to: 'false',
     violation: /a losing configuration is kept and announced/,
-    seed: 1,
+    seed: 3,
   },
   {
     name: 'CIB: only sequence numbers show dropped changes',
@@ -1265,7 +1265,7 @@ export const BREAKS: readonly Break[] = [
     from: "client.startsWith('pacemaker-')",
     to: 'true',
     violation: /a losing configuration is kept and announced/,
-    seed: 12,
+    seed: 14,
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',
@@ -1324,6 +1324,6 @@ export const BREAKS: readonly Break[] = [
     from: 'this.overdue.add(ended);',
     to: 'return;',
     violation: /all answer/,
-    seed: 26,
+    seed: 208,
   },
 ];
