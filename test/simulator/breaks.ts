@@ -347,11 +347,11 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'a new fencer fences before it has the levels',
     story: 'stack',
+    scenario: 'a new fencer waits for the levels',
     file: 'daemon/fencer/core.js',
     from: '!settings.followsCib',
     to: 'true',
     violation: /counts as fenced, but runs/,
-    seed: 455,
   },
   {
     name: 'an operation fails while its agent runs',
@@ -374,11 +374,11 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'a stall counts as the silence of all fencers',
     story: 'stack',
+    scenario: 'fencing a live node succeeds with a token of 30 s',
     file: 'daemon/fencer/core.js',
     from: 'get heartbeatDeadline() {',
     to: 'get heartbeatDeadline() { if (this.delivery.isHeartbeatInFlight) return this.peers.deadline;',
-    violation: /by a working device has failed/,
-    seed: 37,
+    violation: /the request succeeds/,
   },
   {
     name: 'the DC reboots a node that is being switched off',

@@ -6,6 +6,7 @@ import { fencerOver } from '../../../../lib/clients/fencer/live.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { readConfiguration } from '../../../../lib/fencing/configuration.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from '../configuration.js';
+import { PLAIN } from '../features.js';
 import type { Machine } from '../machine.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
@@ -203,6 +204,21 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       await place(run, 'a', victim);
       run.faults.cutOff([victim]);
       await untilRecovered(run, victim);
+    },
+  },
+  'a new fencer waits for the levels': {
+    // A new fencer reads its configuration within a third of the metadata's time.
+    features: { levels: [OUTLETS], fenceAgentMs: { ...PLAIN.fenceAgentMs, metadata: 15_000 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, owner, victim] = rolesOf(site);
+      await run.pass(30_000);
+      const fencerNow = () => site.machines.get(owner.id)?.fencer;
+      const former = fencerNow();
+      faults.kill(owner, 'fencer', 0);
+      await run.until('the fencer has respawned', () => ![undefined, former].includes(fencerNow()));
+      faults.fence(victim, 0, owner);
+      await run.until('the target is fenced', () => !site.machines.has(victim.id));
     },
   },
   'a device query that is mapped to a reboot fences no node': {
