@@ -33,8 +33,9 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/election/term.js`,
     from: '[guard, ...requests]',
     to: 'requests',
-    violation: /healthy \w+ was fenced/,
-    seed: 42,
+    violation: /no member of the majority is recorded as lost/,
+    scenario: "a former DC's record of its peers as lost arrives after the next election",
+    isQuick: true,
   },
   {
     name: 'replies and orders of a former term are accepted',

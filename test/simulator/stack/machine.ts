@@ -34,6 +34,8 @@ export class Machine {
   readonly sbd: Sbd | undefined;
   /** The last process of each daemon. */
   readonly processes = new Map<Daemon, Process>();
+  /** The last CIB connection of each program. */
+  readonly cibSockets = new Map<string, Socket>();
   /** The last process of the launcher. */
   launcher: Process | undefined;
   /** A daemon has asked for the host to be reset. */
@@ -214,6 +216,7 @@ export class Machine {
     const cib = this.services.get('cib') as Driver | undefined;
     if (!cib) throw new CibError('ENOTCONN');
     const socket = new Socket(client, this.processes.get('cib') as Process, this.site.random);
+    this.cibSockets.set(program, socket);
     return cibClient(cib, socket, ++this.lastClient, program);
   }
 

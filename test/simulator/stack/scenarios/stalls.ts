@@ -1,7 +1,8 @@
-/** With a long token, the loss of one node must not count against the others. */
+/** Messages are held up, as by the loss of a node with a long token. That must not count against healthy nodes. */
 
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
+import type { Machine } from '../machine.js';
 import { metaAttributes, targetRole } from '../operator.js';
 import { LAB_TIMINGS } from '../timings.js';
 import { after, place, rolesOf, type Scenario } from './steps.js';
@@ -39,6 +40,24 @@ export const STALLS: Readonly<Record<string, Scenario>> = {
       peers[0]?.thaw();
       await run.until('the commit has ended', () => isMade !== undefined);
       assert(isMade, 'the commit is acknowledged');
+    },
+  },
+  "a former DC's record of its peers as lost arrives after the next election": {
+    async play(run) {
+      const { site } = run;
+      const [dc, other] = rolesOf(site);
+      const witness = site.machines.get(other.id) as Machine;
+      const cib = await witness.openCib(witness.system, 'crm_mon');
+      let isShownLost = false;
+      void cib.subscribe(({ patch }) => {
+        isShownLost ||= patch.some((state) => state.get('uname') === other.name && state.get('in_ccm') === '0');
+      });
+      await run.pass(5000);
+      site.machines.get(dc.id)?.cibSockets.get('pacemaker-controld')?.toServer.hold(3000);
+      site.membership.stray(dc.id);
+      await run.pass(30_000);
+      assert.notEqual(site.dc?.node, dc, 'the DC has changed');
+      assert(!isShownLost, 'no member of the majority is recorded as lost');
     },
   },
 };
