@@ -1,7 +1,8 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
-import { addScores } from '../../../cib/number/score.js';
+import { addScores, parseScore } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
@@ -108,9 +109,9 @@ const IMPLIED: Readonly<Record<string, string>> = {
   '#replica-remote-with-host-remote': "the remote connection to its container's host",
 };
 
-const unhealthy = ({ attributes }: Node): string[] =>
+const unhealthy = ({ options }: Cluster, { attributes }: Node): string[] =>
   [...attributes]
-    .filter(([name, value]) => name.startsWith('#health') && !/^(?:green|\d+)$/i.test(value))
+    .filter(([name, value]) => name.startsWith('#health') && (parseScore(value, options.healthScores) ?? 0) < 0)
     .map((pair) => pair.join('='));
 
 function textOf({ source, id, other, resource, node, score, detail }: Contribution): string {
@@ -118,7 +119,7 @@ function textOf({ source, id, other, resource, node, score, detail }: Contributi
     case 'location':
       return `location constraint ${id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
-      return `node health (${[id, ...unhealthy(node)].join('; ')})`;
+      return `node health (${[id, ...unhealthy(resource.cluster, node)].join('; ')})`;
     case 'stickiness':
       return 'stickiness on the current node';
     case 'failure':

@@ -89,7 +89,7 @@ t.test('the root cause and the fix come first, however long the details are', as
 });
 
 t.test('a red node is explained by its attribute', async (t) => {
-  const attributes = { n1: { '#health-cpu': 'red', '#health_disk': 'GREEN', '#health-x': '0' } };
+  const attributes = { n1: { '#health-cpu': 'red', '#health_disk': 'GREEN', '#health-x': '0', '#health-y': '+5' } };
   const xml = cibOf({ nodes: ['n1'], resources: x, attributes, options: { 'node-health-strategy': 'migrate-on-red' } });
   t.match(explanationText(whyIn(xml)), 'node health (migrate-on-red; #health-cpu=red)');
 });
