@@ -19,9 +19,9 @@ export function guardedPatch(
   return guardedRequest(adminEpoch, epoch, { operation: 'patch', input: writePatchset({ changes }) });
 }
 
-/** Wraps a request so that it fails with `ENXIO` at another version of the configuration. */
-export function guardedRequest(adminEpoch: number | string, epoch: number | string, request: Request): Request {
+/** Wraps requests so that they fail with `ENXIO` at another version of the configuration. */
+export function guardedRequest(adminEpoch: number | string, epoch: number | string, ...guarded: Request[]): Request {
   const guard = `/cib[@admin_epoch='${adminEpoch}'][@epoch='${epoch}']`;
-  const requests: Request[] = [{ operation: 'modify', xpath: guard, input: new Element('cib') }, request];
+  const requests: Request[] = [{ operation: 'modify', xpath: guard, input: new Element('cib') }, ...guarded];
   return { operation: 'transaction', requests };
 }

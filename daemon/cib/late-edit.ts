@@ -37,10 +37,11 @@ export function editRequest(local: LiveDocument, winner: ReplicaDocument, notice
     return undefined;
   const attributes = new Element('cib');
   for (const name of element.attributeNames()) if (!MAINTAINED.has(name)) attributes.set(name, element.get(name) ?? '');
-  const guarded = guardedRequest(version.adminEpoch, lineage.quorateEpoch, { operation: 'modify', input: attributes });
-  const replacement: Request = { operation: 'replace', section: 'configuration', input: configuration.clone() };
-  return {
-    operation: 'transaction',
-    requests: [...(guarded.requests ?? []), replacement, resolveRequest([notice], 'restored')],
-  };
+  return guardedRequest(
+    version.adminEpoch,
+    lineage.quorateEpoch,
+    { operation: 'modify', input: attributes },
+    { operation: 'replace', section: 'configuration', input: configuration.clone() },
+    resolveRequest([notice], 'restored'),
+  );
 }
