@@ -4,7 +4,9 @@ import { impactText } from '../../../lib/editing/impact.js';
 import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import type { Session } from '../../session.js';
 import { impactNow } from '../edits.js';
+import { checkSettings } from '../review.js';
 
 export const EFFECT_OUTPUT: Shape = object({
   what: text('Start, Stop, Move, Restart, Promote, Fence (reboot) …'),
@@ -49,12 +51,22 @@ export const IMPACT = command({
   grammar: nothing,
   async run(_, session) {
     const value = await impactNow(session);
-    const hasStatus = async () => (await findElements(await session.cib(), '/cib/status/node_state', true)).length > 0;
-    const isFile = !liveSource(await session.cib());
-    if (isFile && session.openWorkspace?.isChanged && value.effects.length === 0 && !(await hasStatus()))
-      session.say('info', 'the CIB has no status, so no node is online; `audit` and `test` assume that all start');
+    if (value.effects.length === 0) await explainEmptyPlan(session);
     return { value };
   },
   output: IMPACT_OUTPUT,
   render: { text: (impact, { env }) => impactText(impact, env['CIB_shadow'] !== undefined) },
 });
+
+/** Says why staged edits may cause no action: no node is online, or there is an error such as a missing fence device. */
+async function explainEmptyPlan(session: Session): Promise<void> {
+  const workspace = session.openWorkspace;
+  if (!workspace?.isChanged) return;
+  const [client, settings] = [await session.cib(), await checkSettings(session)];
+  if (!liveSource(client) && (await findElements(client, '/cib/status/node_state', true)).length === 0)
+    session.say('info', 'the CIB has no status, so no node is online; `audit` and `test` assume that all start');
+  const { blocks, verifyChange } = await import('../../../lib/editing/checks.js');
+  const { errors, findings } = await verifyChange(workspace, client, settings, session.now());
+  const refusals = findings.filter((finding) => blocks(finding, settings)).map(({ text }) => text);
+  for (const text of [...errors, ...refusals]) session.say('warning', `the commit would be refused: ${text}`);
+}

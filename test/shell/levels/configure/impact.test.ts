@@ -1,6 +1,6 @@
 import t from 'tap';
 import { CONFIGURE } from '../../harness.js';
-import { clusterBench } from '../cluster.js';
+import { CLUSTER, clusterBench } from '../cluster.js';
 
 function configure(directory: string, answers?: boolean[]) {
   const made = clusterBench(directory, answers ? { answers } : {});
@@ -26,6 +26,14 @@ t.test('an edit may have no impact', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('tag both2: vip c', 'impact'));
   t.equal(output(), 'Nothing will be started, stopped or moved.\n');
+});
+
+t.test('an empty plan comes with the errors that would refuse the commit', async (t) => {
+  const { run, output } = clusterBench(t.testdir(), {
+    cib: CLUSTER.replace(/<(resources|tags|lrm_resources)>.*<\/\1>/gs, '<$1/>'),
+  });
+  t.ok(await run('configure', 'primitive fresh ocf:pacemaker:Dummy', 'impact'));
+  t.match(output(), /WARNING: the commit would be refused: Resource start-up disabled since no fencing resources/);
 });
 
 t.test('commit asks only if something is interrupted', async (t) => {
