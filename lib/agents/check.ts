@@ -11,6 +11,8 @@ export interface AgentFinding {
   /** The word at fault, and words that precede it in the statement. */
   readonly word?: string | undefined;
   readonly after?: readonly string[];
+  /** How to correct it. */
+  readonly hint?: string;
   /** A required parameter is missing. */
   readonly isIncomplete?: boolean;
   /** The unknown name, and the valid ones. */
@@ -137,17 +139,13 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
     return [onOption(name, 'interval', given, `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
   }
   const advice = advised(metadata, name, 'interval', selectorOf(op));
-  const problem =
-    intervalMs === 0 ? 'should be larger than 0' : intervals.has(intervalMs ?? -1) ? 'must be unique' : undefined;
-  intervals.add(intervalMs ?? -1);
-  return problem === undefined
-    ? []
-    : [
-        onOption(
-          name,
-          'interval',
-          given,
-          `${id}: interval in monitor ${problem}${advice === undefined ? '' : `, advised is ${advice}`}`,
-        ),
-      ];
+  const suffix = advice === undefined ? '' : `, advised is ${advice}`;
+  const fault = (problem: string) =>
+    onOption(name, 'interval', given, `${id}: interval in monitor ${problem}${suffix}`);
+  if (intervalMs === undefined) return [];
+  if (intervalMs === 0) return [fault('should be larger than 0')];
+  if (intervals.has(intervalMs))
+    return [{ ...fault('must be unique'), hint: 'give each monitor its own, also for different roles' }];
+  intervals.add(intervalMs);
+  return [];
 }

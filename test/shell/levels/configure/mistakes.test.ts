@@ -29,6 +29,10 @@ const REFUSED: [line: string, error: string][] = [
   ],
   ['primitive x Thing op monitr', "x: Action 'monitr' not found in Resource Agent meta-data (did you mean monitor?)"],
   ['primitive x Thing op monitor timout=30', "x: unknown option 'timout' of monitor (did you mean timeout?)"],
+  [
+    'primitive x Thing op monitor interval=5s role=Started op monitor interval=5s role=Stopped',
+    'x: interval in monitor must be unique (give each monitor its own, also for different roles)',
+  ],
   ['primitive x Thing meta is-manged=no', "x: unknown attribute 'is-manged' (did you mean is-managed?)"],
   ['primitive x Thing meta target-role=Stoped', "x: invalid value 'Stoped' for target-role (did you mean Stopped?)"],
   ['monitor a 5x', 'a: interval of monitor is not a valid duration: 5x (expected a time such as 30s, 5min or 1h)'],
