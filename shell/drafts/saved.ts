@@ -24,6 +24,8 @@ export interface SavedFile {
   readonly staged?: Element | undefined;
   /** The session that staged them committed afterwards, although it may have reverted some of them first. */
   readonly hasCommitted?: boolean | undefined;
+  /** The configuration that `apply` last made of it, unless it has been merged since. */
+  readonly applied?: Element | undefined;
   /** The digest of the saved text; absent once an edited version has been loaded. */
   readonly digest?: string | undefined;
 }
@@ -58,9 +60,17 @@ export async function rememberSaved(session: Session, file: string, saved: Saved
     });
 }
 
+/** Adds the result of `apply` to a file's record, if it has one. */
+export async function rememberApplied(session: Session, file: string, applied: Element): Promise<void> {
+  const key = await keyOf(session, file);
+  const record = key && stateFile('saved', key, session.env);
+  const saved = readRecord(record);
+  if (record && saved) writeRecord(session, record, file, { ...saved, applied });
+}
+
 function writeRecord(session: Session, record: string, file: string, saved: SavedFile): void {
-  const { base, staged } = saved;
-  const fields = { ...saved, format: STORE_FORMAT, base: serialize(base), staged: staged && serialize(staged) };
+  const [base, staged, applied] = [saved.base, saved.staged, saved.applied].map((cib) => cib && serialize(cib));
+  const fields = { ...saved, format: STORE_FORMAT, base, staged, applied };
   try {
     mkdirSync(dirname(record), { recursive: true, mode: 0o700 });
     // Remove the old record first, so that a failed write does not leave it behind.
@@ -97,9 +107,18 @@ export async function findSaved(
 
 function readRecord(record: string | undefined): SavedFile | undefined {
   try {
-    const { format, time, base, staged, digest, hasCommitted } = JSON.parse(readFileSync(record ?? '', 'utf8'));
+    const { format, time, base, staged, applied, digest, hasCommitted } = JSON.parse(
+      readFileSync(record ?? '', 'utf8'),
+    );
     if (format > STORE_FORMAT) return undefined;
-    return { time, digest, hasCommitted, base: parseXml(base), staged: staged && parseXml(staged) };
+    return {
+      time,
+      digest,
+      hasCommitted,
+      base: parseXml(base),
+      staged: staged && parseXml(staged),
+      applied: applied && parseXml(applied),
+    };
   } catch {
     // It is missing or damaged, so the revision is unknown.
     return undefined;

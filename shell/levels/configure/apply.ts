@@ -120,11 +120,13 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   }
   // A saved file's record has the whole configuration, so it says nothing about one of several files.
   const [file = ''] = files;
-  const found = files.length === 1 && (await (await import('../../drafts/saved.js')).findSaved(session, file));
+  const { findSaved, rememberApplied } = await import('../../drafts/saved.js');
+  const found = files.length === 1 && (await findSaved(session, file));
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, gate);
+  if (result.value?.applied) for (const each of files) await rememberApplied(session, each, workspace.cib);
   return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
 }
 

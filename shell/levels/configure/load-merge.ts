@@ -34,7 +34,8 @@ interface SavedLoad {
 
 /** @throws Conflicting, with nothing staged */
 export async function mergeSaved(session: Session, load: SavedLoad): Promise<void> {
-  const { file, saved, line, prefer } = load;
+  const { file, line, prefer } = load;
+  const saved = { ...load.saved, applied: undefined };
   const workspace = await session.workspace();
   const base = await baseOf(session, saved, workspace.base);
   if (isSameConfiguration(base, workspace.base)) {
@@ -137,12 +138,14 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
 }
 
 /**
- * Warn if the staged edits overwrite changes made after the file was saved. Restoring a deleted object does not count.
+ * Warn if the staged edits overwrite changes made after the file was saved or last applied. Restoring a deleted object
+ * does not count.
  */
 export function warnOfOverwritten(session: Session, file: string, saved: SavedFile, staged: Workspace): void {
-  const base = (saved.hasCommitted && saved.staged) || saved.base;
+  const base = saved.applied ?? ((saved.hasCommitted && saved.staged) || saved.base);
+  const event = saved.applied ? 'applied' : 'saved';
   const existing = new Set(objectsOf(staged.base).map(objectName));
   const names = overwrittenBy(staged.cib, base, staged.base).filter((name) => existing.has(name));
   if (names.length > 0)
-    session.say('warning', `${file} overwrites changes made since it was saved: ${names.join(', ')}`);
+    session.say('warning', `${file} overwrites changes made since it was ${event}: ${names.join(', ')}`);
 }

@@ -90,6 +90,20 @@ t.test('an unedited file is a backup, and so is any file after erase', async (t)
   t.equal(await show(), before.replace('size=1', 'size=3'));
 });
 
+t.test("apply warns of others' changes, but not of its own earlier ones", async (t) => {
+  const { run, output, file, others, edit } = await site(t);
+  await run(`configure save ${file}`);
+  writeFileSync(`${file}.more`, 'primitive more Thing\n');
+  edit('size=1', 'size=2');
+  t.ok(await run(`configure apply ${file} ${file}.more`));
+  edit('size=2', 'size=3');
+  t.ok(await run(`configure apply ${file}`));
+  t.notMatch(output(), 'overwrites');
+  await others('set a.size 4');
+  t.ok(await run(`configure apply ${file}`));
+  t.match(output(), 'overwrites changes made since it was applied: primitive a\n');
+});
+
 for (const command of ['apply', 'load replace', 'load push', 'load update']) {
   t.test(`${command} neither deletes nor revives the state of agents`, async (t) => {
     const { run, file, others, show, colleague } = await site(t);
