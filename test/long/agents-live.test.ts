@@ -7,7 +7,7 @@ import { inNamespace } from '../harness/namespace.js';
 import { Random } from '../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 import { ACCESS_SCRIPT, CREATE_USERS } from './agents/access.js';
-import { ALERT_AGENT, drawAlerts, EVENTS } from './agents/alerts.js';
+import { ALERT_AGENT, drawAlerts, EVENTS, numberWriters } from './agents/alerts.js';
 import { asDocumented } from './agents/deliberate.js';
 import { type DeviceCase, drawDevice, FENCE_AGENTS, LEVELS_SCRIPT, MEMBER_SCRIPT } from './agents/devices.js';
 import { without } from './clients/facts.js';
@@ -54,7 +54,9 @@ class Recorder {
     fs.chmodSync(received, 0o666);
     const output = typeof step === 'string' ? await this.cluster.sh(PRELUDE + step) : await step(this.cluster);
     if (waits) await this.cluster.waitForIdle();
-    return [...new Set(`${output ?? ''}${fs.readFileSync(received, 'utf8')}`.split('\n'))].filter(Boolean);
+    return [...new Set(`${output ?? ''}${numberWriters(fs.readFileSync(received, 'utf8'))}`.split('\n'))].filter(
+      Boolean,
+    );
   }
 
   async end(): Promise<void> {

@@ -11,6 +11,13 @@ env | grep -E '^(CRM_|OCF_|setting)' | sed -E "
   s/^/alert $(hostname) $CRM_alert_recipient $event: /" >> /run/twin/received
 `;
 
+/** Attribute alerts run on the elected writer, which may be any node. A second node that runs them still shows. */
+export function numberWriters(facts: string): string {
+  const host = /(?<=^alert )\w+(?= \w+ attribute )/gm;
+  const writers = [...new Set(facts.match(host))];
+  return facts.replace(host, (node) => `writer${writers.indexOf(node) + 1}`);
+}
+
 const SELECTIONS = [
   '<select_nodes/>',
   '<select_fencing/>',
