@@ -1,7 +1,10 @@
 /** The guide to the shell, typed into a terminal. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
 import { CRM } from '../../harness/crm.js';
-import { examplesOf, outputPattern, stable } from '../../harness/examples.js';
+import { CHECKOUT, examplesOf, outputPattern, stable } from '../../harness/examples.js';
+import { startLab } from '../../harness/lab-shell.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 import { startTutorialLab } from './tutorials.js';
 
@@ -19,4 +22,11 @@ t.test('docs/shell.md', { skip: !haveTerminals() && NO_TERMINALS }, async (t) =>
     t.match(stable(output.replace(/^(?:\[.*\] )?crm\(.*# $/, '')), outputPattern(example), example.command);
     t.match(await sh('crm_resource --wait --timeout=60'), { status: 0 });
   }
+});
+
+t.test('its own cluster runs in an empty lab', async (t) => {
+  const { sh } = await startLab(t, 3);
+  const [, statements] = /```crmsh\n(.*?)```/s.exec(readFileSync(join(CHECKOUT, 'docs/shell.md'), 'utf8')) ?? [];
+  t.match(await sh(`crm configure <<'END'\n${statements}END`), { status: 0 });
+  t.match(await sh('crm expect website started with database:Promoted --timeout 2min'), { status: 0 });
 });
