@@ -305,9 +305,10 @@ const OVERLAPS: readonly Case[] = [
     actions: A_RESTARTS,
   },
   {
-    run: 'pcs resource restart pp node2',
+    // The lowest promotion score. Pacemaker 2.1.5 may move a running instance to a free node with a higher one.
+    run: 'pcs resource restart pp node3',
     status: 0,
-    actions: 'stop p@node2, start p@node2',
+    actions: 'stop p@node3, start p@node3',
   },
   {
     given: 'meta a target-role Stopped; meta b target-role Stopped',
