@@ -2,7 +2,7 @@
 import type { Node } from '../../cib/cluster/model/node.js';
 import { ignoreCode } from '../../cib/result/error.js';
 import { parseLeniently } from '../corosync/document.js';
-import { COMPONENTS, unitsToStart } from '../corosync/stack.js';
+import { unitsToStart } from '../corosync/stack.js';
 import type { SetupContext } from '../hosts/context.js';
 import { runOrThrow, type Setup } from '../hosts/setup.js';
 import { isLab } from '../os/lab.js';
@@ -43,9 +43,15 @@ export async function stackState({ services, hosts }: Setup, node: Node): Promis
   return states.every(isStopped) ? 'stopped' : 'partial';
 }
 
-export async function stopStack({ services, hosts }: Setup, node: Node): Promise<void> {
+/** @param mayLeave asked before Corosync stops, since another node may have been lost while Pacemaker did */
+export async function stopStack(
+  { services, hosts }: Setup,
+  node: Node,
+  mayLeave: () => Promise<boolean>,
+): Promise<void> {
   if (node.remote) return services.stop(addressOf(node), REMOTE);
-  for (const component of COMPONENTS) await hosts.stop(node.name, component);
+  await hosts.stop(node.name, 'pacemaker');
+  if (await mayLeave()) await hosts.stop(node.name, 'corosync');
 }
 
 export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void> =>

@@ -44,9 +44,13 @@ export function obstacle(cluster: Cluster, node: Node, essential: readonly strin
   if (node.maintenance) return 'it is in maintenance mode';
   if (membersOf(cluster).every((member) => member === node)) return 'it is the only cluster node';
   const absent = absentMembers(cluster, node);
-  if (absent || cluster.options.noQuorumPolicy === 'ignore') return absent;
-  return !cluster.quorate || essential.includes(node.name) ? 'the other nodes would not have quorum' : undefined;
+  if (absent) return absent;
+  return costsQuorum(cluster, node.name, essential) ? 'the other nodes would not have quorum' : undefined;
 }
+
+/** Whether the other nodes need quorum, and would lack it without this one. */
+export const costsQuorum = ({ options, quorate }: Cluster, node: string, essential: readonly string[]): boolean =>
+  options.noQuorumPolicy !== 'ignore' && (!quorate || essential.includes(node));
 
 /** The value of a node attribute. @param lifetime as `crm_attribute` names it */
 export function attributeOf(

@@ -11,7 +11,7 @@ import type { ClusterAccess } from './cluster.js';
 import { reboot, stackState, startStack, stopStack } from './host.js';
 import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
-import { addressOf, attributeOf, onlineMembers } from './nodes.js';
+import { addressOf, attributeOf, costsQuorum, onlineMembers } from './nodes.js';
 import type { FormerState, Patch, PatchRecord } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
 import { probeReplicas } from './replicas/probe.js';
@@ -160,7 +160,11 @@ async function perform(run: Run, action: Action, { cluster, node, job, former }:
     case 'disconnect':
       return access.setTargetRole(name, 'Stopped');
     case 'stop':
-      return stopStack(setup, node);
+      // If Corosync stays up, the next observation shows the obstacle, and the turn is rolled back.
+      return stopStack(setup, node, async () => {
+        const votes = await access.votes(cluster).catch(ignoreCibError);
+        return votes !== undefined && !costsQuorum(cluster, name, votes.essential);
+      });
     case 'run':
       return job.start(['sh', '-c', (patch as Patch).command]);
     case 'reboot':

@@ -157,6 +157,14 @@ t.test('Ctrl-C returns the cluster to the former daemons, unless new ones may st
   }
 });
 
+t.test('a node keeps its vote if a peer is lost while its Pacemaker stops', async (t) => {
+  const cluster = clusterFor(PATCH, { members: NAMES });
+  const { services } = cluster.site.shell.node('gamma');
+  t.ok(await interrupt(cluster, PATCH, 'peer loss', () => !services.get('pacemaker')?.active));
+  t.same([cluster.site.losses, cluster.patched, [...cluster.standby]], [[], ['beta'], []]);
+  t.ok(services.get('pacemaker')?.active, 'it is back in service');
+});
+
 t.test('a dry run changes nothing', async (t) => {
   for (const operation of [PATCH, UPGRADE]) {
     const cluster = clusterFor(operation);
