@@ -26,6 +26,11 @@ const stopsFirst = (result: readonly string[]): Deliberate => ({
 export const DELIBERATE: Readonly<Record<string, Deliberate>> = {
   'crm configure delete a': stopsFirst(['/tags/tag order g']),
   'crm configure rename a z': stopsFirst(resourceAs('z')),
+  'fail a node1 => crm cib new s && crm -c s resource cleanup a': {
+    reason: 'crmsh cleans up the live cluster; we change only the shadow copy',
+    onlyTheirs: [],
+    onlyOurs: ['attribute node1 fail-count-a#asyncmon_0 1', 'failed a_last_failure_0'],
+  },
   'meta b is-managed false => pcs resource delete b': {
     reason: "both fail, but Debian's pcs leaves the resource disabled; we refuse first, as pcs 0.12 does",
     onlyTheirs: ['/resources/b/meta_attributes/nvpair name=target-role value=Stopped'],
