@@ -17,6 +17,15 @@ import { runOrThrow, type Setup } from '../hosts/setup.js';
 import { membersOf } from '../protection/protection.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 
+/** Nodes by their part in Corosync's quorum. */
+export interface Votes {
+  readonly present: readonly string[];
+  /** Quorum depends on each of them. */
+  readonly essential: readonly string[];
+  /** They lack the quorum device's vote, while others have it. */
+  readonly withoutDeviceVote: readonly string[];
+}
+
 export class ClusterAccess {
   /** The node that answered the last query; initially the local node. */
   private contactNode: Host;
@@ -48,17 +57,15 @@ export class ClusterAccess {
     return cluster;
   }
 
-  /**
-   * Finds the nodes that quorum depends on, and the nodes that lack the quorum device's vote while others have it.
-   * @throws CibError unless Corosync runs on the node that answered last
-   */
-  async votes(cluster: Cluster): Promise<{ essential: string[]; withoutDeviceVote: string[] }> {
+  /** @throws CibError unless Corosync runs on the node that answered last */
+  async votes(cluster: Cluster): Promise<Votes> {
     const view = await viewOf(this.setup, this.contactNode ?? this.setup.context.host);
     if (!view) throw new CibError('ENOTCONN', 'Corosync does not report the votes');
     const names = (members: readonly VotingMember[]): string[] =>
       membersOf(cluster).flatMap((node) => (members.some(({ id }) => id === Number(node.id)) ? node.name : []));
     const lacking = view.members.filter(({ hasDeviceVote }) => !hasDeviceVote);
     return {
+      present: names(view.members),
       essential: names(essentialMembers(view)),
       withoutDeviceVote: lacking.length < view.members.length ? names(lacking) : [],
     };

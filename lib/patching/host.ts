@@ -43,15 +43,23 @@ export async function stackState({ services, hosts }: Setup, node: Node): Promis
   return states.every(isStopped) ? 'stopped' : 'partial';
 }
 
-/** @param mayLeave asked before Corosync stops, since another node may have been lost while Pacemaker did */
+/**
+ * @param findObstacle asked before Corosync stops, since another node may have been lost while Pacemaker did
+ * @returns the obstacle. Pacemaker then runs again: no other node may be left to report the cluster's status.
+ */
 export async function stopStack(
   { services, hosts }: Setup,
   node: Node,
-  mayLeave: () => Promise<boolean>,
-): Promise<void> {
-  if (node.remote) return services.stop(addressOf(node), REMOTE);
+  findObstacle: () => Promise<string | undefined>,
+): Promise<string | undefined> {
+  if (node.remote) {
+    await services.stop(addressOf(node), REMOTE);
+    return undefined;
+  }
   await hosts.stop(node.name, 'pacemaker');
-  if (await mayLeave()) await hosts.stop(node.name, 'corosync');
+  const obstacle = await findObstacle();
+  await (obstacle ? hosts.start(node.name) : hosts.stop(node.name, 'corosync'));
+  return obstacle;
 }
 
 export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void> =>

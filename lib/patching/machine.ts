@@ -39,6 +39,8 @@ export interface Observation {
   readonly essential: readonly string[] | undefined;
   /** The quorum device votes for other nodes, but not for this one. */
   readonly lacksDeviceVote?: boolean;
+  /** Why the action `stop` started the node again. */
+  readonly stopRefusal?: string | undefined;
 }
 
 /** `disconnect` and `reconnect` disable and enable the connection of a remote node. `ban` forbids promotion. */
@@ -158,7 +160,8 @@ interface View {
 }
 
 function decide(state: TurnState, observation: Observation): Decision {
-  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = observation;
+  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote, stopRefusal } = observation;
+  if (stopRefusal && !state.isAborted) return { kind: 'roll back', failure: stopRefusal };
   if (!cluster) return wait('a node to report the cluster status');
   const node = cluster.nodes.find(({ name }) => name === state.node);
   if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };

@@ -8,6 +8,7 @@ import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { nodesOf } from '../editing/edits.js';
 import { membersOf } from '../protection/protection.js';
+import type { Votes } from './cluster.js';
 import { isDisabled } from './services.js';
 
 /** The scheduler counts a remote node as online even before its connection has started. */
@@ -43,14 +44,19 @@ export function obstacle(cluster: Cluster, node: Node, essential: readonly strin
   if (cluster.options.maintenanceMode) return 'the cluster is in maintenance mode';
   if (node.maintenance) return 'it is in maintenance mode';
   if (membersOf(cluster).every((member) => member === node)) return 'it is the only cluster node';
-  const absent = absentMembers(cluster, node);
-  if (absent) return absent;
-  return costsQuorum(cluster, node.name, essential) ? 'the other nodes would not have quorum' : undefined;
+  return absentMembers(cluster, node) ?? lossOfQuorum(cluster, node.name, essential);
 }
 
-/** Whether the other nodes need quorum, and would lack it without this one. */
-export const costsQuorum = ({ options, quorate }: Cluster, node: string, essential: readonly string[]): boolean =>
-  options.noQuorumPolicy !== 'ignore' && (!quorate || essential.includes(node));
+/** Why a node must not leave, by votes that are newer than the CIB. */
+export function obstacleInVotes(cluster: Cluster, node: string, { present, essential }: Votes): string | undefined {
+  const lost = onlineMembers(cluster).filter((name) => name !== node && !present.includes(name));
+  return lost.length > 0 ? `${lost.join(', ')} left the cluster` : lossOfQuorum(cluster, node, essential);
+}
+
+function lossOfQuorum({ options, quorate }: Cluster, node: string, essential: readonly string[]): string | undefined {
+  if (options.noQuorumPolicy === 'ignore') return undefined;
+  return !quorate || essential.includes(node) ? 'the other nodes would not have quorum' : undefined;
+}
 
 /** The value of a node attribute. @param lifetime as `crm_attribute` names it */
 export function attributeOf(

@@ -11,7 +11,7 @@ import type { ClusterAccess } from './cluster.js';
 import { reboot, stackState, startStack, stopStack } from './host.js';
 import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
-import { addressOf, attributeOf, costsQuorum, onlineMembers } from './nodes.js';
+import { addressOf, attributeOf, obstacleInVotes, onlineMembers } from './nodes.js';
 import type { FormerState, Patch, PatchRecord } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
 import { probeReplicas } from './replicas/probe.js';
@@ -74,13 +74,14 @@ function createStepper(run: Run, node: Node, progress: Progress): () => Promise<
     isAborted: !patch,
   };
   let awaited = '';
+  let stopRefusal: string | undefined;
   return async () => {
     const observation = await observe(run, node, job, progress);
     const readiness =
       observation.cluster && (await probeReplicas(setup, observation.cluster, [node.name], readyCommands(run)));
     // After Ctrl-C, every node looks unreachable.
     setup.interruption.check();
-    const { state: next, effect } = advance(state, { ...observation, readiness });
+    const { state: next, effect } = advance(state, { ...observation, readiness, stopRefusal });
     if (next.failure && !state.failure) progress(`${next.failure}; returning the node to service`);
     state = next;
     if (effect.kind === 'wait') {
@@ -95,7 +96,8 @@ function createStepper(run: Run, node: Node, progress: Progress): () => Promise<
       progress(`a replica is not known to be ready, so ${id} stays; when it is, run 'crm configure delete ${id}'`);
     if (effect.kind === 'act') {
       progress(PROGRESS[effect.action]);
-      await perform(run, effect.action, { cluster, node, job, former: state.former as FormerState });
+      if (effect.action === 'stop') stopRefusal = await stop(run, cluster, node);
+      else await perform(run, effect.action, { cluster, node, job, former: state.former as FormerState });
     } else await recordProgress(run, node.name, effect);
     return effect.kind === 'end' ? undefined : 'the next action';
   };
@@ -140,6 +142,13 @@ async function recordProgress(run: Run, node: string, effect: Effect & { kind: '
 const readyCommands = ({ patch, record }: Run): ReadyCommands =>
   patch?.ready ?? new Map(record.ready?.map((service) => [service, 'false']));
 
+/** @returns why the node was started again instead */
+const stop = ({ setup, access }: Run, cluster: Cluster, node: Node): Promise<string | undefined> =>
+  stopStack(setup, node, async () => {
+    const votes = await access.votes(cluster).catch(ignoreCibError);
+    return votes ? obstacleInVotes(cluster, node.name, votes) : 'Corosync did not report the votes';
+  });
+
 interface Target {
   readonly cluster: Cluster;
   readonly node: Node;
@@ -147,7 +156,11 @@ interface Target {
   readonly former: FormerState;
 }
 
-async function perform(run: Run, action: Action, { cluster, node, job, former }: Target): Promise<void> {
+async function perform(
+  run: Run,
+  action: Exclude<Action, 'stop'>,
+  { cluster, node, job, former }: Target,
+): Promise<void> {
   const { setup, access, patch } = run;
   const { name } = node;
   switch (action) {
@@ -159,12 +172,6 @@ async function perform(run: Run, action: Action, { cluster, node, job, former }:
       return;
     case 'disconnect':
       return access.setTargetRole(name, 'Stopped');
-    case 'stop':
-      // If Corosync stays up, the next observation shows the obstacle, and the turn is rolled back.
-      return stopStack(setup, node, async () => {
-        const votes = await access.votes(cluster).catch(ignoreCibError);
-        return votes !== undefined && !costsQuorum(cluster, name, votes.essential);
-      });
     case 'run':
       return job.start(['sh', '-c', (patch as Patch).command]);
     case 'reboot':

@@ -165,6 +165,29 @@ t.test('a node keeps its vote if a peer is lost while its Pacemaker stops', asyn
   t.ok(services.get('pacemaker')?.active, 'it is back in service');
 });
 
+t.test('the last node returns to service if its peer is lost while its Pacemaker stops', async (t) => {
+  for (const layout of [PAIR, { members: PAIR.members }]) {
+    const cluster = clusterFor(PATCH, layout);
+    const { services } = cluster.site.shell.node('host');
+    t.ok(await interrupt(cluster, PATCH, 'peer loss', () => !services.get('pacemaker')?.active));
+    t.same([cluster.holder, cluster.patched, [...cluster.standby]], ['host', ['beta'], []]);
+  }
+});
+
+t.test('a node returns to service if the votes are unknown after its Pacemaker stops', async (t) => {
+  const cluster = clusterFor(PATCH, { members: NAMES });
+  const { runner, node } = cluster.site.shell;
+  const { run: execute } = runner;
+  runner.run = async (host, argv, input) => {
+    if (node('beta').services.get('pacemaker')?.active || !String(argv).includes('quorumtool'))
+      return execute(host, argv, input);
+    runner.run = execute;
+    throw new CibError('ENOTCONN');
+  };
+  t.match(await run(cluster, PATCH), /^Cannot patch beta: Corosync did not report the votes/);
+  t.same([cluster.daemons.size, cluster.patched, [...cluster.standby]], [3, [], []]);
+});
+
 t.test('a dry run changes nothing', async (t) => {
   for (const operation of [PATCH, UPGRADE]) {
     const cluster = clusterFor(operation);
