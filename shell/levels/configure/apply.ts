@@ -126,7 +126,9 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, gate);
-  if (result.value?.applied) for (const each of files) await rememberApplied(session, each, workspace.cib);
+  // With selectors, the result still has others' changes that the files lack.
+  if (result.value?.applied && selectors.length === 0)
+    for (const each of files) await rememberApplied(session, each, workspace.cib);
   return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
 }
 

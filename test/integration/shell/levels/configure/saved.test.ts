@@ -102,6 +102,10 @@ t.test("apply warns of others' changes, but not of its own earlier ones", async 
   await others('set a.size 4');
   t.ok(await run(`configure apply ${file}`));
   t.match(output(), 'overwrites changes made since it was applied: primitive a\n');
+  await others('primitive theirs Thing');
+  edit('size=3', 'size=5');
+  t.ok(await run(`configure apply ${file} a`, `configure apply ${file}`));
+  t.match(output(), /overwrites .*primitive theirs/, 'also of those that a selector has spared');
 });
 
 for (const command of ['apply', 'load replace', 'load push', 'load update']) {
