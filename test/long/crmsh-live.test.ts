@@ -26,6 +26,7 @@ on() { has "running on: $2" crm resource locate $1; }
 soon() { for _ in $(seq 50); do "$@" && return; sleep 0.2; done; false; }
 r() { timeout 60 crm -w resource "$@"; }
 n() { timeout 60 crm -w node "$@"; }
+stuck() { r stop $1 && return 1; [ $? = 1 ]; }
 count() { attrd_updater -N node1 -n "fail-count-$1" -U $2; soon has "$1" cibadmin -Q; }
 `;
 
@@ -43,8 +44,8 @@ const CASES: Readonly<Record<string, string>> = {
   'restart a group': 'r restart g; has "stop m2.*stop m1.*start m1.*start m2" cat $T/log',
   'restart a cloned primitive': 'r restart d; has "start d.*start d" cat $T/log',
   'demote and promote': 'r demote p; no has Promoted r locate p; r promote p; soon has Promoted r locate p',
-  'unmanage and manage': 'r unmanage a; no r stop a; on a; r manage a; soon no on a',
-  'resource maintenance': 'r maintenance a ON; no r stop a; on a; r maintenance a off; no on a',
+  'unmanage and manage': 'r unmanage a; stuck a; on a; r manage a; soon no on a',
+  'resource maintenance': 'r maintenance a ON; stuck a; on a; r maintenance a off; no on a',
   'move and clear': 'r move a node2 PT1H; on a node2; r clear a; on a node1',
   'move away with force': 'no r move a; r move a force; no on a node1',
   'move forever': 'r move a node2 forever; on a node2',
@@ -75,7 +76,7 @@ const CASES: Readonly<Record<string, string>> = {
   'standby until reboot': 'n standby node1 reboot; no on a node1; n online node1; on a node1',
   'online outlasts the attribute manager':
     'attrd_updater -n standby -U on; soon no on a node1; n online node1; soon has off attrd_updater -n standby -Q',
-  'node maintenance and ready': 'n maintenance; no r stop a; on a; n ready; no on a',
+  'node maintenance and ready': 'n maintenance; stuck a; on a; n ready; no on a',
   'maintenance of a remote node': 'n maintenance far; has "far: maintenance" crm_mon -1; n ready far',
   'maintenance in another case': 'n maintenance NODE2',
   'node attributes':
@@ -85,7 +86,7 @@ const CASES: Readonly<Record<string, string>> = {
   'delete refuses an active node': 'no n delete node2',
   'fence needs a device': 'no crm -F node fence node2',
   'fence knows remote nodes': 'has "requires fence device" crm -F node fence far',
-  'maintenance on and off': 'crm maintenance on; no r stop a; on a; crm maintenance off; soon no on a',
+  'maintenance on and off': 'crm maintenance on; stuck a; on a; crm maintenance off; soon no on a',
   'an action needs maintenance':
     'no crm maintenance action a monitor; crm maintenance on a; crm maintenance action a monitor',
   'an action sees maintenance that the session ended':
@@ -99,7 +100,7 @@ const CASES: Readonly<Record<string, string>> = {
   'delete and rename warn of a running resource':
     'has "WARNING.*a is running" crm configure delete a; has "WARNING.*b is running" crm configure rename b z',
   'a blocked resource is not deleted':
-    'touch $T/fail-stop; no r stop a; no timeout 60 pcs resource delete a; no crm configure delete a',
+    'touch $T/fail-stop; stuck a; no timeout 60 pcs resource delete a; no crm configure delete a',
 };
 
 const probe = createServer().listen(0, '127.0.0.1');
