@@ -145,7 +145,7 @@ function checkInterval({ id, metadata, intervals }: Context, name: string, op: E
   if (intervalMs === undefined) return [];
   if (intervalMs === 0) return [fault('should be larger than 0')];
   if (intervals.has(intervalMs))
-    return [{ ...fault('must be unique'), hint: 'give each monitor its own, also for different roles' }];
+    return [{ ...fault('must be unique'), hint: 'use a different one for each monitor, even if their roles differ' }];
   intervals.add(intervalMs);
   return [];
 }

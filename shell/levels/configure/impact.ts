@@ -68,5 +68,5 @@ async function explainEmptyPlan(session: Session): Promise<void> {
   const { blocks, verifyChange } = await import('../../../lib/editing/checks.js');
   const { errors, findings } = await verifyChange(workspace, client, settings, session.now());
   const refusals = findings.filter((finding) => blocks(finding, settings)).map(({ text }) => text);
-  for (const text of [...errors, ...refusals]) session.say('warning', `the commit would be refused: ${text}`);
+  for (const text of [...errors, ...refusals]) session.say('warning', `verification would fail: ${text}`);
 }

@@ -33,7 +33,7 @@ t.test('an empty plan comes with the errors that would refuse the commit', async
     cib: CLUSTER.replace(/<(resources|tags|lrm_resources)>.*<\/\1>/gs, '<$1/>'),
   });
   t.ok(await run('configure', 'primitive fresh ocf:pacemaker:Dummy', 'impact'));
-  t.match(output(), /WARNING: the commit would be refused: Resource start-up disabled since no fencing resources/);
+  t.match(output(), /WARNING: verification would fail: Resource start-up disabled since no fencing resources/);
 });
 
 t.test('commit asks only if something is interrupted', async (t) => {

@@ -31,7 +31,7 @@ const REFUSED: [line: string, error: string][] = [
   ['primitive x Thing op monitor timout=30', "x: unknown option 'timout' of monitor (did you mean timeout?)"],
   [
     'primitive x Thing op monitor interval=5s role=Started op monitor interval=5s role=Stopped',
-    'x: interval in monitor must be unique (give each monitor its own, also for different roles)',
+    'x: interval in monitor must be unique (use a different one for each monitor, even if their roles differ)',
   ],
   ['primitive x Thing meta is-manged=no', "x: unknown attribute 'is-manged' (did you mean is-managed?)"],
   ['primitive x Thing meta target-role=Stoped', "x: invalid value 'Stoped' for target-role (did you mean Stopped?)"],
