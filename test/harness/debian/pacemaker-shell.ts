@@ -61,7 +61,9 @@ const STAGES: Record<string, Stage> = {
     const end = examples.findIndex(({ command }) => command.startsWith('crm cib log'));
     for (const example of examples.slice(0, end)) {
       const { status, output } = await hosts.attempt('node1', `crm_resource --wait; ${adapted(example.command)}`);
-      const pattern = outputPattern(example, (text) => withoutAuthors(adapted(text)));
+      const warning = example.command.includes(' comment ') ? 'WARNING: Pacemaker does not record comments\n' : '';
+      const expected = { ...example, output: warning + example.output };
+      const pattern = outputPattern(expected, (text) => withoutAuthors(adapted(text)));
       t.match(withoutAuthors(output), pattern, example.command);
       t.equal(status === 0, !example.output.includes('ERROR'), 'exit status');
     }
