@@ -57,9 +57,9 @@ export class ClusterAccess {
     return cluster;
   }
 
-  /** @throws CibError unless Corosync runs on the node that answered last */
-  async votes(cluster: Cluster): Promise<Votes> {
-    const view = await viewOf(this.setup, this.contactNode ?? this.setup.context.host);
+  /** @throws CibError unless Corosync runs on the host, by default the one that answered last */
+  async votes(cluster: Cluster, host: Host = this.contactNode): Promise<Votes> {
+    const view = await viewOf(this.setup, host ?? this.setup.context.host);
     if (!view) throw new CibError('ENOTCONN', 'Corosync does not report the votes');
     const names = (members: readonly VotingMember[]): string[] =>
       membersOf(cluster).flatMap((node) => (members.some(({ id }) => id === Number(node.id)) ? node.name : []));

@@ -45,7 +45,7 @@ export async function stackState({ services, hosts }: Setup, node: Node): Promis
 
 /**
  * @param findObstacle asked before Corosync stops, since another node may have been lost while Pacemaker did
- * @returns the obstacle. Pacemaker then runs again: no other node may be left to report the cluster's status.
+ * @returns the obstacle, if Corosync keeps running
  */
 export async function stopStack(
   { services, hosts }: Setup,
@@ -58,7 +58,7 @@ export async function stopStack(
   }
   await hosts.stop(node.name, 'pacemaker');
   const obstacle = await findObstacle();
-  await (obstacle ? hosts.start(node.name) : hosts.stop(node.name, 'corosync'));
+  if (!obstacle) await hosts.stop(node.name, 'corosync');
   return obstacle;
 }
 

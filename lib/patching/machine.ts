@@ -39,7 +39,7 @@ export interface Observation {
   readonly essential: readonly string[] | undefined;
   /** The quorum device votes for other nodes, but not for this one. */
   readonly lacksDeviceVote?: boolean;
-  /** Why the action `stop` started the node again. */
+  /** Why the action `stop` left Corosync running. */
   readonly stopRefusal?: string | undefined;
 }
 

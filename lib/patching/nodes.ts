@@ -47,11 +47,12 @@ export function obstacle(cluster: Cluster, node: Node, essential: readonly strin
   return absentMembers(cluster, node) ?? lossOfQuorum(cluster, node.name, essential);
 }
 
-/** Why a node must not leave, by votes that are newer than the CIB. */
-export function obstacleInVotes(cluster: Cluster, node: string, { present, essential }: Votes): string | undefined {
-  const lost = onlineMembers(cluster).filter((name) => name !== node && !present.includes(name));
-  return lost.length > 0 ? `${lost.join(', ')} left the cluster` : lossOfQuorum(cluster, node, essential);
-}
+/**
+ * Why a node must not leave, by the votes that it sees. One that is alone does leave: with `two_node` it has quorum in a
+ * split too, and on its return to service it would fence the peer that runs the resources.
+ */
+export const obstacleInVotes = (cluster: Cluster, node: string, { present, essential }: Votes): string | undefined =>
+  present.length > 1 ? lossOfQuorum(cluster, node, essential) : undefined;
 
 function lossOfQuorum({ options, quorate }: Cluster, node: string, essential: readonly string[]): string | undefined {
   if (options.noQuorumPolicy === 'ignore') return undefined;

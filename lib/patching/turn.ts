@@ -142,12 +142,9 @@ async function recordProgress(run: Run, node: string, effect: Effect & { kind: '
 const readyCommands = ({ patch, record }: Run): ReadyCommands =>
   patch?.ready ?? new Map(record.ready?.map((service) => [service, 'false']));
 
-/** @returns why the node was started again instead */
+/** @returns why Corosync was left running */
 const stop = ({ setup, access }: Run, cluster: Cluster, node: Node): Promise<string | undefined> =>
-  stopStack(setup, node, async () => {
-    const votes = await access.votes(cluster).catch(ignoreCibError);
-    return votes ? obstacleInVotes(cluster, node.name, votes) : 'Corosync did not report the votes';
-  });
+  stopStack(setup, node, async () => obstacleInVotes(cluster, node.name, await access.votes(cluster, node.name)));
 
 interface Target {
   readonly cluster: Cluster;

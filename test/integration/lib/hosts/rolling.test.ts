@@ -165,16 +165,19 @@ t.test('a node keeps its vote if a peer is lost while its Pacemaker stops', asyn
   t.ok(services.get('pacemaker')?.active, 'it is back in service');
 });
 
-t.test('the last node returns to service if its peer is lost while its Pacemaker stops', async (t) => {
+t.test('one of two nodes does not take over if its peer is lost while its Pacemaker stops', async (t) => {
   for (const layout of [PAIR, { members: PAIR.members }]) {
     const cluster = clusterFor(PATCH, layout);
     const { services } = cluster.site.shell.node('host');
     t.ok(await interrupt(cluster, PATCH, 'peer loss', () => !services.get('pacemaker')?.active));
-    t.same([cluster.holder, cluster.patched, [...cluster.standby]], ['host', ['beta'], []]);
+    t.same(
+      [cluster.daemons.has('host'), services.get('corosync')?.active, [...cluster.standby]],
+      [false, false, ['host']],
+    );
   }
 });
 
-t.test('a node returns to service if the votes are unknown after its Pacemaker stops', async (t) => {
+t.test('a run fails at once if the votes are unknown after Pacemaker stops, and can be resumed', async (t) => {
   const cluster = clusterFor(PATCH, { members: NAMES });
   const { runner, node } = cluster.site.shell;
   const { run: execute } = runner;
@@ -182,10 +185,12 @@ t.test('a node returns to service if the votes are unknown after its Pacemaker s
     if (node('beta').services.get('pacemaker')?.active || !String(argv).includes('quorumtool'))
       return execute(host, argv, input);
     runner.run = execute;
-    throw new CibError('ENOTCONN');
+    throw new CibError('ENOTCONN', 'no route');
   };
-  t.match(await run(cluster, PATCH), /^Cannot patch beta: Corosync did not report the votes/);
-  t.same([cluster.daemons.size, cluster.patched, [...cluster.standby]], [3, [], []]);
+  t.match(await run(cluster, PATCH), /no route.*resume/s);
+  t.same([node('beta').services.get('corosync')?.active, cluster.patched], [true, []]);
+  t.equal(await run(cluster, PATCH), undefined);
+  t.doesNotThrow(() => checkResult(cluster, PATCH));
 });
 
 t.test('a dry run changes nothing', async (t) => {
