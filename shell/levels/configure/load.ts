@@ -85,7 +85,8 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
     });
   }
   await applyText(session, workspace, load, text, true);
-  if (!session.options.regression) warnOfOverwritten(session, file, saved, workspace);
+  // A backup restores the saved state, whatever has been applied since.
+  if (!session.options.regression) warnOfOverwritten(session, file, { ...saved, applied: undefined }, workspace);
 }
 
 async function applyText(

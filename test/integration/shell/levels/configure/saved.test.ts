@@ -108,6 +108,15 @@ t.test("apply warns of others' changes, but not of its own earlier ones", async 
   t.match(output(), /overwrites .*primitive theirs/, 'also of those that a selector has spared');
 });
 
+t.test('loading a backup warns of what has been applied together with it', async (t) => {
+  const { run, output, file } = await site(t);
+  await run(`configure save ${file}`);
+  writeFileSync(`${file}.more`, 'primitive more Thing\n');
+  t.ok(await run(`configure apply ${file} ${file}.more`));
+  t.ok(await run(`configure load replace ${file}`));
+  t.match(output(), 'overwrites changes made since it was saved: primitive more\n');
+});
+
 for (const command of ['apply', 'load replace', 'load push', 'load update']) {
   t.test(`${command} neither deletes nor revives the state of agents`, async (t) => {
     const { run, file, others, show, colleague } = await site(t);
