@@ -1,9 +1,7 @@
 /** The guide to the shell, typed into a terminal. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import t from 'tap';
 import { CRM } from '../../harness/crm.js';
-import { CHECKOUT, examplesOf, outputPattern, stable } from '../../harness/examples.js';
+import { examplesOf, outputPattern, readPage, stable } from '../../harness/examples.js';
 import { startLab } from '../../harness/lab-shell.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 import { startTutorialLab } from './tutorials.js';
@@ -26,7 +24,7 @@ t.test('docs/shell.md', { skip: !haveTerminals() && NO_TERMINALS }, async (t) =>
 
 t.test('its own cluster runs in an empty lab', async (t) => {
   const { sh } = await startLab(t, 3);
-  const [, statements] = /```crmsh\n(.*?)```/s.exec(readFileSync(join(CHECKOUT, 'docs/shell.md'), 'utf8')) ?? [];
+  const [, statements] = /```crmsh\n(.*?)```/s.exec(readPage('docs/shell.md')) ?? [];
   t.match(await sh(`crm configure <<'END'\n${statements}END`), { status: 0 });
   t.match(await sh('crm expect website started with database:Promoted --timeout 2min'), { status: 0 });
 });

@@ -310,6 +310,7 @@ const OVERLAPS: readonly Case[] = [
     status: 0,
     actions: 'stop p@node3, start p@node3',
   },
+  { run: 'pcs resource restart pp node2', status: 0, actions: 'stop p@node2, start p@node2', isOursOnly: true },
   {
     given: 'meta a target-role Stopped; meta b target-role Stopped',
     run: 'crm -w resource start b',
