@@ -25,51 +25,67 @@ const NODES = {
 };
 const LIFETIMES = ['reboot', 'forever'];
 
+type NodeEdit = (cib: Element, node: Element, usedIds: Set<string>) => void;
+
+/** A node, with its transient `standby` before and after an edit. */
+interface EditedNode {
+  readonly name: string;
+  readonly node: Element;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+}
+
 /** Edit several nodes in one CIB update. */
 async function editNodes(
   session: Session,
   words: readonly string[],
   verb: 'standby' | 'online',
-  edit: (cib: Element, node: Element, usedIds: Set<string>) => void,
+  edit: NodeEdit,
 ): Promise<CommandResult> {
   const all = words.includes('--all');
   const named = words.filter((text) => text !== '--all');
   if (all && named.length > 0) return failure(`node.${verb}: Should either use --all or specific node(s)`);
   const { changeCib } = await import('../../../lib/editing/workspace.js');
   const client = await session.cib();
-  const known = nodeNamesIn(await queryCib(client));
+  const current = await queryCib(client);
+  const known = nodeNamesIn(current);
   if (!all && named.length === 0) named.push(await nodeName(session));
   const targets = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
   const unknown = targets.filter((name) => !known.includes(name));
   if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
-  const transient = new Map<string, string | undefined>();
-  const overrides = new Map<string, string[]>();
+  const planned = client.backend === 'live' ? editEach(current.clone(), targets, edit) : [];
+  const transient = planned.filter(({ before, after }) => before !== after);
+  // The attribute manager writes its values back when a command changes the status, so it gets the new ones first.
+  // Only a standby that becomes permanent is kept until the CIB has that.
+  const kept = transient.filter(({ before, after }) => isTrue(before) && after === undefined);
+  for (const each of transient) if (!kept.includes(each)) await updateAttributeManager(session, each);
+  let overrides: string[] = [];
   await changeCib(client, (cib) => {
-    const usedIds = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
-    for (const name of targets) {
-      const node = nodeNamed(cib, name);
-      if (!node) continue;
-      const before = transientStandby(cib, node);
-      edit(cib, node, usedIds);
-      const after = transientStandby(cib, node);
-      if (after !== before) transient.set(name, after);
-      const setting = { owner: node, kind: 'instance_attributes', name: 'standby', value: String(verb === 'standby') };
-      overrides.set(name, after === undefined ? overridesOf(setting) : []);
-    }
+    const value = String(verb === 'standby');
+    overrides = editEach(cib, targets, edit).flatMap(({ node, after }) =>
+      after === undefined ? overridesOf({ owner: node, kind: 'instance_attributes', name: 'standby', value }) : [],
+    );
   });
-  for (const text of [...overrides.values()].flat()) session.say('warning', text);
-  // On a live cluster, update the attribute manager too, or it would write its stale value back to the CIB.
-  for (const [name, value] of client.backend === 'live' ? transient : []) {
-    await session.runTool('attrd_updater', [
-      '--node',
-      name,
-      '--name',
-      'standby',
-      ...(value ? ['--update', value] : ['--delete']),
-    ]);
-  }
+  for (const each of kept) await updateAttributeManager(session, each);
+  for (const text of overrides) session.say('warning', text);
   const goals = verb === 'standby' ? targets.map((node) => ({ kind: verb, node })) : [];
   return { ...remarks(...targets.map((name) => `${verb} node ${name}`)), goals };
+}
+
+function editEach(cib: Element, names: readonly string[], edit: NodeEdit): EditedNode[] {
+  const usedIds = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
+  return [...new Set(names)].flatMap((name) => {
+    const node = nodeNamed(cib, name);
+    if (!node) return [];
+    const before = transientStandby(cib, node);
+    edit(cib, node, usedIds);
+    return { name, node, before, after: transientStandby(cib, node) };
+  });
+}
+
+async function updateAttributeManager(session: Session, { name, after }: EditedNode): Promise<void> {
+  const change = after ? ['--update', after] : ['--delete'];
+  await session.runTool('attrd_updater', ['--node', name, '--name', 'standby', ...change]);
 }
 
 const standbyPairs = (owner: Element | undefined): Element[] =>
