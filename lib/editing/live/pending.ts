@@ -56,11 +56,13 @@ export function historyOf(cluster: Cluster, id: string): Element[] {
 }
 
 /**
- * The given resources that have a scheduled or running action other than a monitor. A pending stop replaces the
- * record of the start, so such a resource can look stopped before it is.
+ * The given resources that have a scheduled or running action other than a monitor or the deletion of history.
+ * A pending stop replaces the record of the start, so such a resource can look stopped before it is.
  */
 export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
-  const scheduled = cluster.actions.filter((action) => isPending(action) && action.task !== 'monitor');
+  const scheduled = cluster.actions.filter(
+    (action) => isPending(action) && !['monitor', 'delete'].includes(action.task),
+  );
   const running = operationsIn(cluster.cib).filter(
     (entry) => entry.get('rc-code') === '193' && entry.get('operation') !== 'monitor',
   );
