@@ -38,7 +38,12 @@ export const BUILT_IN: Readonly<Record<string, Scenario>> = {
       await run.until('the start is queued', () => systemdOf(run, busy.name).isBusy);
       void site.change(site.dc, move('s', dc));
       // While the DC waits for the idle node, the busy one rejoins unfenced.
-      for (const { name } of [idle, busy]) faults.killExecutor(name);
+      site.machines.get(idle.id)?.hangLauncher(true);
+      for (const { name } of [idle, busy]) {
+        faults.killExecutor(name);
+        await run.pass(1500);
+      }
+      site.machines.get(idle.id)?.hangLauncher(false);
       await run.pass(100_000);
       assert.deepEqual(site.power.switched, []);
       assert.deepEqual(site.reality.places('s'), [dc.name]);
