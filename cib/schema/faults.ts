@@ -37,7 +37,9 @@ function accepts(given: Value, text: string, version: Version): boolean {
   if (value.kind !== 'type') return true;
   const { pattern = '.*', maxInclusive } = value.limits ?? {};
   const isTooLarge = maxInclusive !== undefined && Number(word) > Number(maxInclusive);
-  return DATATYPES[value.type].test(word) && new RegExp(`^(?:${pattern})$`, 's').test(word) && !isTooLarge;
+  // XML Schema strips the spaces around every type but a string.
+  const matches = new RegExp(`^(?:${pattern})$`, 's').test(value.type === 'string' ? text : word);
+  return DATATYPES[value.type].test(word) && matches && !isTooLarge;
 }
 
 /** The keywords and the datatypes that an attribute can have. */
