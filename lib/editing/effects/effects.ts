@@ -159,10 +159,11 @@ function accessEffects([oldRole, role]: Versions, affected: readonly Versions[])
   };
   const [old, unedited, now] = [marksOf(oldRole, oldRole), marksOf(oldRole, role), marksOf(role, role)];
   if (!old || !unedited || !now) return [];
+  const keyOf = (part: Element): string => `${part.name} ${part.id} ${part.get('id-ref')}`;
   return affected.flatMap(([{ element: earlier }, { element: subject }]) => {
-    const twins = new Map([...subject.walk()].map((part) => [`${part.name} ${part.id}`, part]));
+    const twins = new Map([...subject.walk()].map((part) => [keyOf(part), part]));
     return [...earlier.walk()].flatMap((part): SideEffect[] => {
-      const twin = part === earlier ? subject : twins.get(`${part.name} ${part.id}`);
+      const twin = part === earlier ? subject : twins.get(keyOf(part));
       if (!twin || enclosingObject(part)?.element !== earlier) return [];
       const [from, to] = [permissionOn(old, part), permissionOn(now, twin)];
       if (from === to || from === permissionOn(unedited, twin)) return [];

@@ -20,6 +20,15 @@ t.test('the scheduler reads every spelling alike', async (t) => {
   }
 });
 
+t.test('lines that a quick run does not draw', async (t) => {
+  for (const [line, spelling] of [
+    ['crm configure modgroup web add ipmi', 'a shared pair'],
+    ['crm_resource --get-parameter promoted-max --meta --resource db', 'a former name'],
+    ['crm_resource --get-parameter promoted-max --meta --resource db-clone', 'a former name'],
+  ] as const)
+    t.strictSame(await law.violations(line, await run(line, cib), spelling), [], line);
+});
+
 t.test(`spelling does not matter (SEED=${seed})`, async (t) => {
   let turn = seed;
   for (const command of await tableCommands()) {

@@ -3,6 +3,7 @@ import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { settingsOf } from '../../../cib/view/view.js';
 import { Element, Text } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 import type { Attribute } from '../request.js';
@@ -32,8 +33,10 @@ function effectiveValue(resource: Resource, { set, name }: Attribute, node: Node
   switch (set) {
     case 'instance_attributes':
       return parameters(resource, node).get(name);
-    case 'meta_attributes':
-      return resource.meta.get(name);
+    case 'meta_attributes': {
+      const settings = settingsOf(resource.xml, set);
+      return resource.meta.get(name) ?? [...resource.meta].find(([each]) => settings.currentName(each) === name)?.[1];
+    }
     case 'utilization':
       return pairsOf(resource.cluster, resource.xml, 'utilization').get(name);
     case 'element':
