@@ -87,10 +87,12 @@ export function assign(owner: Element, kind: string, name: string, value: string
     writer.insert(set, make.pair(set, spelling, value), set.children.length);
   if (winner && !winner.rule && !winner.isOwn) {
     const spelling = winner.name === name ? name : before.currentName(name);
-    for (const pair of plainPairs(owner, kind, spelling)) writer.detach(pair);
+    for (const pair of plainPairs(owner, kind, spelling)) if (!isShared(pair)) writer.detach(pair);
     add(setAbove(owner, winner.set, make), spelling);
   } else if (plainPairs(owner, kind, name).length === 0) add(firstPlainSet(owner, kind, make), name);
 }
+
+const isShared = (pair: Element): boolean => rootOf(pair).some((each) => each.get('id-ref') === (pair.id ?? ''));
 
 /** The strongest of the definitions that a removal takes away. */
 export const removableDefinition = (owner: Element, kind: string, name: string): Definition | undefined =>

@@ -38,6 +38,15 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     file: ['primitive p lsb:x params y=2 params $id=s x=1'],
     has: /id="s"><nvpair[^>]*name="x"/,
   },
+  'set keeps an overridden pair that another object shares': {
+    given: [
+      'primitive p lsb:x params $id=s x=1',
+      'primitive q lsb:x params $own:x=2 params $id-ref=s',
+      'primitive r lsb:x params @own',
+    ],
+    run: ['set q.params.x 3'],
+    has: /<nvpair(?=[^>]* id="own")[^>]* value="3"/,
+  },
   'levels cover the nodes of the file': { file: ['fencing_topology a', 'node 3: n3'], has: /target="n3"/ },
   'two rules replace one': {
     given: ['location l a -inf: n1', 'location l-1 b 5: n1'],
