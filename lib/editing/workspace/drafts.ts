@@ -139,7 +139,7 @@ function separateMembers(source: Source, { element, line, file }: PlacedDraft, d
     const own = drafts.get(keyOf({ kind, id }));
     separateMembers(source, member, drafts);
     if (!own || (isFresh && own.isUnchanged && !member.isUnchanged)) drafts.set(keyOf({ kind, id }), member);
-    else if (!(isFresh && member.isUnchanged) && settingsOf(own.element) !== settingsOf(child)) {
+    else if (!(member.isUnchanged && (isFresh || own.isUnchanged)) && settingsOf(own.element) !== settingsOf(child)) {
       remark(`${id} differs from its copy in the XML of ${element.id}; using its own statement on line ${own.line}`);
     }
   }
@@ -156,15 +156,20 @@ function settingsOf(element: Element): string {
 }
 
 function markIfUnchanged(configuration: Configuration, draft: PlacedDraft): PlacedDraft {
-  const existing = draft.isUnchanged === undefined && existingOf(configuration, draft);
+  // The text of an XML container also differs if only a member does.
+  const hasMembers = draft.element.elements().some(({ name }) => MEMBERS.has(name));
+  const isUndecided = draft.isUnchanged === undefined || (hasMembers && !draft.isUnchanged);
+  const existing = isUndecided && existingOf(configuration, draft);
   return existing ? { ...draft, isUnchanged: isSameXml(normalized(existing.element), draft.element) } : draft;
 }
 
-/** Printing moves comments, and changes their white space. */
+/** Printing moves comments, and changes their white space. Members have drafts of their own, so only their ids count. */
 function isSameXml(a: Element, b: Element): boolean {
   if (equal(a, b)) return true;
   const comments = (element: Element): string => commentsOf(element).join(' ').replace(/\s+/g, ' ');
   const [left, right] = [a.elements(), b.elements()];
   if (left.length !== right.length || !equal(a.cloneShallow(), b.cloneShallow())) return false;
-  return comments(a) === comments(b) && left.every((child, at) => isSameXml(child, right[at] as Element));
+  const isSameChild = (child: Element, other: Element): boolean =>
+    MEMBERS.has(child.name) ? child.name === other.name && child.id === other.id : isSameXml(child, other);
+  return comments(a) === comments(b) && left.every((child, at) => isSameChild(child, right[at] as Element));
 }

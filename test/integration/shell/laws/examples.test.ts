@@ -220,6 +220,20 @@ for (const [name, { schema = '4.0', given = [], file = [], run, has, lacks, says
   });
 }
 
+t.test('a container that is shown as XML keeps that XML, whatever its member does', async (t) => {
+  const rule = '<rule id="r" score="0"><expression id="e" attribute="rack" operation="defined"/></rule>';
+  const resources = `<group id="g"><primitive id="p" class="lsb" type="x">
+    <instance_attributes id="s"><nvpair id="n" name="x" value="1"/>${rule}</instance_attributes></primitive>
+    <meta_attributes id="m"><nvpair id="o" name="note" value="two&#10;lines"/></meta_attributes></group>`;
+  const editor = await Editor.open(t.testdir(), cibWith({ resources }));
+  const text = await editor.save();
+  t.match(text, 'xml <group');
+  t.equal(await editor.run(`load update ${editor.write(text)}`), '');
+  const line = `load update ${editor.write(text.replace('lsb:x', 'lsb:y'))}`;
+  await editor.run(line, line);
+  t.match(serialize(await editor.cib()), /<group id="g"><primitive [^>]*type="y"/);
+});
+
 t.test('a word that would have no effect is refused by name', async (t) => {
   const { run, output } = bench(t.testdir());
   for (const [line, error] of [
