@@ -8,7 +8,9 @@ import {
   transientAttributes,
 } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
+import { withCall } from '../../../lib/clients/cib/forced.js';
 import { nodeNamed, nodeNamesIn, nodesOf, setAttribute, spelledAsIn } from '../../../lib/editing/edits.js';
 import { many, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
@@ -55,10 +57,9 @@ async function editNodes(
   if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
   const planned = client.backend === 'live' ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
-  // The attribute manager writes its values back when a command changes the status, so it gets the new ones first.
-  // Only a standby that becomes permanent is kept until the CIB has that.
-  const kept = transient.filter(({ before, after }) => isTrue(before) && after === undefined);
-  for (const each of transient) if (!kept.includes(each)) await updateAttributeManager(session, each);
+  const early = await updatedFirst(client, transient);
+  if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
+  for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
   await changeCib(client, (cib) => {
     const value = String(verb === 'standby');
@@ -66,7 +67,7 @@ async function editNodes(
       after === undefined ? overridesOf({ owner: node, kind: 'instance_attributes', name: 'standby', value }) : [],
     );
   });
-  for (const each of kept) await updateAttributeManager(session, each);
+  for (const each of transient) if (!early.includes(each)) await updateAttributeManager(session, each);
   for (const text of overrides) session.say('warning', text);
   const goals = verb === 'standby' ? targets.map((node) => ({ kind: verb, node })) : [];
   return { ...remarks(...targets.map((name) => `${verb} node ${name}`)), goals };
@@ -82,6 +83,19 @@ function editEach(cib: Element, names: readonly string[], edit: NodeEdit): Edite
     return { name, node, before, after: transientStandby(cib, node) };
   });
 }
+
+/**
+ * The attribute manager writes its values back when a command changes the status, so it gets the new ones first, once a
+ * dry run has passed. A standby that becomes permanent must last until the CIB has that, and a dry run on Pacemaker
+ * does not check ACLs.
+ */
+async function updatedFirst(client: CibClient, changes: readonly EditedNode[]): Promise<EditedNode[]> {
+  const early = changes.filter(({ before, after }) => !isTrue(before) || after !== undefined);
+  return early.length > 0 && (await client.installedScheduler?.()) ? [] : early;
+}
+
+const dryRunning = (client: CibClient): CibClient =>
+  withCall(client, (request) => client.call({ ...request, options: { ...request.options, dryRun: true } }));
 
 async function updateAttributeManager(session: Session, { name, after }: EditedNode): Promise<void> {
   const change = after ? ['--update', after] : ['--delete'];

@@ -27,9 +27,17 @@ t.test('the attribute manager has no chance to revert a change of standby', asyn
     ['standby n1 reboot', 'on with status unset, nodes on'],
     // The node must not be online in between.
     ['standby n1', 'unset with status unset, nodes on'],
-  ]) {
+  ] as const) {
     t.ok(await run(`node ${line}`));
     t.same(seen.splice(0), [expected], line);
   }
   await session.close();
+
+  for (const line of ['role reader read xpath:/cib', 'acl_target nobody reader', 'property enable-acl=true'])
+    await crm(`configure ${line}`);
+  const reader = bench(home, { env: { ...env, CIB_user: 'nobody' }, outside: { daemons } });
+  t.notOk(await reader.run('node standby n1 reboot'));
+  t.match(reader.output(), 'Permission denied');
+  t.same(seen, [], 'it hears nothing of a refused change');
+  await reader.session.close();
 });
