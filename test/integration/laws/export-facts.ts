@@ -103,7 +103,11 @@ function resourceFacts(resource: Element, templates: readonly Element[]): Fact[]
     ...parts
       .flatMap((part) => (part.name === 'storage' ? part.elements() : [...part.walk()]))
       .filter((part) => attributesOf(part) !== '')
-      .map((part) => ({ text: `${id} ${part.name} ${attributesOf(part)}`, ids: idsOf(part) })),
+      .map((part) => ({
+        text: `${id} ${part.name} ${attributesOf(part)}`,
+        // pcs cannot set an empty option. Most parts have no id that a warning could name.
+        ids: [...idsOf(part), ...(part.attributes().some(([, value]) => value === '') ? [id] : [])],
+      })),
   ];
 }
 
@@ -112,8 +116,9 @@ function dereferenced(original: Element): Element {
   const configuration = original.clone();
   for (const names of [['nvpair'], SETS]) {
     const elements = [...configuration.walk()].filter(({ name }) => names.includes(name));
+    const targets = new Map(elements.map((each) => [each.id, each]));
     for (const reference of elements.filter((each) => each.has('id-ref'))) {
-      const target = elements.find(({ id }) => id === reference.get('id-ref')) as Element;
+      const target = targets.get(reference.get('id-ref')) as Element;
       reference.unset('id-ref');
       for (const [name, value] of target.attributes()) if (!reference.has(name)) reference.set(name, value);
       for (const child of target.elements()) reference.append(child.clone());
@@ -149,9 +154,9 @@ export function factsOf(cib: Element): Fact[] {
     ...valuesOf(configuration.child('crm_config') as Element, 'cluster', []),
     ...entries('nodes').flatMap((node) => valuesOf(node, `node ${node.get('uname')}`, [])),
     ...alerts.flatMap((each) => {
-      // An alert without a path never runs, and may be omitted whole.
+      // An alert without a path never runs, and may be omitted whole. So may a recipient without a value.
       const alert = each.name === 'alert' ? each : (each.parent as Element);
-      const ids = alert.get('path') === '' ? idsOf(alert) : [];
+      const ids = alert.get('path') === '' ? idsOf(alert) : each.get('value') === '' ? idsOf(each) : [];
       return [
         { text: `${each.name} ${each.id} ${attributesOf(each)}`, ids },
         ...each.elements('select').map((select) => ({ text: describe(select), ids: idsOf(each) })),

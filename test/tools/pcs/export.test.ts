@@ -16,17 +16,24 @@ const set = (kind: string, id: string, values: Readonly<Record<string, string>>)
   return `<${kind} id="${id}">${pairs.join('')}</${kind}>`;
 };
 
-const cibOf = ({ node = '', resources = '', constraints = '' }): string =>
+const cibOf = ({ node = '', resources = '', constraints = '', more = '' }): string =>
   `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
     <nodes><node id="1" uname="n1">${node}</node></nodes>
-    <resources>${resources}</resources><constraints>${constraints}</constraints></configuration><status/></cib>`;
+    <resources>${resources}</resources><constraints>${constraints}</constraints>${more}</configuration><status/></cib>`;
 
 async function rebuild(t: Test, parts: Parameters<typeof cibOf>[0], isWatched = false) {
   const directory = t.testdir({ source: cibOf(parts) });
   const [source, target] = [join(directory, 'source'), join(directory, 'target')];
   writeFileSync(target, cibOf({}));
   let [warnings, errors] = ['', ''];
-  for (const line of ['node utilization', 'resource config', 'constraint config']) {
+  for (const line of [
+    'node utilization',
+    'resource config',
+    'constraint config',
+    'stonith config',
+    'alert config',
+    'tag config',
+  ]) {
     const world = isWatched ? { progress: () => {} } : {};
     const { stdout, stderr } = await pcs(`-f ${source} ${line} --output-format=cmd`, world);
     warnings += stderr;
@@ -62,6 +69,19 @@ t.test('a second score for a node is named, and does not replace the first', asy
   const rebuilt = await rebuild(t, { resources, constraints });
   t.match(rebuilt, { warnings: /^Warning: Omitting constraint 'two'.*\n$/, errors: /^$/, cib: /id="one"/ });
 });
+
+const LEVELS = twice('<fencing-level id="ID" target="n1" index="1" devices="d"/>');
+
+for (const [parts, warnings] of [
+  [{ more: `<fencing-topology>${LEVELS}</fencing-topology>` }, "fencing level 'two'"],
+  [{ more: '<alerts><alert id="one" path="/a"><recipient id="r" value=""/></alert></alerts>' }, "recipient 'r'"],
+  [{ resources, more: `<tags><tag id="one">${twice('<obj_ref id="a"/>')}</tag></tags>` }, "the repeated member 'a'"],
+  [{ resources: '<bundle id="one"><podman image="i" run-command=""/></bundle>' }, "run-command of 'one'"],
+] as const) {
+  t.test(`${warnings} is named`, async (t) => {
+    t.match(await rebuild(t, parts), { warnings, errors: /^$/, cib: /id="one"/ });
+  });
+}
 
 t.test('an order within a group is named', async (t) => {
   const constraints = `<rsc_order id="plain" first="a" then="b"/><rsc_order id="sets">${SETS}</rsc_order>`;

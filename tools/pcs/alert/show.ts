@@ -99,7 +99,11 @@ export function alertCommands(alert: AlertData, reports: Reports): string[] {
   if (alert.select) warnOmitted(reports, `the event selection of alert '${alert.id}'`);
   return [
     commandFor(`pcs -- alert create path=${shellWord(alert.path)} id=${shellWord(alert.id)}`, alert, reports),
-    ...alert.recipients.map((recipient) => {
+    ...alert.recipients.flatMap((recipient) => {
+      if (recipient.value === '') {
+        warnOmitted(reports, `recipient '${recipient.id}', which has no value`);
+        return [];
+      }
       const isRepeated = alert.recipients.find(({ value }) => value === recipient.value) !== recipient;
       const names = `value=${shellWord(recipient.value)} id=${shellWord(recipient.id)}`;
       return commandFor(

@@ -43,7 +43,7 @@ const config: PcsCommand = {
     return {
       ...devices,
       text: () => [...devices.text(), ...levelsSection(levelLines(levels))],
-      cmd: () => [...(devices.cmd?.() ?? []), ...levelCommands(levels)],
+      cmd: () => [...(devices.cmd?.() ?? []), ...levelCommands(levels, context.reports)],
     };
   },
 };

@@ -233,7 +233,7 @@ const config: PcsCommand = {
   formats: ['cmd', 'json'],
   run: withoutArguments(async (context): Promise<Answer> => {
     const data = levelsData((await context.workspace()).cib);
-    return { text: () => levelLines(data), cmd: () => levelCommands(data), json: () => data };
+    return { text: () => levelLines(data), cmd: () => levelCommands(data, context.reports), json: () => data };
   }),
 };
 

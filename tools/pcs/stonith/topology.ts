@@ -1,5 +1,7 @@
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { warnOmitted } from '../editing/export.js';
+import type { Reports } from '../output/reports.js';
 import { byCharacters, shellWord } from '../output/text.js';
 
 /** A fencing level in the JSON output. */
@@ -86,12 +88,15 @@ export function levelLines({ target_node, target_regex, target_attribute }: Topo
 }
 
 /** The commands that recreate the levels. */
-export function levelCommands({ target_node, target_regex, target_attribute }: Topology): string[] {
-  const command = ({ id, index, devices }: Level, target: string): string =>
-    `pcs stonith level add --force -- ${index} ${shellWord(target)} ${devices.join(' ')} id=${id}`;
-  return [
-    ...target_node.map((level) => command(level, level.target)),
-    ...target_regex.map((level) => command(level, `regexp%${level.target_pattern}`)),
-    ...target_attribute.map((level) => command(level, `attrib%${level.target_attribute}=${level.target_value}`)),
-  ];
+export function levelCommands({ target_node, target_regex, target_attribute }: Topology, reports: Reports): string[] {
+  const commands = new Map<string, string>();
+  const add = ({ id, index, devices }: Level, target: string): void => {
+    const words = `${index} ${shellWord(target)} ${devices.join(' ')}`;
+    if (commands.has(words)) warnOmitted(reports, `fencing level '${id}', which repeats another`);
+    else commands.set(words, `pcs stonith level add --force -- ${words} id=${id}`);
+  };
+  for (const level of target_node) add(level, level.target);
+  for (const level of target_regex) add(level, `regexp%${level.target_pattern}`);
+  for (const level of target_attribute) add(level, `attrib%${level.target_attribute}=${level.target_value}`);
+  return [...commands.values()];
 }

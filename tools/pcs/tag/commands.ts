@@ -46,12 +46,13 @@ function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]
   });
 }
 
-/** pcs can tag only resources. */
+/** pcs can tag only resources, and each only once. */
 function tagCommand(tag: Element, find: Finder, reports: Reports): string[] {
-  const members = membersOf(tag).filter((id) => {
-    const isResource = isExportedResource(find(id));
-    if (!isResource) warnOmitted(reports, `member '${id}' of tag '${tag.id}'`);
-    return isResource;
+  const members = membersOf(tag).filter((id, at, all) => {
+    const isRepeated = all.indexOf(id) < at;
+    if (!isRepeated && isExportedResource(find(id))) return true;
+    warnOmitted(reports, `${isRepeated ? 'the repeated ' : ''}member '${id}' of tag '${tag.id}'`);
+    return false;
   });
   return members.length === 0 ? [] : [`pcs -- tag create ${[tag.id ?? '', ...members].map(shellWord).join(' ')}`];
 }

@@ -11,6 +11,11 @@ export function warnOfOmissions(resource: Element, reports: Reports): void {
       if (isLost) omit(`${set.name} '${set.id ?? set.get('id-ref')}'`);
     }
   };
+  if (resource.name === 'bundle') {
+    const parts = resource.elements().filter(({ name }) => ['docker', 'podman', 'network', 'storage'].includes(name));
+    for (const part of parts.flatMap((each) => [...each.walk()]))
+      for (const [name, value] of part.attributes()) if (value === '') omit(`the empty ${part.name} option ${name}`);
+  }
   if (resource.name !== 'primitive') {
     omitSets(resource, ['instance_attributes', 'utilization']);
     return;
