@@ -98,7 +98,7 @@ function cibFor(random: Random): Element {
   const switches: Record<string, string> = { 'migration-threshold': 'is-managed', Site: 'maintenance' };
   for (const pair of cib.walk()) {
     const name = switches[pair.get('name') ?? ''];
-    if (name) pair.set('name', name).set('value', random.pick(['true', 'false']));
+    if (name && !pair.has('id-ref')) pair.set('name', name).set('value', random.pick(['true', 'false']));
   }
   const pair = {
     id: 'tp',
