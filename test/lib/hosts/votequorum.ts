@@ -21,6 +21,8 @@ export class Votequorum {
   /** Members that keep running while they are `down` for the local host. */
   readonly silent = new Set<FakeNode>();
   serverAnswers = true;
+  /** Which side had more of qnetd's clients, while both have some. */
+  private isFarSideActive: boolean | undefined;
 
   constructor(
     private readonly nodes: () => readonly FakeNode[],
@@ -62,13 +64,17 @@ export class Votequorum {
     return numberIn(entryOf(this.text(node), node.name) ?? '', key) ?? 1;
   }
 
-  /** qnetd votes for the side with more clients, or else with the first. */
+  /** qnetd votes for the side with more clients. In a tie it keeps the active side, or else takes the first client's. */
   private casts(node: FakeNode): boolean {
     const clients = this.nodes().filter(
       (each) => this.runs(each, 'corosync-qdevice') && this.text(each).includes('model: net'),
     );
     const side = clients.filter((each) => this.isSameSide(node, each));
-    const wins = 2 * side.length + Number(side[0] === clients[0]) > clients.length;
+    const far = clients.filter((each) => this.cutOff.has(each)).length;
+    if (far === 0 || far === clients.length) this.isFarSideActive = undefined;
+    else if (2 * far !== clients.length) this.isFarSideActive = 2 * far > clients.length;
+    const winsTie = this.cutOff.has(node) === (this.isFarSideActive ?? this.cutOff.has(clients[0] as FakeNode));
+    const wins = 2 * side.length + Number(winsTie) > clients.length;
     return this.serverAnswers && clients.includes(node) && wins;
   }
 
