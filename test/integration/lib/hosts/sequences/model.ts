@@ -75,6 +75,7 @@ function votequorum({ name, started, loaded }: ModelNode) {
   return {
     own: list.find((each) => each.name === name)?.votes ?? 0,
     expected: expected ?? votes + device,
+    listed: list.length,
     device,
     waitsForAll,
     twoNode: twoNode && !tieBreaker,
@@ -91,12 +92,12 @@ export function haveSameVotes(a: string, b: string): boolean {
 function isQuorate(side: Side, hasDeviceVote: boolean, isColdStart = false): boolean {
   const views = side.map(votequorum);
   const expected = Math.max(...views.map((view) => view.expected));
-  return views.some(({ device, twoNode, tieWinner, waitsForAll }) => {
+  return views.some(({ device, listed, twoNode, tieWinner, waitsForAll }) => {
     const total = sum(views.map(({ own }) => own)) + (hasDeviceVote ? device : 0);
     if (isColdStart && waitsForAll && total < expected) return false;
     if (twoNode && side.length <= 2) return true;
     // The tie breaker yields if the lost nodes, not their votes, could be a quorum.
-    const isTie = total === expected >> 1 && 2 * (nodeList(side[0]?.loaded ?? '').length - side.length) <= expected;
+    const isTie = total === expected >> 1 && 2 * (listed - side.length) <= expected;
     return 2 * total > expected || (isTie && side.some(({ name }) => name === tieWinner));
   });
 }

@@ -57,6 +57,11 @@ t.test('the guard finds the splits that the model finds, and no others', async (
   t.ok(unsafe > 30, `${unsafe} clusters have two quorate sides`);
 });
 
+t.test('the tie breaker also wins the smaller half of odd votes', async (t) => {
+  const [old, changed] = [fileWith([2, 1, 1, 1, 1], 'ffsplit'), fileWith([0, 1, 1, 1, 1], 'tie')];
+  t.ok(rivalriesOf([old, old, changed, old, old]).has('n0 n1'));
+});
+
 t.test('32 nodes are enumerated by their groups', async (t) => {
   for (const weightOf of [() => 1, (at: number) => 1 + (at % 4), (at: number) => 1 + at]) {
     const votes = Array.from({ length: 32 }, (_, at) => weightOf(at));
