@@ -31,11 +31,14 @@ const STARTED_FILE = '/run/sbd-started.json';
 const FORMER_SETTINGS = `[ "$1" -nt ${PID_FILE} ] && tr '\\0' '\\n' < /proc/$(pidof -s pacemakerd)/environ | grep ^SBD_`;
 const SYSTEMD_START_SECONDS = 90;
 
+const firstHeader = (disks: readonly string[], headers: readonly SbdDisk[]): SbdDisk | undefined =>
+  disks.flatMap((disk) => headers.filter(({ path }) => path === disk))[0];
+
 export function setupIn(text: string, headers: readonly SbdDisk[] = []): SbdSetup {
   const env = { SBD_OPTS: settingOf({ text }, 'SBD_OPTS') ?? '' };
   const disks = devicesOf({ text });
   const own = watchdogSeconds(sbdOption(env, '1') ?? settingOf({ text }, 'SBD_WATCHDOG_TIMEOUT'));
-  const [header] = disks.flatMap((disk) => headers.filter(({ path }) => path === disk));
+  const header = firstHeader(disks, headers);
   const debugLevel = env.SBD_OPTS.match(/(?<=(?:^|\s)-[czDPRTWZv]*)Z/g)?.length ?? 0;
   return { name: sbdOption(env, 'n'), disks, watchdog: header?.watchdog ?? own ?? DEFAULTS.watchdog, debugLevel };
 }
@@ -51,9 +54,20 @@ async function readHeader(host: NodeAccess, path: string): Promise<Header[]> {
 export const settingsOn = (host: NodeAccess): Promise<Settings> =>
   readSettings({ read: (_, path) => host.read(path) }, undefined);
 
-async function savedSetup(host: NodeAccess): Promise<SbdSetup | undefined> {
+interface SavedSetup {
+  readonly setup: SbdSetup;
+  /** No disk could be read, so the watchdog timeout is the file's, which sbd ignores if it has a disk. */
+  readonly lacksHeader?: boolean;
+}
+
+async function savedSetup(host: NodeAccess): Promise<SavedSetup | undefined> {
   const saved = JSON.parse(String((await host.read(STARTED_FILE)) ?? 'null'));
-  return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved.setup : undefined;
+  return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved : undefined;
+}
+
+function completed({ setup, lacksHeader }: SavedSetup, headers: readonly SbdDisk[]): SbdSetup {
+  const header = lacksHeader && firstHeader(setup.disks, headers);
+  return header ? { ...setup, watchdog: header.watchdog } : setup;
 }
 
 /** @param extraDisks further disks whose headers to read */
@@ -66,12 +80,12 @@ export async function readSbd(
   const { text, path } = await settingsOn(host);
   const saved = running ? await savedSetup(host) : undefined;
   const former = (running && !saved && (await host.run('sh', '-c', FORMER_SETTINGS, 'sbd-settings', path))) || text;
-  const used = running || enabled ? [setupIn(text), saved ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
+  const used = running || enabled ? [setupIn(text), saved?.setup ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
   const headers = (
     await Promise.all([...new Set([...used, ...extraDisks])].map((disk) => readHeader(host, disk)))
   ).flat();
   const configured = enabled ? setupIn(text, headers) : undefined;
-  const started = running ? (saved ?? setupIn(former, headers)) : undefined;
+  const started = running ? (saved ? completed(saved, headers) : setupIn(former, headers)) : undefined;
   const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
   return { text, headers, configured, running: started, ...(hostName && { hostName }) };
 }
@@ -85,7 +99,11 @@ export function startDelayIn(text: string, headers: readonly SbdDisk[] = []): nu
 
 export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   const { running: setup, headers } = await readSbd(host, devicesOf({ text }));
-  if (setup) await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup }));
+  const saved = setup && (await savedSetup(host));
+  if (setup && (!saved || saved.lacksHeader)) {
+    const lacksHeader = !firstHeader(setup.disks, headers);
+    await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup, lacksHeader }));
+  }
   const seconds = withMargin(startDelayIn(text, headers));
   if (seconds > SYSTEMD_START_SECONDS) await writeDropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
   const { exists, path } = await settingsOn(host);

@@ -3,6 +3,7 @@
 import { watchdogOption } from '../../../cib/options/self-fencing.js';
 import { optionValue } from '../../../cib/view/view.js';
 import { parseLeniently, sectionsAt, valuesIn } from '../../corosync/document.js';
+import { setupsOf } from '../../protection/protection.js';
 import { deviceSyncSeconds } from '../corosync/timing.js';
 import { fencingDisks } from '../steps/cib.js';
 import type { Effect } from './effects.js';
@@ -84,7 +85,7 @@ function* skippingHazards(skipped: readonly NodeState[], planned: ClusterSetup):
     yield { problem, remedy: restoreOrPowerOff(unknown) };
   }
   const syncOf = (file: string | undefined): number => deviceSyncSeconds(parseLeniently(file));
-  const isDiskless = [...sbd.values()].some(({ configured }) => configured?.disks.length === 0);
+  const isDiskless = [...sbd.values()].flatMap(setupsOf).some(({ disks }) => disks.length === 0);
   for (const { name, access, file } of skipped) {
     const remedy = `Restore access to ${name}`;
     if (access === 'member')

@@ -238,3 +238,22 @@ t.test('crm removes the peer of a pair once the operator confirms that it is off
   t.notOk(await cluster.run('crm cluster remove -y beta'));
   t.ok(await cluster.run('crm cluster remove -y --force beta'));
 });
+
+t.test('a quorum device is not added behind a diskless sbd that is disabled, but still runs', async (t) => {
+  const cluster = new Cluster(directory, { ...USUAL, disks: [], votes: [1, 1, 1, 2], hasPowerFencing: true });
+  cluster.fail('isolated', 'gamma');
+  t.match(await run(cluster, 'pcs stonith sbd disable --skip-offline'), /^done/);
+  const line = 'pcs quorum device add model net host=arbiter algorithm=ffsplit --skip-offline';
+  t.match(await run(cluster, line), /Cannot check that SBD_WATCHDOG_TIMEOUT on gamma/);
+});
+
+t.test('a change of settings behind a failed disk does not hide the running watchdog timeout', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, `${ENABLE} device=/dev/a SBD_WATCHDOG_TIMEOUT=5`, 'crm cluster restart --all');
+  cluster.fail('disk', '/dev/a');
+  for (const seconds of [6, 5])
+    t.match(await run(cluster, `${ENABLE} device=/dev/a SBD_WATCHDOG_TIMEOUT=${seconds}`), /^done/);
+  await cluster.repair();
+  await run(cluster, `${SETUP} device=/dev/a watchdog-timeout=5 msgwait-timeout=10`);
+  t.not(cluster.storage.disks.get('/dev/a')?.timeouts[3], 10);
+});
