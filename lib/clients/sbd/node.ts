@@ -65,9 +65,10 @@ async function savedSetup(host: NodeAccess): Promise<SavedSetup | undefined> {
   return saved && saved.pid === Number(await host.read(PID_FILE)) ? saved : undefined;
 }
 
+/** The header may be newer than the daemon, so it can only raise the timeout. */
 function completed({ setup, lacksHeader }: SavedSetup, headers: readonly SbdDisk[]): SbdSetup {
   const header = lacksHeader && firstHeader(setup.disks, headers);
-  return header ? { ...setup, watchdog: header.watchdog } : setup;
+  return header ? { ...setup, watchdog: Math.max(setup.watchdog, header.watchdog) } : setup;
 }
 
 /** @param extraDisks further disks whose headers to read */

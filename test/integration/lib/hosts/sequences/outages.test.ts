@@ -255,5 +255,13 @@ t.test('a change of settings behind a failed disk does not hide the running watc
     t.match(await run(cluster, `${ENABLE} device=/dev/a SBD_WATCHDOG_TIMEOUT=${seconds}`), /^done/);
   await cluster.repair();
   await run(cluster, `${SETUP} device=/dev/a watchdog-timeout=5 msgwait-timeout=10`);
-  t.not(cluster.storage.disks.get('/dev/a')?.timeouts[3], 10);
+  t.equal(cluster.storage.disks.get('/dev/a')?.timeouts[3], 70);
+});
+
+t.test('the new header of a replaced disk does not hide the running watchdog timeout', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  cluster.storage.disks.delete('/dev/a');
+  const line = `${SETUP} device=/dev/a watchdog-timeout=5 msgwait-timeout=10`;
+  await run(cluster, line, line);
+  t.equal(cluster.storage.disks.get('/dev/a')?.timeouts[3], 70);
 });
