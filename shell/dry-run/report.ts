@@ -54,7 +54,7 @@ async function previewOf(session: Session, copy: PreviewClient, shadow: string):
   };
 }
 
-/** Only the original knows the user's rights, and whether its partition has quorum. */
+/** Only the original knows the user's rights. */
 async function refusalOf({ original, base, cib, wasForced }: PreviewClient): Promise<CibError | undefined> {
   const options = { dryRun: true, withoutQuorum: wasForced };
   try {

@@ -1,4 +1,4 @@
-import { isTrue } from '../../../cib/options/boolean.js';
+import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
 import {
   mayBe,
   nodeAttributes,
@@ -57,7 +57,7 @@ async function editNodes(
   if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
   const planned = client.backend === 'live' ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
-  const early = await updatedFirst(client, transient);
+  const early = await updatedFirst(client, current, transient);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
@@ -86,10 +86,11 @@ function editEach(cib: Element, names: readonly string[], edit: NodeEdit): Edite
 
 /**
  * The attribute manager writes its values back when a command changes the status, so it gets the new ones first, once a
- * dry run has passed. A standby that becomes permanent must last until the CIB has that, and a dry run on Pacemaker
- * does not check ACLs.
+ * dry run has passed. A standby that becomes permanent must last until the CIB has that. A dry run does not check
+ * quorum, nor ACLs on Pacemaker.
  */
-async function updatedFirst(client: CibClient, changes: readonly EditedNode[]): Promise<EditedNode[]> {
+async function updatedFirst(client: CibClient, cib: Element, changes: readonly EditedNode[]): Promise<EditedNode[]> {
+  if (booleanValue(cib.get('have-quorum')) === false) return [];
   const early = changes.filter(({ before, after }) => !isTrue(before) || after !== undefined);
   return early.length > 0 && (await client.installedScheduler?.()) ? [] : early;
 }
