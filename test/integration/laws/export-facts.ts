@@ -82,6 +82,17 @@ function valuesOf(owner: Element, label: string, ids: readonly string[]): Fact[]
   });
 }
 
+/** pcs cannot set an empty option, so each is a fact of its own, for which a warning names the bundle. */
+function bundlePartFacts(id: string, part: Element): Fact[] {
+  const empty = part.attributeNames().filter((name) => part.get(name) === '');
+  const rest = part.cloneShallow();
+  for (const name of empty) rest.unset(name);
+  return [
+    ...(attributesOf(rest) === '' ? [] : [{ text: `${id} ${part.name} ${attributesOf(rest)}`, ids: idsOf(part) }]),
+    ...empty.map((name) => ({ text: `${id} ${part.name} ${name}=`, ids: [id] })),
+  ];
+}
+
 function resourceFacts(resource: Element, templates: readonly Element[]): Fact[] {
   const { id = '', parent } = resource;
   const template = templates.find((each) => each.id === resource.get('template'));
@@ -102,12 +113,7 @@ function resourceFacts(resource: Element, templates: readonly Element[]): Fact[]
     ]),
     ...parts
       .flatMap((part) => (part.name === 'storage' ? part.elements() : [...part.walk()]))
-      .filter((part) => attributesOf(part) !== '')
-      .map((part) => ({
-        text: `${id} ${part.name} ${attributesOf(part)}`,
-        // pcs cannot set an empty option. Most parts have no id that a warning could name.
-        ids: [...idsOf(part), ...(part.attributes().some(([, value]) => value === '') ? [id] : [])],
-      })),
+      .flatMap((part) => bundlePartFacts(id, part)),
   ];
 }
 
