@@ -1,17 +1,17 @@
 import t from 'tap';
-import { ReferenceIndex } from '../../../cib/references/index.js';
+import { ReferenceIndex } from '../../../../cib/references/index.js';
 import {
   type EditedElement,
   partialDocument,
   passesFastValidation,
   validatePartial,
-} from '../../../cib/schema/partial.js';
-import { loadValidator } from '../../../cib/schema/validate.js';
-import type { Version } from '../../../cib/schema/versions.js';
-import { Element } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { fc } from '../../harness/property.js';
-import { cibText } from './example.js';
+} from '../../../../cib/schema/partial.js';
+import { loadValidator } from '../../../../cib/schema/validate.js';
+import type { Version } from '../../../../cib/schema/versions.js';
+import { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { cibText } from '../../../cib/schema/example.js';
+import { fc } from '../../../harness/property.js';
 
 const RULE = '<rule id="r" score="5"><expression id="e" attribute="a" operation="defined"/></rule>';
 

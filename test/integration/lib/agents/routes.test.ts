@@ -2,18 +2,18 @@
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { agentEnvironment, hostAgents, type OtherAgents } from '../../../daemon/executor/agents.js';
-import type { ActionJournal } from '../../../daemon/executor/journal.js';
-import { SecretStore } from '../../../lib/agents/secrets.js';
-import { runThroughShell } from '../../../lib/agents/shell-run.js';
-import { actionAttributes } from '../../../lib/scheduler/graph/attributes.js';
-import { schedule } from '../../../lib/scheduler/schedule.js';
-import { NOUNS } from '../../../tools/pcs/nouns.js';
-import { runLine } from '../../../tools/pcs/run.js';
-import { inWorld } from '../../harness/invoke.js';
-import { bench, SMALL } from '../../shell/harness.js';
-import { localRunner } from './local-runner.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { agentEnvironment, hostAgents, type OtherAgents } from '../../../../daemon/executor/agents.js';
+import type { ActionJournal } from '../../../../daemon/executor/journal.js';
+import { SecretStore } from '../../../../lib/agents/secrets.js';
+import { runThroughShell } from '../../../../lib/agents/shell-run.js';
+import { actionAttributes } from '../../../../lib/scheduler/graph/attributes.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { NOUNS } from '../../../../tools/pcs/nouns.js';
+import { runLine } from '../../../../tools/pcs/run.js';
+import { inWorld } from '../../../harness/invoke.js';
+import { localRunner } from '../../../lib/agents/local-runner.js';
+import { bench, SMALL } from '../../../shell/harness.js';
 
 const ACTIONS = ['start', 'stop', 'monitor', 'promote', 'demote', 'validate-all'];
 /** bash, unlike dash, passes on variables whose names have a hyphen. */

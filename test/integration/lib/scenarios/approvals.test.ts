@@ -1,11 +1,11 @@
 /** Scenarios that a real cluster fails, and that a careless prediction would pass. */
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
-import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
-import { Element } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { serializePretty } from '../../../cib/xml/serialize.js';
-import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
+import { parameterDigest } from '../../../../cib/cluster/operations/digest.js';
+import { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { serializePretty } from '../../../../cib/xml/serialize.js';
+import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from '../../../lib/scenarios/cluster.js';
 
 const WEB = [service('web'), 'location l web 50: node1'];
 const UNFENCED = 'property stonith-enabled=false';

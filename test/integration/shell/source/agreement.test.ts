@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { fc } from '../../harness/property.js';
-import { scaled } from '../../harness/scale.js';
-import { withAgent } from './fixtures.js';
+import { fc } from '../../../harness/property.js';
+import { scaled } from '../../../harness/scale.js';
+import { withAgent } from '../../../shell/source/fixtures.js';
 
 const VALID = `node 1: n1 attributes rack=1
 rsc_template t Web op monitor interval=10s

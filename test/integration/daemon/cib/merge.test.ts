@@ -1,19 +1,19 @@
 /** What partitions that changed the configuration make of it when they merge. */
 import t from 'tap';
-import { noticesIn, resolveRequest, unresolvedChanges } from '../../../cib/document/dropped.js';
-import { failedRollbacksIn } from '../../../cib/document/trial.js';
-import type { Request } from '../../../cib/operations/request.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { loadMerge } from '../../../daemon/cib/rollback.js';
-import { cibFileOf, editByHand, editWithTool, restoreFile } from '../../simulator/cib-files.js';
-import { Host } from '../../simulator/host.js';
-import { FakeMembership } from '../../simulator/membership.js';
-import { Random } from '../../simulator/random.js';
-import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
-import { FIRST_SEED } from '../../simulator/seeds.js';
-import { Timeline } from '../../simulator/timeline.js';
-import { Disk } from './disk.js';
-import { freshDisk, START } from './simulation.js';
+import { noticesIn, resolveRequest, unresolvedChanges } from '../../../../cib/document/dropped.js';
+import { failedRollbacksIn } from '../../../../cib/document/trial.js';
+import type { Request } from '../../../../cib/operations/request.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { loadMerge } from '../../../../daemon/cib/rollback.js';
+import { Disk } from '../../../daemon/cib/disk.js';
+import { freshDisk, START } from '../../../daemon/cib/simulation.js';
+import { cibFileOf, editByHand, editWithTool, restoreFile } from '../../../simulator/cib-files.js';
+import { Host } from '../../../simulator/host.js';
+import { FakeMembership } from '../../../simulator/membership.js';
+import { Random } from '../../../simulator/random.js';
+import { type SimulatedCib, startCib } from '../../../simulator/replicated-cib.js';
+import { FIRST_SEED } from '../../../simulator/seeds.js';
+import { Timeline } from '../../../simulator/timeline.js';
 
 const IDS = [1, 2, 3];
 const FORCE = { options: { withoutQuorum: true } };

@@ -1,7 +1,7 @@
 import t from 'tap';
-import { mergeThreeWay } from '../../../cib/merge/merge.js';
-import { revertChange } from '../../../cib/merge/revert.js';
-import { edited, shown } from './versions.js';
+import { mergeThreeWay } from '../../../../cib/merge/merge.js';
+import { revertChange } from '../../../../cib/merge/revert.js';
+import { edited, shown } from '../../../cib/merge/versions.js';
 
 const directory = t.testdir();
 

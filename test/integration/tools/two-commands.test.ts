@@ -1,12 +1,12 @@
 /** No tool drops one of two commands in silence. */
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
-import type { Command } from '../../lib/command/command.js';
-import { parseArgs } from '../../lib/os/arguments/parse.js';
-import { TOOLS } from '../../tools/registry.js';
-import { pairs, primitive } from '../harness/cib.js';
-import { CibFile } from '../harness/cib-file.js';
-import { onlineCib, SteppedCluster } from '../harness/stepped-cluster.js';
+import type { Command } from '../../../lib/command/command.js';
+import { parseArgs } from '../../../lib/os/arguments/parse.js';
+import { TOOLS } from '../../../tools/registry.js';
+import { pairs, primitive } from '../../harness/cib.js';
+import { CibFile } from '../../harness/cib-file.js';
+import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
 
 const COMMAND_GROUPS = /^(?:commands?|queries|modes|definition|fence|locations|advanced)$/;
 

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { serialize } from '../../../../cib/xml/serialize.js';
-import { meta, primitive } from '../../../harness/cib.js';
-import { onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
-import { bench } from '../../../shell/harness.js';
+import { serialize } from '../../../../../cib/xml/serialize.js';
+import { meta, primitive } from '../../../../harness/cib.js';
+import { onlineCib, SteppedCluster } from '../../../../harness/stepped-cluster.js';
+import { bench } from '../../../../shell/harness.js';
 
 const directory = t.testdir();
 const file = join(directory, 'copy');

@@ -1,15 +1,15 @@
 import t from 'tap';
-import { performNow } from '../../../cib/operations/perform.js';
-import { writePatchset } from '../../../cib/patch/patchset.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { serialize } from '../../../cib/xml/serialize.js';
-import { loadEngine } from '../../../cib/xpath/select.js';
-import type { Notification } from '../../../lib/clients/cib/client.js';
-import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
-import { describeTimeline } from '../../../lib/history/timeline/describe.js';
-import { cibWith } from '../../harness/cib.js';
-import { DEAF } from '../../simulator/agents.js';
-import { type ClusterOptions, SimulatedCluster } from '../../simulator/cluster.js';
+import { performNow } from '../../../../cib/operations/perform.js';
+import { writePatchset } from '../../../../cib/patch/patchset.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { loadEngine } from '../../../../cib/xpath/select.js';
+import type { Notification } from '../../../../lib/clients/cib/client.js';
+import type { ControllerRequest } from '../../../../lib/clients/controller/controller.js';
+import { describeTimeline } from '../../../../lib/history/timeline/describe.js';
+import { cibWith } from '../../../harness/cib.js';
+import { DEAF } from '../../../simulator/agents.js';
+import { type ClusterOptions, SimulatedCluster } from '../../../simulator/cluster.js';
 
 const option = (name: string, value: string): string => `<nvpair id="o-${name}" name="${name}" value="${value}"/>`;
 const options = (fencing: boolean): string =>

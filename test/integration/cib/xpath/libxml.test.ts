@@ -1,10 +1,10 @@
 import assert from 'node:assert';
 import t from 'tap';
-import { loadEngine } from '../../../cib/xpath/select.js';
-import { fc } from '../../harness/property.js';
-import { scaled } from '../../harness/scale.js';
-import { drawFrom, Grammar, seeds } from './grammar.js';
-import { libxmlResults, ourResults, type Result } from './libxml.js';
+import { loadEngine } from '../../../../cib/xpath/select.js';
+import { drawFrom, Grammar, seeds } from '../../../cib/xpath/grammar.js';
+import { libxmlResults, ourResults, type Result } from '../../../cib/xpath/libxml.js';
+import { fc } from '../../../harness/property.js';
+import { scaled } from '../../../harness/scale.js';
 
 await loadEngine();
 

@@ -1,9 +1,9 @@
 import t from 'tap';
-import { type Action, advance, type Effect, type JobState, type TurnState } from '../../../lib/patching/machine.js';
-import type { FormerState } from '../../../lib/patching/record.js';
-import { missingBans } from '../../../lib/patching/replicas/bans.js';
-import { meta, primitive } from '../../harness/cib.js';
-import { DATABASE, location, sticky, World } from './world.js';
+import { type Action, advance, type Effect, type JobState, type TurnState } from '../../../../lib/patching/machine.js';
+import type { FormerState } from '../../../../lib/patching/record.js';
+import { missingBans } from '../../../../lib/patching/replicas/bans.js';
+import { meta, primitive } from '../../../harness/cib.js';
+import { DATABASE, location, sticky, World } from '../../../lib/patching/world.js';
 
 const TIMEOUT_MS = 10_000;
 const WHOLE_TURN = ['drain', 'stop', 'run', 'reboot', 'start', 'restore'];

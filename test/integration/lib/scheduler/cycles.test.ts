@@ -1,17 +1,17 @@
 import t from 'tap';
-import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { audit, existingFaults } from '../../../lib/prediction/audit.js';
-import { explain } from '../../../lib/scheduler/explain/explain.js';
-import { explanationText } from '../../../lib/scheduler/explain/text.js';
-import { stallOf } from '../../../lib/scheduler/graph/stall.js';
-import { orderingCycles } from '../../../lib/scheduler/orderings/cycles.js';
-import { schedule } from '../../../lib/scheduler/schedule.js';
-import { execute } from '../../../lib/simulation/execute.js';
-import { meta, primitive } from '../../harness/cib.js';
-import { fc } from '../../harness/property.js';
-import { baselineOf } from '../prediction/baseline.js';
-import { cibOf, type Situation, unpacked } from './placed.js';
+import type { Graph } from '../../../../cib/cluster/model/graph.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { audit, existingFaults } from '../../../../lib/prediction/audit.js';
+import { explain } from '../../../../lib/scheduler/explain/explain.js';
+import { explanationText } from '../../../../lib/scheduler/explain/text.js';
+import { stallOf } from '../../../../lib/scheduler/graph/stall.js';
+import { orderingCycles } from '../../../../lib/scheduler/orderings/cycles.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { execute } from '../../../../lib/simulation/execute.js';
+import { meta, primitive } from '../../../harness/cib.js';
+import { fc } from '../../../harness/property.js';
+import { baselineOf } from '../../../lib/prediction/baseline.js';
+import { cibOf, type Situation, unpacked } from '../../../lib/scheduler/placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
 

@@ -1,6 +1,6 @@
 import t from 'tap';
-import { meta, pairs, primitive, type Sections } from '../../../harness/cib.js';
-import { type Caller, NODES, onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
+import { meta, pairs, primitive, type Sections } from '../../../../harness/cib.js';
+import { type Caller, NODES, onlineCib, SteppedCluster } from '../../../../harness/stepped-cluster.js';
 
 const directory = t.testdir();
 const SLOW = '<operations><op id="a-start" name="start" interval="0" timeout="300s"/></operations>';

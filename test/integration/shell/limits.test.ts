@@ -2,9 +2,9 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
-import { checkXmlLimits } from '../../cib/xml/limits.js';
-import { runScript } from '../../shell/batch.js';
-import { bench } from './harness.js';
+import { checkXmlLimits } from '../../../cib/xml/limits.js';
+import { runScript } from '../../../shell/batch.js';
+import { bench } from '../../shell/harness.js';
 
 const MIB = 1024 * 1024;
 

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import t from 'tap';
-import { toolOffer } from '../../completions/candidates.js';
-import { allOptions } from '../../lib/command/help.js';
-import type { OptionTable, ValueKind } from '../../lib/os/arguments/option.js';
-import { crmOffer } from '../../shell/complete/command-line.js';
-import { reply } from '../../shell/complete/outer-shell.js';
-import { OPTIONS } from '../../shell/options.js';
-import { TOOLS } from '../../tools/registry.js';
-import { completionHome } from './home.js';
+import { toolOffer } from '../../../completions/candidates.js';
+import { allOptions } from '../../../lib/command/help.js';
+import type { OptionTable, ValueKind } from '../../../lib/os/arguments/option.js';
+import { crmOffer } from '../../../shell/complete/command-line.js';
+import { reply } from '../../../shell/complete/outer-shell.js';
+import { OPTIONS } from '../../../shell/options.js';
+import { TOOLS } from '../../../tools/registry.js';
+import { completionHome } from '../../completions/home.js';
 
 const env = completionHome(t.testdir());
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { entryOf } from '../../shell/lookup.js';
-import { targetOf } from '../../shell/target.js';
-import { ROOT } from './harness.js';
+import { entryOf } from '../../../shell/lookup.js';
+import { targetOf } from '../../../shell/target.js';
+import { ROOT } from '../../shell/harness.js';
 
 /** One line for each level of the last release, with its commands. */
 const RELEASED = readFileSync('test/golden/released-commands.txt', 'utf8').trim().split('\n');

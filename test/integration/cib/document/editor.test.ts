@@ -1,13 +1,13 @@
 import t from 'tap';
-import { Cib } from '../../../cib/document/cib.js';
-import { Editor } from '../../../cib/document/editor.js';
-import { applyPatch } from '../../../cib/patch/apply.js';
-import { changesConfiguration, readPatchset, writePatchset } from '../../../cib/patch/patchset.js';
-import { Comment, Element, type Node } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { serialize } from '../../../cib/xml/serialize.js';
-import { fc } from '../../harness/property.js';
-import { RUNS, wild } from '../patch/arbitrary.js';
+import { Cib } from '../../../../cib/document/cib.js';
+import { Editor } from '../../../../cib/document/editor.js';
+import { applyPatch } from '../../../../cib/patch/apply.js';
+import { changesConfiguration, readPatchset, writePatchset } from '../../../../cib/patch/patchset.js';
+import { Comment, Element, type Node } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { RUNS, wild } from '../../../cib/patch/arbitrary.js';
+import { fc } from '../../../harness/property.js';
 
 /** One edit, as numbers that are taken modulo what there is to choose from. */
 interface Edit {

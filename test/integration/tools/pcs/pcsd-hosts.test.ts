@@ -5,12 +5,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
-import { selfSigned } from '../../../lib/pcsd/certificate.js';
-import { PATHS } from '../../../lib/pcsd/host.js';
-import { startNode } from '../../../web/start.js';
-import { pcs } from '../../harness/pcs.js';
-import { FakeHost, NOW } from '../../harness/pcsd-host.js';
-import { serveHosts } from '../../harness/pcsd-servers.js';
+import { selfSigned } from '../../../../lib/pcsd/certificate.js';
+import { PATHS } from '../../../../lib/pcsd/host.js';
+import { startNode } from '../../../../web/start.js';
+import { pcs } from '../../../harness/pcs.js';
+import { FakeHost, NOW } from '../../../harness/pcsd-host.js';
+import { serveHosts } from '../../../harness/pcsd-servers.js';
 
 const corosync = (...names: readonly string[]): string =>
   `nodelist {\n${names.map((name, index) => `node {\nname: ${name}\nring0_addr: 127.0.0.1\nnodeid: ${index + 1}\n}\n`).join('')}}\n`;

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { PATHS } from '../../../lib/pcsd/host.js';
-import { pcs } from '../../harness/pcs.js';
-import { FakeHost } from '../../harness/pcsd-host.js';
-import { serveHosts } from '../../harness/pcsd-servers.js';
+import { PATHS } from '../../../../lib/pcsd/host.js';
+import { pcs } from '../../../harness/pcs.js';
+import { FakeHost } from '../../../harness/pcsd-host.js';
+import { serveHosts } from '../../../harness/pcsd-servers.js';
 
 /** Each call of `testdir` replaces the test's previous directory. */
 const directory = t.testdir({});

@@ -1,10 +1,10 @@
 /** The whole outcome of merges that the random ones rarely draw: the result, the conflicts and what each side loses. */
 import t from 'tap';
-import { mergeThreeWay } from '../../../cib/merge/merge.js';
-import type { Renames } from '../../../cib/merge/recorded.js';
-import { revertChange } from '../../../cib/merge/revert.js';
-import { matchGolden } from '../../harness/golden.js';
-import { edited, shown } from './versions.js';
+import { mergeThreeWay } from '../../../../cib/merge/merge.js';
+import type { Renames } from '../../../../cib/merge/recorded.js';
+import { revertChange } from '../../../../cib/merge/revert.js';
+import { edited, shown } from '../../../cib/merge/versions.js';
+import { matchGolden } from '../../../harness/golden.js';
 
 type Case = readonly [base: string, mine: string, theirs: string];
 

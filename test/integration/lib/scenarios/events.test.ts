@@ -1,7 +1,7 @@
 /** Splits, operators' commands, and the rules of votequorum and sbd. The expected results follow their manuals. */
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
-import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
+import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from '../../../lib/scenarios/cluster.js';
 
 const WEB = [service('web'), 'location l web 50: node1', 'rsc_defaults resource-stickiness=100'];
 const DISKLESS = 'property have-watchdog=true stonith-watchdog-timeout=20';
