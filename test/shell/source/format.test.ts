@@ -73,7 +73,7 @@ const cibs = conformanceCibs();
 
 t.test(
   "upstream's configurations get the layout of show",
-  { skip: cibs.length === 0 && 'no scheduler cases' },
+  { skip: cibs.length === 0 && 'needs `npm run scheduler-cases`' },
   async (t) => {
     const differing = cibs.filter(({ text }) => {
       // `show` has crmsh's double space there.
