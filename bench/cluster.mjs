@@ -13,6 +13,9 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const PARTS = ['failover', 'load', 'growth', 'soak', 'scrape'];
 const DEFAULTS = { nodes: '3,5', runs: '3', resources: '300', minutes: '30', sizes: '3x300,3x3000,16x1000', ref: '' };

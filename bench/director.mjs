@@ -1,5 +1,5 @@
 /**
- * Our ldirectord beside another one, such as Debian's, in a network of their own (needs root and `npm run build`):
+ * Our ldirectord beside another one, such as Debian's, in a network of their own (needs root):
  * the processor time that a round of checks takes, with 200 web servers that are asked for a page every 2 seconds.
  * It is counted by rounds and by time: the peer rests between two rounds, and so makes fewer of them. Children
  * count, the start does not. Ours works on the kernel's table. The peer has an `ipvsadm` that does nothing, so
@@ -13,6 +13,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { inNamespace } = await import('../dist/js/test/harness/namespace.js');
 

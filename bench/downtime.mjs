@@ -12,7 +12,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '../build/bootstrap.mjs';
-import { Lab } from '../dist/js/lib/lab/lab.js';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
+const { Lab } = await import('../dist/js/lib/lab/lab.js');
 
 const TOLERANCE = 0.25;
 const RECOVERY_TIMEOUT_MS = 45_000;

@@ -10,6 +10,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { values } = parseArgs({ options: { resources: { type: 'string', default: '300' } } });
 const home = mkdtempSync(join(tmpdir(), 'bench-editing-'));

@@ -13,6 +13,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const load = (path) => import(at('dist', 'js', `${path}.js`));
 const { Element } = await load('cib/xml/element');

@@ -9,6 +9,9 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { inNamespace } = await import('../dist/js/test/harness/namespace.js');
 const { CorosyncNodes } = await import('../dist/js/test/harness/corosync-nodes.js');

@@ -6,9 +6,12 @@
  *
  * RESOURCES (300) and RUNS (7) set the size, and DEBIAN_RELEASE the release.
  */
-import { buildPackages, waitForNodes } from '../dist/js/test/harness/debian/cluster.js';
-import { DebianHosts, withDebianHosts } from '../dist/js/test/harness/debian/hosts.js';
-import { corosyncConf, PACKAGES } from '../dist/js/test/harness/debian/pacemaker.js';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
+const { buildPackages, waitForNodes } = await import('../dist/js/test/harness/debian/cluster.js');
+const { DebianHosts, withDebianHosts } = await import('../dist/js/test/harness/debian/hosts.js');
+const { corosyncConf, PACKAGES } = await import('../dist/js/test/harness/debian/pacemaker.js');
 
 const [resources, runs] = [Number(process.env.RESOURCES ?? 300), Number(process.env.RUNS ?? 7)];
 const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];

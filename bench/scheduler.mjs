@@ -8,14 +8,17 @@
  * ours grows with nodes times resources.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
-import { serializePretty } from '../dist/js/cib/xml/serialize.js';
-import { largeCib } from '../dist/js/test/harness/large-cib/cib.js';
-import { KINDS } from '../dist/js/test/harness/large-cib/kinds.js';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
+const { serializePretty } = await import('../dist/js/cib/xml/serialize.js');
+const { largeCib } = await import('../dist/js/test/harness/large-cib/cib.js');
+const { KINDS } = await import('../dist/js/test/harness/large-cib/kinds.js');
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -127,6 +130,5 @@ if (positionals.length === 0) {
     await reschedule(`32 x 1,000, mixed, probes ${probes}, ${process.versions.bun ? 'Bun' : 'Node'}`, file);
   }
 }
-if (!existsSync(ours)) console.log('npm run build first: there is no executable to measure');
-else table();
+table();
 rmSync(temporary, { recursive: true });

@@ -11,6 +11,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { values } = parseArgs({
   options: { resources: { type: 'string', default: '1000' }, runs: { type: 'string', default: '9' } },

@@ -12,6 +12,9 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createProtocolConnection } from 'vscode-languageserver/node';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { values } = parseArgs({ options: { resources: { type: 'string', default: '1000' } } });
 const home = mkdtempSync(join(tmpdir(), 'bench-source-'));

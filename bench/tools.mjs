@@ -14,6 +14,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { values } = parseArgs({
   options: {

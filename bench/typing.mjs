@@ -13,6 +13,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../build/bootstrap.mjs';
+import { buildAll } from '../build/compile.mjs';
+
+await buildAll();
 
 const { values } = parseArgs({
   options: {

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { step } from './progress.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 export const at = (...parts) => join(root, ...parts);
@@ -32,8 +33,8 @@ export function bootstrap() {
   if (existsSync(marker) && readFileSync(marker, 'utf8') === lockDigest()) return;
   // A symlinked node_modules belongs to another work tree, and `npm ci` would empty it.
   if (lstatSync(at('node_modules'), { throwIfNoEntry: false })?.isSymbolicLink()) return;
-  console.error('Installing dependencies …');
-  run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], { stdio: ['ignore', 2, 2] });
+  const options = ['--no-audit', '--no-fund', '--no-progress', '--loglevel=error'];
+  step('Installing dependencies', () => run('npm', ['ci', ...options], { stdio: ['ignore', 2, 2] }));
   writeFileSync(marker, lockDigest());
 }
 

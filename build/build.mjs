@@ -4,12 +4,9 @@
  * `node build/build.mjs js` builds only dist/js.
  */
 import { bootstrap } from './bootstrap.mjs';
-import { buildExecutables, generate } from './compile.mjs';
+import { buildAll } from './compile.mjs';
 import { buildJs } from './typescript.mjs';
 
 bootstrap();
-buildJs();
-if (process.argv[2] !== 'js') {
-  await buildExecutables();
-  await generate();
-}
+if (process.argv[2] === 'js') buildJs();
+else await buildAll();

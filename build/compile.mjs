@@ -1,4 +1,5 @@
 /** The steps of a build: the executables, completions and man pages. */
+import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   cpSync,
@@ -13,10 +14,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { at, bootstrap, findBun, run } from './bootstrap.mjs';
+import { at, bootstrap, findBun, root, run } from './bootstrap.mjs';
 import { identifyBuild } from './identity.mjs';
 import { writeLicences } from './package/licences.mjs';
 import { buildPage } from './page.mjs';
+import { step } from './progress.mjs';
 import { buildJs } from './typescript.mjs';
 
 /** Commands that are not in `tools/registry.ts`. */
@@ -129,7 +131,7 @@ function isUpToDate(name) {
 }
 
 /** Runs `build` unless its marker is newer than the sources. */
-export async function buildIfStale(name, build) {
+async function buildIfStale(name, build) {
   if (isUpToDate(name)) return;
   const marker = at('dist', name);
   const startedAt = new Date();
@@ -152,22 +154,31 @@ export const buildExecutables = (kind = DEFAULT_KIND) => buildIfStale(kind, () =
 /** Reuses an up-to-date ahead-of-time build, and otherwise builds bytecode. */
 export const buildExecutablesQuickly = () => buildExecutables(isUpToDate(MACHINE_CODE) ? DEFAULT_KIND : BYTECODE);
 
+/** Bun reads the source, so that the executable does not need dist/js. */
+async function toolNames(bun) {
+  if (!bun) return Object.keys((await import('../dist/js/tools/registry.js')).TOOLS);
+  const names = `JSON.stringify(Object.keys(require('./tools/registry.ts').TOOLS))`;
+  return JSON.parse(execFileSync(bun, ['--print', names], { cwd: root, encoding: 'utf8' }));
+}
+
 async function compileExecutables(kind) {
+  bootstrap();
+  const bun = findBun();
+  if (!bun) buildJs();
   invalidateExecutable();
   buildPage();
   rmSync(at('dist', 'agents'), { recursive: true, force: true });
   cpSync(at('agents'), at('dist', 'agents'), { recursive: true });
-  const { TOOLS } = await import('../dist/js/tools/registry.js');
-  const tools = Object.keys(TOOLS);
-  const names = [...tools, ...OTHER_COMMANDS];
+  const names = [...(await toolNames(bun)), ...OTHER_COMMANDS];
   rmSync(at('dist', 'bin'), { recursive: true, force: true });
   mkdirSync(at('dist', 'bin'), { recursive: true });
   const identity = identifyBuild();
   writeFileSync(at('dist', 'build.json'), JSON.stringify({ ...identity, commands: names }));
-  const bun = findBun();
   if (bun) {
-    console.error('Compiling the executable …');
-    compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: kind === MACHINE_CODE });
+    const aot = kind === MACHINE_CODE;
+    step(`Compiling the executable to ${aot ? 'machine code' : 'bytecode'}`, () =>
+      compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot }),
+    );
     copyNativeAddon();
     writeLicences(at('dist', 'licences'));
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
@@ -187,9 +198,18 @@ export function runCommandsOnNode(env) {
 }
 
 /** Completions for bash, zsh and fish, and man pages, from the tables of the commands. */
-export async function generate() {
-  const { writeGenerated } = await import('../dist/js/completions/main.js');
-  await writeGenerated(at('dist', 'share'));
+export const generate = () =>
+  buildIfStale('.generated', async () => {
+    const { writeGenerated } = await import('../dist/js/completions/main.js');
+    await writeGenerated(at('dist', 'share'));
+  });
+
+/** Brings all of dist/ up to date. */
+export async function buildAll() {
+  bootstrap();
+  buildJs();
+  await buildExecutables();
+  await generate();
 }
 
 /** Makes a complete build that is identified by the current commit. Recompiles even if only the commit has changed. */
@@ -197,8 +217,5 @@ export async function buildRelease() {
   const file = at('dist', 'build.json');
   const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;
   if (!isCurrent) invalidateExecutable();
-  bootstrap();
-  buildJs();
-  await buildExecutables();
-  await generate();
+  await buildAll();
 }

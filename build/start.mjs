@@ -4,29 +4,24 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
-import { at, bootstrap } from './bootstrap.mjs';
-import { buildExecutables, buildIfStale, generate } from './compile.mjs';
-import { buildJs } from './typescript.mjs';
+import { at } from './bootstrap.mjs';
+import { buildExecutablesQuickly } from './compile.mjs';
+import { step } from './progress.mjs';
 
 const LAB = at('.lab');
 const NODES = 3;
 
-/** A second start must not wait for a build that changes nothing. */
-await buildIfStale('.started', async () => {
-  bootstrap();
-  buildJs();
-  await buildExecutables();
-  await generate();
-});
+await buildExecutablesQuickly();
 
 const env = { ...process.env, METRONOME_LAB: LAB, PATH: `${at('dist', 'bin')}:${process.env.PATH}` };
 for (const name of ['CIB_file', 'CIB_shadow', 'CIB_user', 'PCMK_cib_socket', 'METRONOME_DIR']) delete env[name];
 const crm = (args, options = {}) => spawnSync(at('dist', 'bin', 'crm'), args, { env, stdio: 'inherit', ...options });
 
 const isNew = !existsSync(at('.lab', 'lab.json'));
-console.error('Starting three nodes …');
-const { status } = crm(['lab', 'up', ...(isNew ? [String(NODES)] : [])], { stdio: ['ignore', 'ignore', 'inherit'] });
-if (status !== 0) process.exit(status ?? 1);
+step('Starting three nodes', () => {
+  const { status } = crm(['lab', 'up', ...(isNew ? [String(NODES)] : [])], { stdio: ['ignore', 'ignore', 'inherit'] });
+  if (status !== 0) process.exit(status ?? 1);
+});
 
 // List all nodes, so that the shell keeps working when one of them is killed.
 const nodes = readdirSync(LAB).filter((name) => existsSync(at('.lab', name, 'run')));
@@ -45,8 +40,10 @@ if (isNew) {
     'location first-primary databases rule $role=Promoted -inf: #uname ne node1',
     'commit',
   ];
-  crm(['-w', 'configure'], { input: `${script.join('\n')}\n`, stdio: ['pipe', 'inherit', 'inherit'] });
-  crm(['-w', 'configure', 'delete', 'first-primary'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  step('Starting the example services', () => {
+    crm(['-w', 'configure'], { input: `${script.join('\n')}\n`, stdio: ['pipe', 'inherit', 'inherit'] });
+    crm(['-w', 'configure', 'delete', 'first-primary'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  });
 }
 
 if (process.stdin.isTTY && process.stdout.isTTY) {

@@ -2,6 +2,7 @@
 /** Compiles TypeScript to dist/js, and checks types. These are separate steps, since only the first is quick. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { at, run } from './bootstrap.mjs';
+import { step } from './progress.mjs';
 
 const PROJECTS = ['.', 'web/page', 'build', 'build/bun'];
 
@@ -40,15 +41,15 @@ export function buildJs() {
     (path) => Math.max(configuredAt, changedAt(at(path))) >= changedAt(at('dist', 'js', path.replace(/ts$/, 'js'))),
   );
   if (changed.length === 0) return;
-  console.error('Compiling for Node …');
   const project = at('dist', 'tsconfig.changed.json');
   const compilerOptions = { noCheck: true, noResolve: true, incremental: false, tsBuildInfoFile: null, types: [] };
   const files = changed.map((path) => at(path));
   writeFileSync(project, JSON.stringify({ extends: at('tsconfig.json'), compilerOptions, files, include: [] }));
-  tsc('-p', project);
+  step('Compiling for Node', () => tsc('-p', project));
 }
 
 export function checkTypes() {
-  console.error('Checking types …');
-  for (const project of PROJECTS) tsc('-p', project, '--noEmit');
+  step('Checking types', () => {
+    for (const project of PROJECTS) tsc('-p', project, '--noEmit');
+  });
 }

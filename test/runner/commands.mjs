@@ -4,12 +4,13 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { at } from '../../build/bootstrap.mjs';
 
+export const COMMANDS_CHECK = 'every command has succeeded in a test';
 const LOG = at('dist', `successes-${process.pid}.jsonl`);
 
 /** @param {string} name */
 const moduleUrl = (name) => pathToFileURL(at('dist', 'js', 'test', 'integration', 'coverage', `${name}.js`)).href;
 
-/** Preloads the recorder into the Node.js processes that are started from now on. */
+/** @returns the environment that preloads the recorder into Node.js processes */
 export function recordCommands() {
   writeFileSync(LOG, '');
   process.on('exit', () => rmSync(LOG, { force: true }));
@@ -17,7 +18,7 @@ export function recordCommands() {
   const preload = `await import(${JSON.stringify(moduleUrl('recorder'))})
     .then(({ record }) => record(${JSON.stringify(LOG)}), () => {})`;
   const option = `--import=data:text/javascript;base64,${Buffer.from(preload).toString('base64')}`;
-  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} ${option}`.trim();
+  return { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${option}`.trim() };
 }
 
 /** @returns {Promise<{ summary: string[], neverRun: string[], problems: string[] }>} */
@@ -35,15 +36,16 @@ const LACKS_FETCHED_DATA = /scheduler-cases/;
 /**
  * Fails for a command that no test has run, unless a test that might have run it was skipped or failed.
  * @param {readonly { name: string, failed: number, skips: string[] }[]} results
+ * @param {boolean} isWhole whether all files have run
  */
-export async function checkCommands(results) {
-  const name = 'every command has succeeded in a test';
+export async function checkCommands(results, isWhole) {
+  if (!isWhole) return { skips: ['the check of commands needs a whole run of npm run test:integration'] };
   const { problems } = await commandCoverage();
-  if (problems.length === 0) return { name, passed: 1 };
+  if (problems.length === 0) return { passed: 1 };
   const incomplete = results
     .filter((file) => RUNS_COMMANDS.test(file.name))
     .find(({ failed, skips }) => failed > 0 || skips.some((reason) => !LACKS_FETCHED_DATA.test(reason)));
-  if (incomplete) return { name, skips: [`${incomplete.name} did not run in full; ${problems.join('; ')}`] };
+  if (incomplete) return { skips: [`${incomplete.name} did not run in full; ${problems.join('; ')}`] };
   const hint = 'Only runs on Node.js count: see "Coverage" in CONTRIBUTING.md.';
-  return { name, failed: problems.length, problem: [...problems, hint].join('\n') };
+  return { failed: problems.length, problem: [...problems, hint].join('\n') };
 }

@@ -1,56 +1,97 @@
-/** `main.mjs SUITE [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { at, bootstrap } from '../../build/bootstrap.mjs';
-import { buildExecutables, buildExecutablesQuickly, buildIfStale, generate } from '../../build/compile.mjs';
+/** `main.mjs SUITE [OPTION…] [FILTER…]`: builds, then runs test files. */
+import { bootstrap } from '../../build/bootstrap.mjs';
+import { buildExecutables, buildExecutablesQuickly, generate } from '../../build/compile.mjs';
 import { buildJs } from '../../build/typescript.mjs';
-import { checkCommands, commandCoverage, recordCommands } from './commands.mjs';
+import { COMMANDS_CHECK, checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
 import { lineCoverage, recordLines, recordLinesOfCommands } from './lines.mjs';
-import { SUITES } from './suites.mjs';
+import { forgetResult, hasPassed, markPassed } from './passed.mjs';
+import { Report, verdictOf } from './report.mjs';
+import { scheduleBatches, shardOf } from './schedule.mjs';
+import { findTests, OPTIONS_HELP, readOptions } from './selection.mjs';
+import { CI_SUITES, SUITES } from './suites.mjs';
+import { recordTimes } from './times.mjs';
 
-const [suiteName = 'default', ...names] = process.argv.slice(2);
+const LINT = 'linter and type checker';
+
+const [suiteName = 'default', ...args] = process.argv.slice(2);
 const suite = SUITES[suiteName];
-const measuresCoverage = suite === SUITES.coverage;
-const checksCommands = suite === SUITES.integration && names.length === 0;
-const compiled = (path) => at('dist', 'js', 'test', path);
+const usage = `Usage: ${suite.command} -- [OPTION...] [FILTER...]\n\n${OPTIONS_HELP}`;
 
-function filesOf({ includes }) {
-  return readdirSync(compiled('.'), { recursive: true })
-    .filter((path) => path.endsWith('.test.js') && (names.length === 0 || names.some((name) => path.includes(name))))
-    .filter((path) => includes(path, readFileSync(compiled(path), 'utf8')))
-    .sort()
-    .map(compiled);
-}
-
-bootstrap();
-if (suite === SUITES.default && names.length === 0) await import('../../build/check.mjs');
-buildJs();
-
-const files = filesOf(suite);
-if (files.length === 0) {
-  const other = Object.values(SUITES).find((each) => filesOf(each).length > 0);
-  const hint = other ? `; try: ${other.command} -- ${names.join(' ')}` : '';
-  console.error(`No test file of this suite matches '${names.join(' ')}'${hint}`);
+function fail(message) {
+  console.error(message);
   process.exit(1);
 }
 
-if (measuresCoverage || startsProcesses(files)) {
-  await (suite.needsMachineCode ? buildExecutables() : buildExecutablesQuickly());
-  await buildIfStale('.generated', generate);
+function optionsOrExit() {
+  try {
+    const options = readOptions(args);
+    if (options.all && suite !== SUITES.default) throw new Error('Only npm test takes --all');
+    if (!options.help) return options;
+  } catch (error) {
+    fail(`${error.message}\n\n${usage}`);
+  }
+  console.log(usage);
+  process.exit(0);
 }
 
-// Imported late: it needs the dependencies that bootstrap() installs.
-const { runTests } = await import('./run.mjs');
-if (checksCommands || measuresCoverage) recordCommands();
-if (measuresCoverage || suite.measures) recordLines();
-if (measuresCoverage) recordLinesOfCommands();
-const report = await runTests(files, suite);
-if (checksCommands) report.addCheck(await checkCommands(report.results));
-const passed = report.finish();
-if (measuresCoverage) {
-  const { neverRun, summary } = await commandCoverage();
-  console.log(['', 'Never run to success:', ...neverRun, '', ...summary, ''].join('\n'));
-  console.log(lineCoverage().join('\n'));
+const options = optionsOrExit();
+const { filters, shard } = options;
+const suites = options.all ? CI_SUITES : [suite];
+const isDue = (id) => !options.failed || !hasPassed(id);
+
+bootstrap();
+buildJs();
+const matching = findTests(suites, filters);
+if (matching.length === 0) {
+  const other = Object.values(SUITES).find((each) => findTests([each], filters).length > 0);
+  const hint = other ? `; try: ${other.command} -- ${filters.join(' ')}` : '';
+  fail(`No test file of this suite matches '${filters.join(' ')}'${hint}`);
 }
-if (suite.measures) console.log(lineCoverage(suite.measures).join('\n'));
-process.exit(passed ? 0 : 1);
+const batches = shardOf(scheduleBatches(matching), shard)
+  .map((batch) => batch.filter(({ id }) => isDue(id)))
+  .filter((batch) => batch.length > 0);
+const tests = batches.flat();
+
+if (options.list) console.log(tests.map(({ name }) => name).join('\n'));
+else process.exit((await runSelected()) ? 0 : 1);
+
+async function runSelected() {
+  const measuresCoverage = suite === SUITES.coverage;
+  const lints = suite === SUITES.default && filters.length === 0 && shard.part === 1 && isDue(LINT);
+  const checksCommands = suites.includes(SUITES.integration) && filters.length === 0 && isDue(COMMANDS_CHECK);
+  if (options.failed) console.log(`Files that failed or did not run last time: ${tests.length}`);
+  for (const { id } of tests) forgetResult(id);
+  if (checksCommands) forgetResult(COMMANDS_CHECK);
+  if (lints) {
+    forgetResult(LINT);
+    await import('../../build/check.mjs');
+    markPassed(LINT);
+  }
+  if (measuresCoverage || startsProcesses(tests.map(({ file }) => file))) {
+    await (suites.some((each) => each.needsMachineCode) ? buildExecutables() : buildExecutablesQuickly());
+    await generate();
+  }
+
+  const isWhole = tests.length === matching.length;
+  const recorder = (checksCommands && isWhole) || measuresCoverage ? recordCommands() : {};
+  if (measuresCoverage || suite.measures) recordLines();
+  if (measuresCoverage) recordLinesOfCommands(recorder);
+  const report = new Report(tests.length, ({ id }) => markPassed(id));
+  // Imported late: it needs the dependencies that bootstrap() installs.
+  const { runTests } = await import('./run.mjs');
+  await runTests(batches, recorder, report);
+  if (options['record-times']) recordTimes(report.results.filter((result) => verdictOf(result) === 'ok'));
+  if (checksCommands) report.addCheck(COMMANDS_CHECK, await checkCommands(report.results, isWhole));
+
+  const passed = report.finish();
+  const again = [suite.command, '--', ...args.filter((word) => word !== '--failed'), '--failed'];
+  if (!passed) console.log(`To run only the files that failed: ${again.join(' ')}`);
+  if (measuresCoverage) {
+    const { neverRun, summary } = await commandCoverage();
+    console.log(['', 'Never run to success:', ...neverRun, '', ...summary, ''].join('\n'));
+    console.log(lineCoverage().join('\n'));
+  }
+  if (suite.measures) console.log(lineCoverage(suite.measures).join('\n'));
+  return passed;
+}

@@ -9,10 +9,8 @@ import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t as all } from 'tap';
 import { at, root } from '../../build/bootstrap.mjs';
-import { begin, t as current } from './file.mjs';
+import { begin } from './file.mjs';
 
-// Tap does not see these (untracked.mjs). A crash would skip the teardowns.
-process.on('uncaughtException', (error) => current.threw(error));
 // Each file has its time, all together have none.
 const timeout = Number(process.env['TAP_TIMEOUT'] ?? 30) * 1000;
 all.setTimeout(0);

@@ -1,4 +1,5 @@
 /** Prints the progress of a test run, its failures, and the totals. */
+import { withSourceLines } from './source-lines.mjs';
 
 const MAX_SLOWEST = 5;
 
@@ -11,11 +12,16 @@ const failuresIn = (output) =>
 
 const duration = ({ seconds }) => `${seconds.toFixed(1)} s`;
 
+export const verdictOf = ({ passed, failed, skips }) =>
+  failed > 0 ? 'FAIL' : passed === 0 && skips.length > 0 ? 'skip' : 'ok';
+
 export class Report {
   #results = [];
   #total;
+  #onPass;
 
-  constructor(total) {
+  constructor(total, onPass) {
+    this.#onPass = onPass;
     this.#total = total;
   }
 
@@ -24,17 +30,18 @@ export class Report {
   }
 
   /** Adds the result of a check that follows the test files. */
-  addCheck(result) {
+  addCheck(name, result) {
     this.#total++;
-    this.add({ passed: 0, failed: 0, skips: [], output: '', seconds: 0, ...result });
+    this.add({ name, id: name, passed: 0, failed: 0, skips: [], output: '', seconds: 0, ...result });
   }
 
   add(result) {
     this.#results.push(result);
-    const { name, passed, failed, skips, problem, output } = result;
-    const verdict = failed > 0 ? 'FAIL' : passed === 0 && skips.length > 0 ? 'skip' : 'ok';
+    const { name, failed, problem, output } = result;
+    const verdict = verdictOf(result);
+    if (verdict === 'ok') this.#onPass(result);
     console.log(`[${this.#results.length}/${this.#total}] ${verdict} ${name} (${duration(result)})`);
-    if (failed > 0) console.log([failuresIn(output), problem].filter(Boolean).join('\n'));
+    if (failed > 0) console.log([withSourceLines(failuresIn(output)), problem].filter(Boolean).join('\n'));
   }
 
   /** @returns whether every test passed or was skipped */
@@ -45,7 +52,8 @@ export class Report {
       console.log(`skipped ${skips.filter((each) => each === reason).length}: ${reason}`);
     }
     const slowest = results.toSorted((a, b) => b.seconds - a.seconds).slice(0, MAX_SLOWEST);
-    console.log(`slowest: ${slowest.map((result) => `${result.name} ${duration(result)}`).join(', ')}`);
+    if (results.length > 1)
+      console.log(`slowest: ${slowest.map((result) => `${result.name} ${duration(result)}`).join(', ')}`);
     for (const { name, failed } of results) if (failed > 0) console.log(`failed: ${name}`);
     const sum = (field) => results.reduce((total, result) => total + result[field], 0);
     console.log(`${sum('passed')} passed, ${sum('failed')} failed, ${skips.length} skipped`);

@@ -1,67 +1,35 @@
-/**
- * Runs test files. Unit tests share one process for each top-level directory, and integration tests for each directory.
- *
- * Tap's own runner starts a process per file, and loading the modules takes longer than most of our tests.
- */
+/** Runs batches of test files in parallel processes, and reads their results. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Parser } from 'tap-parser';
 import { at, root } from '../../build/bootstrap.mjs';
-import { Report } from './report.mjs';
+import { jobsFor, takeBatch } from './schedule.mjs';
 import { aliasTap } from './tap-alias.mjs';
 
 /** Time for tap to report its own timeout before the process is killed. */
 const KILL_GRACE_SECONDS = 30;
-/** Matches a file that runs itself again, waits on a terminal, or does work before its tests begin. */
-const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty)\.js'|^const .* = await /m;
-/** These only compute, for a long time, and leave nothing to tear down after a crash. */
-const SIMULATIONS = /^(?:integration\/)?(?:merge|simulator)\//;
-/** Roughly how many ordinary files take as long as one of them. */
-const FILES_PER_SIMULATION = 20;
 const UNTRACKED = `--import=${new URL('./untracked.mjs', import.meta.url)}`;
-/** Directories whose files run long enough that they are better run in parallel. */
-const SLOW_DIRECTORIES = new Set([
-  'companions',
-  'integration/docs',
-  'integration/simulator',
-  'long',
-  'simulator',
-  'system',
-]);
+/** Tests allocate much that is short-lived, so a larger young generation saves most garbage collections. */
+const HEAP_OPTIONS = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 
-export const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
-const isSimulation = ([file]) => SIMULATIONS.test(nameOf(file));
-
-export async function runTests(files, suite) {
-  const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
-  if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
+/** @param recorder the environment for the suites whose commands are recorded */
+export async function runTests(batches, recorder, report) {
+  const envOf = (suite) => ({
+    ...suite.env,
+    ...process.env,
+    ...(suite.recordsCommands && recorder),
+    TAP_TIMEOUT: String(suite.fileTimeoutSeconds),
+  });
+  if (batches.length === 0) return;
+  const { FIRST_SEED } = envOf(batches[0][0].suite);
+  if (FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${FIRST_SEED}`);
   aliasTap();
-  const report = new Report(files.length);
-  const batches = batchesOf(files);
-  const work = async (_, job) => {
-    // The batches that mostly wait come last. One job starts there, while the others keep the processors busy.
-    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), env, report);
+  const waiting = [...batches];
+  const work = async (job) => {
+    for (let batch; (batch = takeBatch(waiting, job)); ) await runBatch(batch, envOf(batch[0].suite), report);
   };
-  await Promise.all(Array.from({ length: Number(env.JOBS) || suite.jobs }, work));
-  return report;
-}
-
-/** The files of each process: the longest first, so that none runs alone at the end. */
-export function batchesOf(files) {
-  const shared = new Map();
-  const single = [];
-  for (const file of files) {
-    const [directory] = nameOf(file).split('/');
-    const source = readFileSync(file, 'utf8');
-    const group = directory === 'integration' ? dirname(nameOf(file)) : directory;
-    if (SLOW_DIRECTORIES.has(group) || NEEDS_OWN_PROCESS.test(source)) single.push([file]);
-    else shared.set(group, [...(shared.get(group) ?? []), file]);
-  }
-  const weight = (batch) => (isSimulation(batch) ? FILES_PER_SIMULATION : batch.length);
-  return [...shared.values(), ...single].sort((a, b) => weight(b) - weight(a));
+  await Promise.all(jobsFor(batches, Number(process.env.JOBS)).map(work));
 }
 
 class FileResult {
@@ -71,8 +39,9 @@ class FileResult {
   output = '';
   #started = performance.now();
 
-  constructor(file) {
-    this.name = nameOf(file);
+  constructor({ name, id }) {
+    this.name = name;
+    this.id = id;
   }
 
   count({ ok, skip, todo }) {
@@ -94,13 +63,12 @@ class FileResult {
   }
 }
 
-export function argumentsFor(files) {
-  if (files.length > 1) return [UNTRACKED, at('test', 'runner', 'process.mjs'), ...files];
-  return isSimulation(files) ? [UNTRACKED, ...files] : files;
-}
+export const argumentsFor = (files) =>
+  files.length > 1 ? [UNTRACKED, at('test', 'runner', 'process.mjs'), ...files] : [UNTRACKED, ...files];
 
-async function runBatch(files, env, report) {
-  const waiting = [...files];
+async function runBatch(tests, env, report) {
+  const files = tests.map(({ file }) => file);
+  const waiting = [...tests];
   let current = new FileResult(waiting.shift());
   let earlierFileFailed = false;
   const parser = new Parser();
@@ -117,7 +85,7 @@ async function runBatch(files, env, report) {
     current = new FileResult(waiting.shift());
   });
 
-  const child = spawn(process.execPath, ['--enable-source-maps', ...argumentsFor(files)], {
+  const child = spawn(process.execPath, [...HEAP_OPTIONS, ...argumentsFor(files)], {
     cwd: root,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -2,6 +2,14 @@
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 
+/**
+ * @typedef {object} Suite
+ * @property {string} command
+ * @property {(path: string, source: string) => boolean} includes
+ * @property {(path: string) => string | undefined} [variant] set if the file does less or more work here than in CI
+ * @property {number} jobs
+ */
+
 const isIn = (path, ...folders) => folders.some((folder) => path.startsWith(`${folder}/`));
 const isSystem = (path) => isIn(path, 'system', 'companions');
 const isLong = (path) => isIn(path, 'long');
@@ -21,6 +29,7 @@ export const SUITES = {
   default: {
     command: 'npm test',
     includes: (path) => !isSystem(path) && !isLong(path) && !isIn(path, 'integration'),
+    variant: (path) => (isIn(path, 'simulator') ? 'quick' : undefined),
     jobs: JOBS,
     fileTimeoutSeconds: 600,
     env: { METRONOME_QUICK: '1' },
@@ -29,6 +38,7 @@ export const SUITES = {
     command: 'npm run test:integration',
     // The simulations run with all their seeds, and the front ends' unit tests count for the check of commands.
     includes: (path) => isIn(path, 'integration', 'simulator', ...RUN_COMMANDS),
+    recordsCommands: true,
     jobs: JOBS,
     fileTimeoutSeconds: 900,
     env: {},
@@ -44,6 +54,7 @@ export const SUITES = {
   long: {
     command: 'npm run test:long',
     includes: (path, source) => isLong(path) || path === MUTANTS || (!isSystem(path) && isSeeded(source)),
+    variant: () => 'long',
     needsMachineCode: true,
     jobs: availableParallelism(),
     fileTimeoutSeconds: 4 * 3600,
@@ -52,6 +63,8 @@ export const SUITES = {
   coverage: {
     command: 'npm run coverage',
     includes: (path) => !isSystem(path) && !isLong(path),
+    variant: () => 'coverage',
+    recordsCommands: true,
     jobs: JOBS,
     fileTimeoutSeconds: 900,
     env: {},
@@ -60,9 +73,13 @@ export const SUITES = {
     command: 'npm run coverage:simulations',
     // Mutants are other code.
     includes: (path) => isIn(path, 'simulator', 'integration/simulator') && !/breaks|interlock/.test(path),
+    variant: () => 'coverage',
     measures: ['launcher', 'executor', 'cib', 'attributes', 'fencer', 'controller'].map((name) => `daemon/${name}`),
     jobs: availableParallelism(),
     fileTimeoutSeconds: 1800,
     env: {},
   },
 };
+
+/** What `npm test -- --all` runs. */
+export const CI_SUITES = [SUITES.default, SUITES.integration, SUITES.system];

@@ -7,7 +7,7 @@ import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { at, bootstrap, root } from '../../../build/bootstrap.mjs';
-import { buildExecutablesQuickly, buildIfStale, generate } from '../../../build/compile.mjs';
+import { buildExecutablesQuickly, generate } from '../../../build/compile.mjs';
 import { buildJs } from '../../../build/typescript.mjs';
 
 const USAGE = 'Usage: npm run mutate -- [--count N] [--seed N] [--seconds N] [--only ID]… [--tests FILTER]… PATH…';
@@ -74,7 +74,7 @@ bootstrap();
 buildJs();
 const paths = positionals.map(sourcePath);
 await buildExecutablesQuickly();
-await buildIfStale('.generated', generate);
+await generate();
 
 process.on('SIGINT', () => exit(130));
 process.on('SIGTERM', () => exit(143));

@@ -1,7 +1,8 @@
 // @ts-check
 /** Measures which mutants each test file reaches, and how long it takes. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { batchesOf, nameOf } from '../run.mjs';
+import { batchesOf } from '../schedule.mjs';
+import { nameOf } from '../selection.mjs';
 import { runBatch } from './batch.mjs';
 import { digest, withProbes } from './sites.mjs';
 

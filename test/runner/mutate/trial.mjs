@@ -1,7 +1,8 @@
 // @ts-check
 /** Runs the tests that reach one mutant, until one of them fails. */
 import { writeFileSync } from 'node:fs';
-import { batchesOf, nameOf } from '../run.mjs';
+import { batchesOf } from '../schedule.mjs';
+import { nameOf } from '../selection.mjs';
 import { runBatch } from './batch.mjs';
 import { withMutant } from './sites.mjs';
 

@@ -1,0 +1,91 @@
+/** The test runner, on made-up tests in a checkout of their own. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { CHECKOUT } from '../harness/examples.js';
+import { put } from './docs/help/site.js';
+
+const cwd = t.testdir();
+for (const path of ['build', 'test/runner', 'package.json', 'package-lock.json'])
+  cpSync(join(CHECKOUT, path), join(cwd, path), { recursive: true });
+symlinkSync(join(CHECKOUT, 'node_modules'), join(cwd, 'node_modules'));
+
+const TIMES = { 'system/slow': 60, 'integration/middle': 30, 'simulator/seeded': 20, 'shell/both': 10, gone: 5 };
+const FILES = ['system/slow', 'integration/middle', 'simulator/seeded', 'shell/both', 'cib/unit'];
+
+/** It logs its name, and misbehaves if the environment says so. Compiling drops the type, which moves the lines. */
+const testNamed = (name: string) => `import { appendFileSync } from 'node:fs';
+type Dropped = never;
+appendFileSync('log', '${name}' + (process.env.METRONOME_QUICK ? ' quick' : '') + '\\n');
+if (process.env.KILL === '${name}') process.kill(process.ppid, 'SIGKILL');
+else if (process.env.THROW !== '${name}') console.log('ok 1\\n1..1');
+else {
+  const { t } = await import('tap');
+  t.teardown(() => appendFileSync('log', 'teardown\\n'));
+  t.test('it', () => new Promise(() => setImmediate(() => { throw new Error('uncaught'); })));
+}`;
+
+const compilerOptions = { module: 'nodenext', rootDir: '.', outDir: 'dist/js', sourceMap: true };
+put(cwd, {
+  ...Object.fromEntries(FILES.map((name) => [`test/${name}.test.ts`, testNamed(name)])),
+  'test/integration/coverage/assess.ts': 'export const assess = () => ({ problems: [] });',
+  'test/runner/times.json': JSON.stringify(TIMES),
+  'tsconfig.json': JSON.stringify({ compilerOptions, include: ['test'], exclude: [] }),
+  'build/check.mjs': "(await import('node:fs')).appendFileSync('log', 'lint\\n');",
+});
+
+function npmTest(line: string, settings = {}) {
+  const env = { PATH: process.env['PATH'], JOBS: '1', ...settings };
+  writeFileSync(join(cwd, 'log'), '');
+  const words = ['test/runner/main.mjs', 'default', ...line.split(' ')];
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, env, encoding: 'utf8' });
+  return { status, output: stdout + stderr, ran: readFileSync(join(cwd, 'log'), 'utf8').split('\n').slice(0, -1) };
+}
+
+const EVERYTHING = ['lint', 'system/slow', 'integration/middle', 'simulator/seeded', 'shell/both', 'cib/unit quick'];
+
+t.test('--all runs each file once, the longest first, and a simulation with all seeds', async (t) => {
+  const { status, output, ran } = npmTest('--all');
+  t.strictSame([status, ran], [0, EVERYTHING]);
+  t.match(output, 'ok every command has succeeded');
+  t.strictSame(npmTest('--all --failed').ran, []);
+});
+
+t.test('shards divide the files by time, and skip the check of commands', async (t) => {
+  const [first, second] = [npmTest('--all --shard 1/2'), npmTest('--all --shard=2/2')];
+  t.strictSame(first.ran, ['lint', 'system/slow', 'cib/unit quick']);
+  t.strictSame(second.ran, ['integration/middle', 'simulator/seeded', 'shell/both']);
+  t.match(second, { status: 0, output: 'skipped 1: the check of commands needs a whole run' });
+});
+
+t.test('an uncaught exception fails its file, which --failed runs again', async (t) => {
+  const { status, output, ran } = npmTest('--all', { THROW: 'shell/both' });
+  t.equal(status, 1);
+  t.ok(ran.includes('teardown'));
+  t.match(output, 'test/shell/both.test.ts:9:');
+  t.match(output, 'npm test -- --all --failed');
+  t.equal(npmTest('cib/unit').status, 0, 'a filtered run keeps the other results');
+  t.strictSame(npmTest('--all --failed').ran, ['shell/both']);
+});
+
+t.test('--failed resumes a run that was killed', async (t) => {
+  t.strictSame(npmTest('--all', { KILL: 'simulator/seeded' }).ran, EVERYTHING.slice(0, 4));
+  t.strictSame(npmTest('seeded').ran, ['simulator/seeded quick'], 'a few seeds do not count for all');
+  t.strictSame(npmTest('--all --failed').ran, EVERYTHING.slice(3));
+});
+
+t.test('--record-times keeps the times of other files that still exist', async (t) => {
+  rmSync(join(cwd, 'test/shell/both.test.ts'));
+  npmTest('--record-times cib/unit');
+  const { 'cib/unit': _, ...times } = JSON.parse(readFileSync(join(cwd, 'test/runner/times.json'), 'utf8'));
+  t.strictSame(times, { 'integration/middle': 30, 'simulator/seeded': 20, 'system/slow': 60 });
+});
+
+t.test('invalid options run nothing', async (t) => {
+  for (const line of ['--shard 0/2', '--shard 3/2', '--shard 2', '--fialed']) {
+    const { status, output, ran } = npmTest(line);
+    t.strictSame([status, ran], [1, []], line);
+    t.match(output, `'${line.split(' ').at(-1)}'`);
+  }
+});

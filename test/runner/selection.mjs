@@ -1,0 +1,72 @@
+// @ts-check
+/** The runner's command line, and the test files that it selects. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { parseArgs } from 'node:util';
+import { at } from '../../build/bootstrap.mjs';
+import { readTimes } from './times.mjs';
+
+/**
+ * @typedef {object} TestFile
+ * @property {string} file the compiled file
+ * @property {string} name its path below test/
+ * @property {string} id the key of its time and its last result: the name, and the variant that the suite runs
+ * @property {number} seconds how long it is expected to take
+ * @property {import('./suites.mjs').Suite} suite
+ */
+
+export const OPTIONS_HELP = `  FILTER           only the files whose path contains this
+  --all            the default, integration and system suites together, each file once (npm test only)
+  --failed         only the files that failed or did not run last time
+  --shard I/N      only part I of N parts that take about equally long
+  --list           print the selected files instead of running them
+  --record-times   save the files' times in test/runner/times.json`;
+
+const FLAG = /** @type {const} */ ({ type: 'boolean', default: false });
+const OPTIONS = /** @type {const} */ ({
+  all: FLAG,
+  failed: FLAG,
+  shard: { type: 'string', default: '1/1' },
+  list: FLAG,
+  'record-times': FLAG,
+  help: { ...FLAG, short: 'h' },
+});
+
+/** @param {string[]} args @throws if they are invalid */
+export function readOptions(args) {
+  const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
+  const [, part = 0, count = 0] = (/^(\d+)\/(\d{1,3})$/.exec(values.shard) ?? []).map(Number);
+  if (part < 1 || part > count)
+    throw new Error(`Invalid --shard '${values.shard}': expected I/N with 1 <= I <= N <= 999, such as 1/4`);
+  return { ...values, shard: { part, count }, filters: positionals };
+}
+
+const TESTS = at('dist', 'js', 'test');
+/** About the mean of the files that are too quick to be recorded. */
+const UNRECORDED_SECONDS = 0.5;
+
+/** @param {string} file a compiled test */
+export const nameOf = (file) => relative(TESTS, file).replace(/\.test\.js$/, '');
+
+/**
+ * @param {readonly import('./suites.mjs').Suite[]} suites a file that is in several runs as part of the last
+ * @param {readonly string[]} filters
+ * @returns {TestFile[]}
+ */
+export function findTests(suites, filters) {
+  const times = readTimes();
+  return readdirSync(TESTS, { recursive: true, encoding: 'utf8' })
+    .filter(
+      (path) => path.endsWith('.test.js') && (filters.length === 0 || filters.some((text) => path.includes(text))),
+    )
+    .sort()
+    .flatMap((path) => {
+      const file = `${TESTS}/${path}`;
+      const source = readFileSync(file, 'utf8');
+      const suite = suites.findLast(({ includes }) => includes(path, source));
+      if (!suite) return [];
+      const [name, variant] = [nameOf(file), suite.variant?.(path)];
+      const id = variant ? `${name} (${variant})` : name;
+      return { file, name, id, suite, seconds: times[id] ?? UNRECORDED_SECONDS };
+    });
+}
