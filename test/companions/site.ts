@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { pauseBeforeRetry } from '../harness/eventually.js';
 import { Hosts } from '../harness/hosts.js';
 import { repository } from '../harness/repository.js';
+import { QUICK_KEY_EXCHANGE } from '../harness/ssh.js';
 
 export const BIN = fileURLToPath(new URL('../../../bin', import.meta.url));
 export const UNITS = join(repository(dirname(fileURLToPath(import.meta.url))), 'build', 'systemd');
@@ -43,6 +44,7 @@ mkdir -p -m 700 /root/.ssh /run/sshd
 (umask 077 && echo "$0" > /root/.ssh/id_ed25519)
 echo "$1" > /root/.ssh/authorized_keys
 echo 'StrictHostKeyChecking accept-new' > /root/.ssh/config
+echo '${QUICK_KEY_EXCHANGE}' > /etc/ssh/ssh_config.d/test.conf
 if [ -d /run/systemd/system ]; then systemctl --quiet enable --now ssh; else /usr/sbin/sshd; fi`;
 
 /** Hosts as an operator has them: packages, our stack or Pacemaker, ssh. */
@@ -77,9 +79,9 @@ export class Site {
 
   /** Wait until a line says what is expected. @returns what it said last */
   async until(host: string, line: string, expected: RegExp): Promise<string> {
-    for (const end = performance.now() + WAIT_TIMEOUT_MS; ; await sleep(250)) {
+    for (const start = performance.now(); ; await pauseBeforeRetry(start, 250)) {
       const said = this.on(host, line);
-      if (expected.test(said) || performance.now() > end) return said;
+      if (expected.test(said) || performance.now() > start + WAIT_TIMEOUT_MS) return said;
     }
   }
 

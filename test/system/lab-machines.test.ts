@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
 import { partitionCommands } from '../../lib/lab/switches.js';
-import { MAIN, runCrm } from '../harness/crm.js';
+import { runBuiltCrm } from '../harness/crm.js';
 
 const NEEDED = [
   // The nodes of a lab have their fence agent from the build.
@@ -28,8 +28,8 @@ group web address website
 function labFor(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'metronome-lab-'));
   const lab = async (...words: readonly string[]) =>
-    (await runCrm({ METRONOME_LAB: directory }, ['lab', ...words])).stdout;
-  const onNode1 = (...words: readonly string[]) => lab('sh', 'node1', process.execPath, MAIN, ...words);
+    (await runBuiltCrm({ METRONOME_LAB: directory }, ['lab', ...words])).stdout;
+  const onNode1 = (...words: readonly string[]) => lab('sh', 'node1', ...words);
   t.teardown(async () => {
     await lab('down');
     rmSync(directory, { recursive: true, force: true });

@@ -4,18 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import t from 'tap';
-import { MAIN, runCrm } from '../harness/crm.js';
+import { runBuiltCrm } from '../harness/crm.js';
 
 const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
 const WAIT_TIMEOUT_MS = 60_000;
 const directory = mkdtempSync(join(tmpdir(), 'metronome-page-'));
 
 async function lab(...words: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await runCrm({ METRONOME_LAB: directory }, ['lab', ...words]);
+  const { stdout, stderr } = await runBuiltCrm({ METRONOME_LAB: directory }, ['lab', ...words]);
   return stdout + stderr;
 }
 
-const pcs = (line: string): Promise<string> => lab('sh', 'node1', process.execPath, MAIN, 'pcs', ...line.split(' '));
+const pcs = (line: string): Promise<string> => lab('sh', 'node1', 'pcs', ...line.split(' '));
 const link = async (): Promise<string> => /http:\S+/.exec(await lab('page'))?.[0] ?? '';
 
 t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) => {

@@ -4,8 +4,10 @@ import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pauseBeforeRetry } from '../eventually.js';
 import { inNamespace } from '../namespace.js';
 import { Terminal } from '../pty.js';
+import { QUICK_KEY_EXCHANGE } from '../ssh.js';
 import { Container } from './container.js';
 import { debianImage } from './image.js';
 import type { Machine } from './machine.js';
@@ -78,6 +80,7 @@ export class DebianHosts {
     const addresses = this.names.map((name) => `${addressOf(name)} ${name}\n`).join('');
     await this.boot(host);
     await this.write(host, '/etc/hosts', `127.0.0.1 localhost\n${addresses}`);
+    await this.write(host, '/etc/ssh/ssh_config.d/test.conf', `${QUICK_KEY_EXCHANGE}\n`);
     await this.write(host, '/usr/sbin/fence_power', fenceAgent(GATEWAY), '755');
   }
 
@@ -129,10 +132,10 @@ export class DebianHosts {
 
   /** Repeats a script until its output matches or, without a pattern, until it succeeds. @throws on timeout */
   async until(host: string, script: string, expected?: RegExp): Promise<string> {
-    for (const deadline = performance.now() + this.polling.timeoutMs; ; await sleep(this.polling.intervalMs)) {
+    for (const start = performance.now(); ; await pauseBeforeRetry(start, this.polling.intervalMs)) {
       const { status, output } = await this.attempt(host, script);
       if (expected ? expected.test(output) : status === 0) return output;
-      if (performance.now() > deadline)
+      if (performance.now() > start + this.polling.timeoutMs)
         throw new Error(`${host}# ${script}\n${output}\nexpected: ${expected ?? 'success'}`);
     }
   }

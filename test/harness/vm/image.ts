@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { buildPackage } from '../debian/cluster.js';
 import { debianImage } from '../debian/image.js';
+import { QUICK_KEY_EXCHANGE } from '../ssh.js';
 
 /** One list for all tests, so that they share one cached layer with the kernel. */
 export const GUEST_PACKAGES = `linux-image-amd64 tiny-initramfs kmod udev e2fsprogs drbd-utils nfs-kernel-server
@@ -15,7 +16,7 @@ rm /etc/init.d/* /lib/systemd/system-generators/systemd-*
 systemctl disable logd corosync corosync-qnetd corosync-qdevice dlm sbd sbd_remote nfs-server nfs-blkmap e2scrub_reap
 systemctl mask getty.target timers.target systemd-logind systemd-udev-trigger systemd-random-seed
 systemctl set-default multi-user.target
-printf 'UsePAM no\\nKexAlgorithms curve25519-sha256\\n' > /etc/ssh/sshd_config.d/guest.conf
+printf 'UsePAM no\\n${QUICK_KEY_EXCHANGE}\\n' > /etc/ssh/sshd_config.d/guest.conf
 printf 'ControlMaster auto\\nControlPath /run/ssh-%%h\\nControlPersist 30\\n' > /etc/ssh/ssh_config.d/guest.conf
 cat > /etc/crm/profiles.yml <<END
 default:

@@ -6,13 +6,13 @@ import t from 'tap';
 import { SUBDAEMONS } from '../../../../daemon/launcher/core.js';
 import { ping } from '../../../../lib/clients/ping.js';
 import { killPrograms, processesOf, runsProgram } from '../../../../lib/lab/processes.js';
-import { runCrm } from '../../../harness/crm.js';
+import { runBuiltCrm } from '../../../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-launcher-'));
 const node = join(directory, 'node1');
 
 const lab = async (line: string, env = {}): Promise<string> =>
-  (await runCrm({ ...env, METRONOME_LAB: directory }, ['lab', ...line.split(' ')])).stdout;
+  (await runBuiltCrm({ ...env, METRONOME_LAB: directory }, ['lab', ...line.split(' ')])).stdout;
 
 const log = (): string => readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8');
 const controllerExit = () =>
