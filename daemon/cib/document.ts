@@ -122,7 +122,9 @@ export class LiveDocument {
     const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
-      const outcome = performNow(this.cib, request, daemonEnvironment(this.validation, now, entry.semantics));
+      // The check of quorum needs the edits, so `finishRequest` rolls a dry run back.
+      const real = request.options?.dryRun ? { ...request, options: { ...request.options, dryRun: false } } : request;
+      const outcome = performNow(this.cib, real, daemonEnvironment(this.validation, now, entry.semantics));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.errorResult(error)) : done(outcome);
     } catch (error) {
       return this.errorResult(error);
@@ -222,6 +224,10 @@ export class LiveDocument {
     if (needsQuorum && !quorate && !this.ignoresQuorum(now, entry.semantics)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
+    }
+    if (edits && request.options?.dryRun) {
+      edits.rollback();
+      return { kind: 'ok', version: outcome.version, output: undefined, change: undefined };
     }
     if (edits?.changesConfiguration && !established && quorate && !isProvisional) {
       edits.rollback();

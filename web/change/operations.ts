@@ -10,6 +10,7 @@ import { sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { dryRunning } from '../../lib/clients/cib/forced.js';
 import {
   isSubjectToAcls,
   readAllNodes,
@@ -112,6 +113,6 @@ export async function checkOperation(
       : [...nodes, ...(cib.child('status')?.elements('node_state') ?? [])];
   const requests = name === 'fence' ? [writingState(subject)] : writingAllStates(known);
   for (const request of requests.flatMap((each) => resolveNode(each, known))) {
-    await client.call({ ...request, options: { ...request.options, dryRun: true } });
+    await dryRunning(client).call(request);
   }
 }

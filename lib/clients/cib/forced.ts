@@ -28,3 +28,11 @@ export function forced<Client extends CibClient>(client: Client): Client {
     client.call({ ...request, options: { ...request.options, withoutQuorum: true } }),
   );
 }
+
+/** Wraps a client so that its changes are checked, but not made. */
+export const dryRunning = <Client extends CibClient>(client: Client): Client =>
+  withCall(client, (request) =>
+    client.call(
+      request.operation === 'query' ? request : { ...request, options: { ...request.options, dryRun: true } },
+    ),
+  );

@@ -6,6 +6,7 @@ import { isSameName } from '../membership/registry.js';
 import { withClient } from '../with-client.js';
 import type { ClientEnvironment, LiveClient } from './client.js';
 import { findElements } from './find.js';
+import { dryRunning } from './forced.js';
 import { openLive } from './live.js';
 
 /**
@@ -47,7 +48,7 @@ export function guarded(
       const narrowed = narrow(body);
       for (const needed of narrowed === body ? [requests] : [requests, equivalent(narrowed, nodes)])
         for (const request of needed)
-          for (const resolved of resolveNode(request, nodes)) await dryRun(client, resolved);
+          for (const resolved of resolveNode(request, nodes)) await dryRunning(client).call(resolved);
       return narrowed;
     });
   /** A user's checks run one at a time, because they open CIB connections that count as root's. */
@@ -82,12 +83,6 @@ export async function isSubjectToAcls(client: LiveClient): Promise<boolean> {
     if (error instanceof CibError && error.code === 'EACCES') return true;
     throw error;
   }
-}
-
-async function dryRun(client: LiveClient, request: Request): Promise<void> {
-  await client.call(
-    request.operation === 'query' ? request : { ...request, options: { ...request.options, dryRun: true } },
-  );
 }
 
 /** The permission to observe nodes. */

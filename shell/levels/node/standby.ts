@@ -1,4 +1,4 @@
-import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
+import { isTrue } from '../../../cib/options/boolean.js';
 import {
   mayBe,
   nodeAttributes,
@@ -10,7 +10,7 @@ import {
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
-import { withCall } from '../../../lib/clients/cib/forced.js';
+import { dryRunning } from '../../../lib/clients/cib/forced.js';
 import { nodeNamed, nodeNamesIn, nodesOf, setAttribute, spelledAsIn } from '../../../lib/editing/edits.js';
 import { many, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
@@ -37,11 +37,15 @@ interface EditedNode {
   readonly after: string | undefined;
 }
 
-/** Edit several nodes in one CIB update. */
+/**
+ * Edit several nodes in one CIB update.
+ * @param setsTransient the edit can add a transient `standby`, rather than only change or remove one
+ */
 async function editNodes(
   session: Session,
   words: readonly string[],
   verb: 'standby' | 'online',
+  setsTransient: boolean,
   edit: NodeEdit,
 ): Promise<CommandResult> {
   const all = words.includes('--all');
@@ -55,9 +59,10 @@ async function editNodes(
   const targets = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
   const unknown = targets.filter((name) => !known.includes(name));
   if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
-  const planned = client.backend === 'live' ? editEach(current.clone(), targets, edit) : [];
+  const mayChangeTransient = setsTransient || hasTransientStandby(current);
+  const planned = client.backend === 'live' && mayChangeTransient ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
-  const early = await updatedFirst(client, current, transient);
+  const early = await updatedFirst(client, transient);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
@@ -86,17 +91,13 @@ function editEach(cib: Element, names: readonly string[], edit: NodeEdit): Edite
 
 /**
  * The attribute manager writes its values back when a command changes the status, so it gets the new ones first, once a
- * dry run has passed. A standby that becomes permanent must last until the CIB has that. A dry run does not check
- * quorum, nor ACLs on Pacemaker.
+ * dry run has passed. A standby that becomes permanent must last until the CIB has that. On Pacemaker, a dry run
+ * does not check ACLs.
  */
-async function updatedFirst(client: CibClient, cib: Element, changes: readonly EditedNode[]): Promise<EditedNode[]> {
-  if (booleanValue(cib.get('have-quorum')) === false) return [];
+async function updatedFirst(client: CibClient, changes: readonly EditedNode[]): Promise<EditedNode[]> {
   const early = changes.filter(({ before, after }) => !isTrue(before) || after !== undefined);
   return early.length > 0 && (await client.installedScheduler?.()) ? [] : early;
 }
-
-const dryRunning = (client: CibClient): CibClient =>
-  withCall(client, (request) => client.call({ ...request, options: { ...request.options, dryRun: true } }));
 
 async function updateAttributeManager(session: Session, { name, after }: EditedNode): Promise<void> {
   const change = after ? ['--update', after] : ['--delete'];
@@ -114,6 +115,11 @@ function transientStandby(cib: Element, node: Element): string | undefined {
   return state && transientAttributes(state).usual('standby');
 }
 
+const hasTransientStandby = (cib: Element): boolean =>
+  (cib.child('status')?.elements('node_state') ?? []).some(
+    (state) => transientAttributes(state).usual('standby') !== undefined,
+  );
+
 export const STANDBY = command({
   name: 'standby',
   summary: 'Put nodes in standby',
@@ -124,10 +130,10 @@ export const STANDBY = command({
   run(words, session) {
     const lifetime = LIFETIMES.includes(words.at(-1) ?? '') ? words.at(-1) : undefined;
     const nodes = lifetime === undefined ? words : words.slice(0, -1);
-    return editNodes(session, nodes, 'standby', (cib, node, usedIds) => {
+    const isPermanent = lifetime !== 'reboot';
+    return editNodes(session, nodes, 'standby', !isPermanent, (cib, node, usedIds) => {
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
-      const isPermanent = lifetime !== 'reboot';
       for (const pair of standbyPairs(isPermanent ? transient : node)) pair.remove();
       if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], usedIds, `nodes-${node.id}`);
       const id = node.get('id') ?? '';
@@ -157,7 +163,7 @@ export const ONLINE = command({
   },
   waits: true,
   run: (words, session) =>
-    editNodes(session, words, 'online', (cib, node, usedIds) => {
+    editNodes(session, words, 'online', false, (cib, node, usedIds) => {
       for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {
         if (owner && settingsOf(owner, 'instance_attributes').usual('standby') !== undefined)
           setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);

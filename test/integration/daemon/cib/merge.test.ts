@@ -1,10 +1,12 @@
 /** What partitions that changed the configuration make of it when they merge. */
+
 import t from 'tap';
 import { noticesIn, resolveRequest, unresolvedChanges } from '../../../../cib/document/dropped.js';
 import { failedRollbacksIn } from '../../../../cib/document/trial.js';
 import type { Request } from '../../../../cib/operations/request.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { loadMerge } from '../../../../daemon/cib/rollback.js';
+import { writingState } from '../../../../lib/clients/cib/guard.js';
 import { Disk } from '../../../daemon/cib/disk.js';
 import { freshDisk, START } from '../../../daemon/cib/simulation.js';
 import { cibFileOf, editByHand, editWithTool, restoreFile } from '../../../simulator/cib-files.js';
@@ -118,6 +120,26 @@ class Replicas {
     return { kept, dropped: (await this.notices(id)).map(({ command }) => command) };
   }
 }
+
+t.test('a dry run needs quorum exactly if the change does', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.isolate(3);
+  const documents = async () => [
+    await cluster.ask(1, { operation: 'query' }),
+    await cluster.ask(3, { operation: 'query' }),
+  ];
+  const before = await documents();
+  const options = { dryRun: true, canCreate: true };
+  const input = parseXml(
+    '<cluster_property_set id="s"><nvpair id="p" name="no-quorum-policy" value="ignore"/></cluster_property_set>',
+  );
+  t.equal(await cluster.add(1, 'a', { options }), '');
+  t.equal(await cluster.add(3, 'a', { options }), 'no_quorum');
+  t.equal(await cluster.add(3, 'a', { options: { ...options, withoutQuorum: true } }), '');
+  t.equal(await cluster.add(3, 'a', { options, input }), '', 'the new policy counts');
+  t.equal(await cluster.ask(3, { ...writingState('node1'), options }), '', "another daemon's ACL check");
+  t.same(await documents(), before);
+});
 
 t.test('forced changes lose to the majority, and are reported until dismissed', async (t) => {
   const cluster = await new Replicas().start(1, 2, 3);

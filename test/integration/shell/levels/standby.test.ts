@@ -31,18 +31,12 @@ t.test('the attribute manager has no chance to revert a change of standby', asyn
     t.ok(await run(`node ${line}`));
     t.same(seen.splice(0), [expected], line);
   }
-  const setQuorum = (value: number) =>
-    invoke(cibadmin, ['--modify', '--xml-text', `<cib have-quorum="${value}"/>`], { env });
-  await setQuorum(0);
-  t.ok(await run('node standby n1 reboot'));
-  t.same(seen.splice(0), ['on with status on, nodes unset'], 'without quorum, the CIB decides first');
-  await setQuorum(1);
   await session.close();
 
   for (const line of ['role reader read xpath:/cib', 'acl_target nobody reader', 'property enable-acl=true'])
     await crm(`configure ${line}`);
   const reader = bench(home, { env: { ...env, CIB_user: 'nobody' }, outside: { daemons } });
-  t.notOk(await reader.run('node online n1'));
+  t.notOk(await reader.run('node standby n1 reboot'));
   t.match(reader.output(), 'Permission denied');
   t.same(seen, [], 'it hears nothing of a refused change');
   await reader.session.close();
