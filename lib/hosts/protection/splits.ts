@@ -82,18 +82,16 @@ function splitsOf(groups: readonly Group[]): Split[] {
 /** Each member counts by its own settings, but the highest expected votes apply to all. */
 function hasQuorum({ groups, names, total }: Side, hasDeviceVote: (votes: NodeVotes) => boolean): boolean {
   const expected = Math.max(...groups.map((each) => each.votes.expected));
-  return groups.some(({ votes }) => {
-    const winsTie = groups.some(({ nodes }) => breaksTie(votes, nodes[0]));
-    // Corosync rounds half of odd votes down, unless the number of lost nodes is a quorum.
-    const roundsDown = winsTie && 2 * (votes.nodes.length - names.length) <= expected;
-    return isQuorate({
+  return groups.some(({ votes }) =>
+    isQuorate({
       members: [{ votes: total, hasDeviceVote: hasDeviceVote(votes) }],
-      expected: roundsDown ? expected - (expected % 2) : expected,
+      expected,
       deviceVotes: votes.device,
       isTwoNode: votes.twoNode && votes.nodes.length <= 2 && votes.tieBreaker === undefined,
-      winsTie,
-    });
-  });
+      winsTie: groups.some(({ nodes }) => breaksTie(votes, nodes[0])),
+      lostNodes: votes.nodes.length - names.length,
+    }),
+  );
 }
 
 const membersOf = ({ groups }: Side): Member[] =>
