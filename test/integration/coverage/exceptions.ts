@@ -14,7 +14,6 @@ export const EXCEPTIONS: readonly Exception[] = [
     reason: 'needs a watchdog device, and succeeds by resetting the host',
     commands: ['pcs stonith sbd watchdog test'],
   },
-  { reason: 'is recorded as pcs status pcsd', test: 'integration/trials/hosts', commands: ['pcs cluster pcsd-status'] },
   { reason: ENDLESS, test: 'integration/shell/terminal/person/terminals', commands: ['crm watch'] },
   { reason: ENDLESS, test: 'long/pacemaker-shell', commands: ['crm web'] },
   { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },

@@ -39,7 +39,7 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'stonith disable f --safe': 'resource disable f --safe',
   'property unset --node n1 rack': 'node attribute n1 rack=',
   'acl target create bob': 'acl user create bob',
-  'cluster pcsd-status n1': 'status pcsd n1',
+  'cluster pcsd-status n1': undefined,
   'status groups': 'resource group list',
 };
 

@@ -110,7 +110,6 @@ const unsetNodeProperty: Translation = (rest) =>
 
 const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'acl target': renamedTo('acl', 'user'),
-  'cluster pcsd-status': renamedTo('status', 'pcsd'),
   'cluster quorum': renamedTo('quorum'),
   'cluster remote-node add': renamedTo('cluster', 'node', 'add-guest'),
   'cluster remote-node remove': renamedTo('cluster', 'node', 'remove-guest'),
