@@ -77,6 +77,14 @@ export async function readSbd(
   extraDisks: readonly string[] = [],
   unit: NodeUnit = 'sbd',
 ): Promise<SbdReport> {
+  return (await inspect(host, extraDisks, unit)).report;
+}
+
+async function inspect(
+  host: NodeAccess,
+  extraDisks: readonly string[],
+  unit: NodeUnit,
+): Promise<{ report: SbdReport; saved: SavedSetup | undefined }> {
   const { running, enabled } = await host.state(unit);
   const { text, path } = await settingsOn(host);
   const saved = running ? await savedSetup(host) : undefined;
@@ -88,7 +96,7 @@ export async function readSbd(
   const configured = enabled ? setupIn(text, headers) : undefined;
   const started = running ? (saved ? completed(saved, headers) : setupIn(former, headers)) : undefined;
   const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
-  return { text, headers, configured, running: started, ...(hostName && { hostName }) };
+  return { report: { text, headers, configured, running: started, ...(hostName && { hostName }) }, saved };
 }
 
 /** In seconds. With `SBD_DELAY_START=yes`, sbd waits for msgwait, or without disks for twice the watchdog timeout. */
@@ -99,8 +107,8 @@ export function startDelayIn(text: string, headers: readonly SbdDisk[] = []): nu
 }
 
 export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
-  const { running: setup, headers } = await readSbd(host, devicesOf({ text }));
-  const saved = setup && (await savedSetup(host));
+  const { report, saved } = await inspect(host, devicesOf({ text }), 'sbd');
+  const { running: setup, headers } = report;
   if (setup && (!saved || saved.lacksHeader)) {
     const lacksHeader = !firstHeader(setup.disks, headers);
     await host.write(STARTED_FILE, JSON.stringify({ pid: Number(await host.read(PID_FILE)), setup, lacksHeader }));
