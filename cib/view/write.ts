@@ -3,6 +3,7 @@
 import { RESOURCES } from '../document/elements.js';
 import { holdsIn, releaseHolds, TARGET_ROLE } from '../merge/holds.js';
 import { liveFinder } from '../references/finder.js';
+import { targetsOf } from '../references/names.js';
 import { scoreOf } from '../rules/nvpairs.js';
 import { resolveReference } from '../rules/reference.js';
 import { type Element, positionOf, rootOf } from '../xml/element.js';
@@ -92,7 +93,7 @@ export function assign(owner: Element, kind: string, name: string, value: string
   } else if (plainPairs(owner, kind, name).length === 0) add(firstPlainSet(owner, kind, make), name);
 }
 
-const isShared = (pair: Element): boolean => rootOf(pair).some((each) => each.get('id-ref') === (pair.id ?? ''));
+const isShared = (pair: Element): boolean => rootOf(pair).some((each) => targetsOf(each).includes(pair.id ?? ''));
 
 /** The strongest of the definitions that a removal takes away. */
 export const removableDefinition = (owner: Element, kind: string, name: string): Definition | undefined =>

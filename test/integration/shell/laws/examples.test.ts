@@ -47,6 +47,15 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     run: ['set q.params.x 3'],
     has: /<nvpair(?=[^>]* id="own")[^>]* value="3"/,
   },
+  'set keeps an overridden pair that a permission names': {
+    given: [
+      'primitive p lsb:x params $id=s x=1',
+      'primitive q lsb:x params $own:x=2 params $id-ref=s',
+      'role reader read ref:own',
+    ],
+    run: ['set q.params.x 3'],
+    has: /<nvpair(?=[^>]* id="own")[^>]* value="3"/,
+  },
   'levels cover the nodes of the file': { file: ['fencing_topology a', 'node 3: n3'], has: /target="n3"/ },
   'two rules replace one': {
     given: ['location l a -inf: n1', 'location l-1 b 5: n1'],
