@@ -22,17 +22,19 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   const { noChildren = false, addressOnly = false } = request.options ?? {};
   const matches = select(cib, xpath);
   if (matches.length === 0) throw new CibError('ENXIO');
-  const found = addressOnly ? matches.map((match) => elementOf(match, cib.root) ?? match) : withoutCollisions(matches);
+  const found = addressOnly ? matches.map((match) => elementOf(match, cib.root) ?? match) : matches;
   const [first] = found;
   if (found.length === 1 && first?.kind === 'element' && (noChildren || !addressOnly)) {
     return noChildren ? first.cloneShallow() : first;
   }
   const list = new Element('xpath-query');
+  const holderOf = attributeHolders(list, found);
   for (const match of found) {
     // Nested matches are copied repeatedly.
     if (match.kind === 'element' && !noChildren) cib.budget?.spend(costOf(match));
-    cib.chargeVisits(list.flat.length / 2);
-    if (match.kind === 'attribute') list.set(match.name, match.element.get(match.name) ?? '');
+    const holder = match.kind === 'attribute' ? holderOf(match.element) : list;
+    cib.chargeVisits(holder.flat.length / 2);
+    if (match.kind === 'attribute') holder.set(match.name, match.element.get(match.name) ?? '');
     else if (match.kind === 'element' && noChildren) list.append(match.cloneShallow());
     else if (match.kind === 'element' && addressOnly)
       list.append(new Element('xpath-query-path', { id: pathOf(match) }));
@@ -42,13 +44,18 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
 }
 
 /**
- * Attributes are returned as those of the wrapper, as in Pacemaker 3. It cannot hold two of one name, so then their
- * elements are returned instead, as in Pacemaker 2.1.5.
+ * Attributes are returned as those of an `<xpath-query>`, as in Pacemaker 3. The wrapper cannot hold two of one name, so
+ * then it gets a nested one for each element.
  */
-function withoutCollisions(matches: Match[]): Match[] {
+function attributeHolders(list: Element, matches: readonly Match[]): (owner: Element) => Element {
   const names = matches.flatMap((match) => (match.kind === 'attribute' ? [match.name] : []));
-  if (new Set(names).size === names.length) return matches;
-  return [...new Set(matches.map((match) => (match.kind === 'attribute' ? match.element : match)))];
+  if (new Set(names).size === names.length) return () => list;
+  const holders = new Map<Element, Element>();
+  return (owner) => {
+    const holder = holders.get(owner) ?? list.append(new Element(list.name));
+    holders.set(owner, holder);
+    return holder;
+  };
 }
 
 /** The matched element, the owner of another node, or the root for the document node. */

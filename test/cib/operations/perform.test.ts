@@ -339,7 +339,7 @@ t.test('queries', async (t) => {
     [{ operation: 'query', xpath: '//primitive[2]/@*' }, '<xpath-query id="b" x="2"/>'],
     [
       { operation: 'query', xpath: '//primitive/@*' },
-      '<xpath-query><primitive id="a" x="1"><op id="o"/></primitive><primitive id="b" x="2"/></xpath-query>',
+      '<xpath-query><xpath-query id="a" x="1"/><xpath-query id="b" x="2"/></xpath-query>',
     ],
     [{ operation: 'query', section: 'nowhere' }, 'ENXIO'],
     [{ operation: 'query', xpath: '//nothing' }, 'ENXIO'],
