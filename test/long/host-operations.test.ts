@@ -97,7 +97,9 @@ const STAGES: Record<string, Stage> = {
   },
 
   async 'an invalid corosync.conf is refused, and a relative directory is copied'(t, hosts) {
-    t.match(await hosts.attempt('node1', 'crm corosync set totem.version 3'), { status: 1, output: /parse error/ });
+    t.match(await hosts.attempt('node1', 'crm corosync set totem.version 3'), { status: 0, output: /parse error/ });
+    t.match(await hosts.attempt('node1', 'crm corosync push'), { status: 1, output: /parse error/ });
+    await hosts.run('node1', 'crm corosync set totem.version 2');
     await hosts.run('node1', 'cd /etc; mkdir site; echo text > site/file; crm cluster copy site node2');
     t.equal(await hosts.run('node2', 'cat /etc/site/file'), 'text\n');
   },

@@ -3,7 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
 import { configurationFile, configurationText, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { addNode, removeNode } from '../../../lib/hosts/corosync/nodes.js';
-import { checkChange } from '../../../lib/hosts/corosync/validate.js';
+import { checkChange, rejectionOf } from '../../../lib/hosts/corosync/validate.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
@@ -28,14 +28,17 @@ const PATH: Expectation = {
   },
 };
 
-/** Changes the local file, unless Corosync would reject the result. */
+/** Changes the local file. An invalid result is only a warning, because a change may take several steps. */
 async function changeConfiguration(session: Session, change: (root: Section) => unknown): Promise<void> {
   const root = readConfiguration(session.env);
   const before = configurationText(session.env);
   await change(root);
   const after = writeDocument(root);
-  await checkChange(session, await session.runner(), undefined, after);
+  const rejection = await rejectionOf(session, await session.runner(), undefined, after);
   await saveLocalFile(session, after, before);
+  if (!rejection) return;
+  const advice = 'complete or revert the change before you push it or restart Corosync';
+  session.say('warning', [`${rejection.message}: ${advice}`, ...rejection.details].join('\n'));
 }
 
 /** Reminds the user that only the local file has changed. */
@@ -57,7 +60,7 @@ const GET = command({
 const SET = command({
   name: 'set',
   summary: 'Change a value of the configuration',
-  help: 'The index, starting at 0, selects among sections with the same name. The next unused index creates a section.',
+  help: 'The index, starting at 0, selects among sections with the same name. The next unused index creates a section. If Corosync rejects the result, it is saved with a warning; `push` and `reload` refuse it.',
   examples: ['set totem.token 5000', 'set nodelist.node.name gamma 2'],
   grammar: sequence({ path: word(PATH), value: word(verbatim('<value>')), index: optional(word(free('<index>'))) }),
   skill: 'administrator',

@@ -38,7 +38,6 @@ const REFUSALS: readonly (readonly [string, Layout, RegExp])[] = [
   [`${DEVICE} --qdevice-heuristics /bin/nope`, { members: PAIR }, /\/bin\/nope is not installed/],
   [`${DEVICE} --qnetd-port 5402`, { members: PAIR }, /listens on port 5403, not 5402/],
   [DEVICE, { members: PAIR }, /does not vote for host, beta.*were rolled back/s],
-  ['corosync set totem.version 3', { members: PAIR }, /parse error in config/],
   ['corosync link add host=10.1.0.1 beta=10.7.0.2', { members: PAIR }, /10.7.0.2 is not a configured interface/],
   ['corosync link remove 1', { members: PAIR, hasSecondLink: true }, /only connected link from host to node 2/],
   ['corosync link update 0 options knet_link_priority=2', MORE_VOTES, /without quorum/],
@@ -56,6 +55,15 @@ t.test('a refused or failed command leaves the cluster as it was', async (t) => 
     t.match(await site.shell.step(line), { ok: false, said }, line);
     t.same([stateOf(site), site.losses], [before, []], line);
   }
+});
+
+t.test('corosync set may pass through an invalid file, which stays on this host', async (t) => {
+  const { shell } = new Site(directory, { members: PAIR }, { program });
+  for (const line of ['corosync set totem.version 3', 'corosync set totem.token 5000'])
+    t.match(await shell.step(line), { ok: true, said: /WARNING: Corosync rejects.*parse error in config/s }, line);
+  for (const line of ['corosync push', 'corosync reload'])
+    t.match(await shell.step(line), { ok: false, said: /parse error in config/ }, line);
+  t.match(await shell.step('corosync set totem.version 2'), { ok: true, said: /^INFO: .* has changed/ });
 });
 
 t.test("another cluster of the same name keeps qnetd's vote", async (t) => {
