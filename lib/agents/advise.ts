@@ -1,3 +1,4 @@
+import { tryInterval } from '../../cib/time/interval.js';
 import { Element } from '../../cib/xml/element.js';
 import { type Action, type AgentMetadata, advised, currentRole } from './metadata.js';
 
@@ -51,12 +52,33 @@ function advisedOperation({ name, advice }: Action): Element {
   return op;
 }
 
-/** Gives operations without an interval the advised one, or else the default. */
-export function completeIntervals(resource: Element, metadata?: AgentMetadata): void {
-  for (const op of resource.child('operations')?.elements('op') ?? []) {
-    if (op.has('interval') || op.has('id-ref')) continue;
+const operationsOf = (resource: Element | undefined): Element[] => resource?.child('operations')?.elements('op') ?? [];
+const roleOf = (op: Element): string => currentRole(op.get('role') ?? '');
+const timingOf = (op: Element): string => `${op.get('name')} ${tryInterval(op.get('interval') ?? '0')}`;
+
+/**
+ * Gives operations without an interval the advised one, or else the default. A stored interval stays if the same text
+ * may have produced it: in a release before 0.5.0, which always used the default, or on a host with other agents.
+ * @param stored the resource that this one replaces
+ */
+export function completeIntervals(resource: Element, metadata?: AgentMetadata, stored?: Element): void {
+  const ops = operationsOf(resource);
+  const incomplete = ops.filter((op) => !op.has('interval') && !op.has('id-ref'));
+  for (const op of incomplete) {
     const advice = metadata && advised(metadata, op.get('name') ?? '', 'interval', { role: op.get('role') });
     op.set('interval', withUnit(advice ?? DEFAULT_INTERVAL));
+  }
+  const lacksAgent = !metadata && !resource.has('template');
+  for (const op of incomplete) {
+    const former = operationsOf(stored).filter(
+      (each) => each.get('name') === op.get('name') && roleOf(each) === roleOf(op),
+    );
+    if (former.some((each) => timingOf(each) === timingOf(op))) continue;
+    const kept = former
+      .filter((each) => !ops.some((other) => timingOf(other) === timingOf(each)))
+      .map((each) => each.get('interval') ?? '0')
+      .find((interval) => interval === DEFAULT_INTERVAL || (lacksAgent && tryInterval(interval)));
+    if (kept) op.set('interval', kept);
   }
 }
 

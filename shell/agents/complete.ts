@@ -42,13 +42,18 @@ async function addAdvisedOperations(primitive: Element, session: Session): Promi
   if (metadata) adviseOperations(primitive, metadata);
 }
 
-/** Give each monitor without an interval the one that its agent advises. */
+/**
+ * Give each monitor without an interval the one that its agent advises.
+ * @param replaced the configuration in which the resource may already have a default interval
+ */
 export async function adviseIntervals(
   resource: Element,
   metadata: (resource: Element) => Promise<AgentMetadata | undefined>,
+  replaced?: Workspace,
 ): Promise<void> {
   const ops = resource.child('operations')?.elements('op') ?? [];
-  if (ops.some((op) => !op.has('interval'))) completeIntervals(resource, await metadata(resource));
+  if (ops.some((op) => !op.has('interval')))
+    completeIntervals(resource, await metadata(resource), replaced?.findResource(resource.id ?? '')?.element);
 }
 
 /** The metadata of the agent of a resource, if this host has it. */

@@ -1,6 +1,8 @@
 /** Enters statements into a configuration as `apply` does, but goes on after an error. */
+
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import { resourceView } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import { findAgent } from '../../lib/agents/read.js';
 import { agentOf } from '../../lib/editing/checks.js';
 import { updateThrough } from '../../lib/editing/edits.js';
@@ -37,13 +39,12 @@ export async function load(
   const mayKnowNodes = declaresNodes || context.nodes().length > 0;
   const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
-  for (const { element } of drafts) {
-    await adviseIntervals(element, async (resource) => {
-      const agent = agentOf(resourceView(resource));
-      return agent && findAgent(agent, env);
-    });
-  }
   const [workspace, standIns, errors] = [new Workspace(base), new StandIns(), [...entries.errors]];
+  const metadataOf = async (resource: Element) => {
+    const agent = agentOf(resourceView(resource));
+    return agent && findAgent(agent, env);
+  };
+  for (const { element } of drafts) await adviseIntervals(element, metadataOf, workspace);
   const isUnusable = (entry: Entry): boolean => entry.isBroken || skipped.has(keyOf(entry));
   const isStated = (id: string): boolean => entries.of(id).some((entry) => entry.kind && !isUnusable(entry));
   const isKept = (id: string): boolean => entries.of(id).some(isUnusable);

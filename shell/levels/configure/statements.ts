@@ -41,7 +41,7 @@ export async function readSources(
   ];
   const { adviseIntervals, findMetadata } = await import('../../agents/complete.js');
   for (const { element, isUnchanged } of drafts)
-    if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session));
+    if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session), workspace);
   return drafts;
 }
 
