@@ -133,7 +133,7 @@ class Run {
     const { CIB_shadow: _, ...env } = this.context.env;
     let client: CibClient;
     try {
-      client = await openCib(env, this.context.program);
+      client = await openCib(env, this.context.program, undefined, { warn: this.context.warn });
     } catch (error) {
       throw prefixed('Could not connect to CIB', error);
     }

@@ -92,9 +92,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
     const full = await commitVerdict(root, file, args, context);
     const faults = [...full.errors.map((text) => ({ level: 'error', text })), ...full.findings];
     const lines = faults.filter(({ text }) => !reported.has(text)).map(({ level, text }) => `${level}: ${text}`);
-    // XML and JSON have error lines only after a failure.
-    if (full.accepted && verdict === 'valid' && verbose) for (const line of lines) context.warn(`${line}\n`);
-    else if (verbose) lines.forEach(report);
+    if (verbose) lines.forEach(report);
     if (!full.accepted) verdict = 'invalid';
   } else if (!args.has('quiet'))
     for (const text of await heuristicsWarnings(root, context.now().getTime())) context.warn(`warning: ${text}\n`);

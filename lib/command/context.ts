@@ -33,6 +33,7 @@ export interface Context extends Daemons {
   stdin(): Promise<string>;
   /** Immediate output that must precede the result: progress, prompts and log lines. */
   write(text: string): void;
+  /** Write to standard error at once, or with XML or JSON output add to the document's errors. */
   warn(text: string): void;
   /** Log to standard error in Pacemaker's format, if PCMK_stderr or -V enables the level. */
   log(level: LogLevel, source: string, text: string): void;

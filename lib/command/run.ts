@@ -42,16 +42,17 @@ export async function runCommand(
   receiver?: ResultReceiver,
 ): Promise<number> {
   let args: Args;
+  const deprecations: string[] = [];
   try {
     args = parseArgs(allOptions(command), argv, {
       attached: (option, value) => {
-        if (!command.script) streams.stderr(attachedValueWarning(option, value));
+        if (!command.script) deprecations.push(attachedValueWarning(option, value));
       },
     });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     if (command.script) return reportScriptUsageError(command, `${program}: ${getoptMessage(error)}`, streams);
-    streams.stderr(`${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
+    streams.stderr(`${deprecations.join('')}${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
     return EXIT.USAGE.number;
   }
   const format = (receiver?.format ?? args.value('output-as') ?? command.formats?.[0] ?? 'text') as Format;
@@ -65,29 +66,32 @@ export async function runCommand(
     return EXIT.ERROR.number;
   }
   const context = makeContext({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
+  const to = args.value('output-to') ?? '-';
+  // With --output-to, crm_mon may never end, and must be able to report that it cannot write the file.
+  const warnings = isStructured(format) && to === '-' && !receiver ? collectWarnings(context) : [];
+  for (const text of deprecations) context.warn(text);
   // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
   if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
     const open = context.cib.bind(context);
     context.cib = async () => forced(await open());
   }
   if (context.env['CIB_shadow'] || context.env['CIB_file']) await noteUseOfCopy(command, args, context);
-  const to = args.value('output-to');
   try {
-    if (to !== undefined && to !== '-') streams.redirect(to, format);
+    if (to !== '-') streams.redirect(to, format);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     streams.stderr(`${program}: Error creating output format ${format}: ${error.rc.description}\n`);
     return EXIT.ERROR.number;
   }
   if (args.has('version')) {
-    return print(PRODUCT_COMMAND, { value: undefined }, context, streams);
+    return print(PRODUCT_COMMAND, { value: undefined }, warnings, context, streams);
   }
   for (const text of command.ignored?.(args) ?? []) context.warn(`${program}: warning: ${text}\n`);
   try {
     const outcome = await outcomeOf(command, args, context);
     const given = args.given.map(({ name }) => name);
     if (exitCode(outcome.exit).number === 0) reportSuccess([command.name], given);
-    if (!receiver) return print(command, outcome, context, streams);
+    if (!receiver) return print(command, outcome, warnings, context, streams);
     receiver.take(outcome, context);
     return exitCode(outcome.exit).number;
   } catch (error) {
@@ -95,6 +99,17 @@ export async function runCommand(
       return reportScriptUsageError(command, `error: ${error.message}`, streams);
     throw error;
   }
+}
+
+const isStructured = (format: Format): boolean => format === 'xml' || format === 'json';
+
+/** Keep a command's warnings for its document, because callers may parse both streams as one. */
+function collectWarnings(context: Context): Iterable<string> {
+  const warnings = new Set<string>();
+  context.warn = (text) => {
+    if (text.trim() !== '') warnings.add(text.trimEnd());
+  };
+  return warnings;
 }
 
 async function noteUseOfCopy(
@@ -153,12 +168,14 @@ export function exitCode(exit: ExitName | number | undefined): ExitCode {
 
 function print(
   command: Pick<Command, 'render'>,
-  outcome: CommandResult<unknown>,
+  result: CommandResult<unknown>,
+  warnings: Iterable<string>,
   context: Context,
   streams: Streams,
 ): number {
+  const outcome = { ...result, errors: [...(result.errors ?? []), ...warnings] };
   const exit = exitCode(outcome.exit);
-  const structured = (context.format === 'xml' || context.format === 'json') && outcome.printed === undefined;
+  const structured = isStructured(context.format) && outcome.printed === undefined;
   const rendered = structured ? renderXml(command, outcome, exit, context) : renderText(command, outcome, context);
   if (rendered.stderr !== '') streams.stderr(rendered.stderr);
   if (rendered.stdout !== '') streams.stdout(rendered.stdout);

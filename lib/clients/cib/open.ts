@@ -11,7 +11,7 @@ export async function openCib(
   env: ClientEnvironment,
   program: string,
   log?: Log,
-  options: { readonly unchecked?: boolean } = {},
+  { warn, ...options }: { readonly unchecked?: boolean; readonly warn?: (text: string) => void } = {},
 ): Promise<CibClient> {
   if (env.CIB_shadow) {
     const { shadowFile } = await import('./shadow.js');
@@ -23,7 +23,7 @@ export async function openCib(
   const words = first === program ? rest : [first, ...rest];
   const client = await openLive(env, program, { command: [program, ...words].join(' ').trim() });
   const comment = env.CIB_comment;
-  return comment ? (await import('./comment.js')).commenting(client, comment, program) : client;
+  return comment ? (await import('./comment.js')).commenting(client, comment, program, warn) : client;
 
   async function openFile(backend: 'file' | 'shadow', path: string): Promise<CibClient> {
     const { FileClient } = await import('./file.js');
