@@ -81,7 +81,7 @@ t.test('attrd_updater sets the value despite an unusable delay', async (t) => {
 t.test('crm_mon warns of a filter that matches nothing', async (t) => {
   for (const [words, warning] of [
     ['--resource wbe', "crm_mon: warning: unknown resource 'wbe' (did you mean web?)\n"],
-    ['--node n3 --output-as=xml', "crm_mon: warning: unknown node 'n3' (did you mean n1?)\n"],
+    ['--node n3', "crm_mon: warning: unknown node 'n3' (did you mean n1?)\n"],
     ['--resource web --node N1', ''],
   ] as const) {
     const { code, stderr } = await run(`crm_mon -1 ${words}`);
@@ -97,7 +97,36 @@ t.test('crm_resource --locate --promoted omits the other instances', async (t) =
   const promoted = all.filter((line) => line.endsWith(' Promoted\n'));
   t.ok(promoted.length === 1 && all.length > 1);
   t.equal((await run(`crm_resource --locate --promoted -r ${id}`, serialize(root))).stdout, promoted[0]);
-  t.match(await run('crm_resource --locate --promoted -r web'), { stderr: 'is NOT promoted' });
+  root.child('status')?.children.splice(0);
+  t.match(await run(`crm_resource --locate --promoted -r ${id}`, serialize(root)), { stderr: 'is NOT promoted' });
+});
+
+t.test('crm_resource --locate ignores --promoted for a resource that is not promotable', async (t) => {
+  for (const kind of ['primitive', 'group', 'clone'] as const) {
+    const root = largeCib({ nodes: 3, instances: 6, kind: `${kind}s` });
+    const line = `crm_resource --locate -Q -r ${root.child('configuration')?.child('resources')?.child(kind)?.id}`;
+    const plain = await run(line, serialize(root));
+    t.not(plain.stdout, '');
+    t.same(await run(`${line} --promoted`, serialize(root)), plain, kind);
+  }
+  t.match(await run('crm_resource --locate --promoted -r web'), { stderr: 'is NOT running' });
+});
+
+t.test('with XML or JSON output, warnings are part of the document', async (t) => {
+  for (const [line, warning] of [
+    ['attrd_updater -n cpu -U many -z', "invalid value 'many'"],
+    ['attrd_updater -n a -U 7 -d -1', '--delay is ignored'],
+    ['crm_attribute -n maintenance-mode -v ture', "invalid value 'ture'"],
+    ['crm_resource --locate -r other -r web', 'more than once'],
+    ['crm_resource --locate -rweb', 'Deprecated argument format'],
+    ['crm_mon -1 --node n3', "unknown node 'n3'"],
+  ] as const) {
+    const xml = await run(`${line} --output-as=xml`, CIB, WITH_ATTRD);
+    const json = await run(`${line} --output-as=json`, CIB, WITH_ATTRD);
+    t.same([xml.code, xml.stderr, json.code, json.stderr], [0, '', 0, ''], line);
+    t.match(xml.stdout, new RegExp(`<error>.*${warning}`), line);
+    t.match(String(JSON.parse(json.stdout).status.errors), warning, line);
+  }
 });
 
 t.test('crm_verify --full refuses what a commit would', async (t) => {

@@ -32,9 +32,10 @@ function requestedClone(resource: Resource, requestedId: string): Resource | und
 
 export function locate({ resource, request, report, context }: ResourceJob): undefined {
   const requestedId = request.resource ?? '';
-  const places = activeInstancesOf(resource, requestedId).filter(({ promoted }) => promoted || !request.promoted);
+  const onlyPromoted = request.promoted && (cloneOf(resource) ?? resource).promotable;
+  const places = activeInstancesOf(resource, requestedId).filter(({ promoted }) => promoted || !onlyPromoted);
   if (places.length === 0 && !request.quiet && context.format !== 'xml')
-    report.error(`resource ${requestedId} is NOT ${request.promoted ? 'promoted' : 'running'}`);
+    report.error(`resource ${requestedId} is NOT ${onlyPromoted ? 'promoted' : 'running'}`);
   const line = ({ node, promoted }: ActiveInstance): string =>
     request.quiet ? node : `resource ${requestedId} is running on: ${node}${promoted ? ' Promoted' : ''}`;
   report.show({
