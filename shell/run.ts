@@ -3,6 +3,7 @@ import { liveNotice } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
+import { withActualIds } from './clone-ids.js';
 import { noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
@@ -216,9 +217,10 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if (command.isStatement && session.line > 0 && session.openWorkspace?.steps) session.mayBeStale = false;
   // Parsing a statement needs the CIB's schema, so reopen the workspace if a commit has closed it.
   if (command.isStatement) await session.workspace();
+  const resolved = await withActualIds(session, command, words);
   let input: unknown;
   try {
-    input = parseArguments(session, command, words);
+    input = parseArguments(session, command, resolved);
   } catch (error) {
     report(session, fromFileError(error));
     return { failed: true, ...(command.usageExitStatus !== undefined && { status: command.usageExitStatus }) };

@@ -1,4 +1,5 @@
 /** The configuration as the cluster reads it. Commands read and write settings through these, never through raw XML. */
+export * from './clone-id.js';
 export * from './cluster.js';
 export * from './operation.js';
 export * from './overrides.js';

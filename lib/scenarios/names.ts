@@ -1,9 +1,11 @@
 /** Checks every name in a test file before any scenario runs: a misspelt name must not make a test pass. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { cloneOf, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { serviceOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
+import { actualId } from '../../cib/view/view.js';
 import { unknownIdText } from '../command/suggest.js';
 import { hostsOf } from '../health/survey.js';
 import { subjectNamed } from '../scheduler/explain/subject.js';
@@ -11,7 +13,9 @@ import { referencesIn, type Statement, type TestFile } from './scenario.js';
 
 /** The configured primitives that provide the services of a resource. */
 export const primitivesNamed = (cluster: Cluster, id: string): Primitive[] =>
-  subjectNamed(cluster, id)?.primitives.filter((each) => !each.removed && serviceOf(each) !== undefined) ?? [];
+  subjectNamed(cluster, actualId(cluster.cib, id))?.primitives.filter(
+    (each) => !each.removed && serviceOf(each) !== undefined,
+  ) ?? [];
 
 /** @throws CibError with every unknown name and its line */
 export function checkNames({ file, scenarios }: TestFile, cluster: Cluster): void {

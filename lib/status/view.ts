@@ -3,6 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { actualId } from '../../cib/view/view.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { StackState } from './stack-state.js';
 
@@ -102,7 +103,7 @@ export function nodesNamed(cluster: Cluster, name: string | undefined): Names {
 /** The filter for a resource id or tag. Without an id, it selects all resources. */
 export function resourcesNamed(cluster: Cluster, id: string | undefined): Names {
   if (id === undefined || id === '*') return ALL;
-  const found = findByName(cluster, id);
+  const found = findByName(cluster, actualId(cluster.cib, id));
   if (found) return [id.includes(':') ? found.id : printableId(found)];
   return tagged(cluster, id).flatMap((member) => {
     const resource = findByName(cluster, member);

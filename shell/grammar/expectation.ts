@@ -24,6 +24,8 @@ export interface Expectation {
   readonly options?: readonly string[] | 'any';
   /** The argument is an id, or a path that begins with an id and a dot. */
   readonly isPath?: true;
+  /** The argument can be the id of an existing clone, which `clone-ids.ts` then resolves. */
+  readonly mayNameClone?: boolean;
   /** Valid words that are not among the completions. The prompt marks any other name that the CIB lacks. */
   readonly unlisted?: RegExp;
   /** `partial` is the part of the word before the cursor. */
@@ -45,7 +47,11 @@ export const except = (expectation: Expectation, given: readonly string[]): Expe
 });
 
 /** The completions are only suggestions: the name may be new, or that of a deleted object. */
-export const orAnyName = (expectation: Expectation): Expectation => ({ ...expectation, unlisted: /./ });
+export const orAnyName = (expectation: Expectation): Expectation => ({
+  ...expectation,
+  unlisted: /./,
+  mayNameClone: false,
+});
 
 export const oneOf = (title: string, texts: readonly string[]): Expectation => ({
   title,
@@ -60,6 +66,9 @@ export const fromSources = (title: string, list: (sources: CompletionSources) =>
   title,
   complete: (sources) => list(sources).map((text) => ({ text })),
 });
+
+/** As `fromSources`, for ids that include those of clones. */
+export const existingId: typeof fromSources = (title, list) => ({ ...fromSources(title, list), mayNameClone: true });
 
 /** As `fromSources`, for an asynchronous list. */
 export const found = (

@@ -1,11 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { word } from '../grammar/argument.js';
-import { type Expectation, fromSources } from '../grammar/expectation.js';
+import { type Expectation, existingId, fromSources } from '../grammar/expectation.js';
 
 /** Arguments that many commands take. */
 
-export const RESOURCE: Expectation = fromSources('<rsc>', (sources) => sources.resources());
+export const RESOURCE: Expectation = existingId('<rsc>', (sources) => sources.resources());
 export const PRIMITIVE: Expectation = fromSources('<rsc>', (sources) => sources.ids('primitive'));
 export const NODE: Expectation = fromSources('<node>', (sources) => sources.nodes());
 

@@ -3,6 +3,7 @@ import { isClone } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { EXIT } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
+import { actualId } from '../../cib/view/view.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
@@ -106,9 +107,10 @@ async function dispatch(command: Command, job: Job): Promise<Exit> {
     node = findNode(state.cluster, request.node);
     if (!node) throw missing(`Node '${request.node}'`);
   }
+  const resolved = { ...request, resource: request.resource && actualId(state.cib, request.resource) };
   const resource =
-    command.match && find(request, command, command.match, (id, match) => lookup(state.cluster, id, match));
-  const known = { ...job, client, ...state, node, daemons };
+    command.match && find(resolved, command, command.match, (id, match) => lookup(state.cluster, id, match));
+  const known = { ...job, request: resolved, client, ...state, node, daemons };
   if (command.needs === 'cluster') return (await command.load())({ ...known, resource });
   if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
   return (await command.load())({ ...known, resource });

@@ -1,5 +1,6 @@
 /** Fits statements to the configuration that they enter, whether they were typed, loaded or edited. */
 
+import { ownId, retarget, targetsOf } from '../../../cib/references/names.js';
 import { CibError, errorsIn } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -51,7 +52,20 @@ export function admit(
     if (kind === ALERT) dropTakenIds(configuration, element, [existingOf(configuration, draft), ...goneAlerts]);
     reserveIds(element, configuration.ids);
   }
+  resolveCloneIds(admission, [...stated.values()]);
   return { stated, superseded };
+}
+
+/** Point references to `ID-clone` or `ID-master` at the existing clone, unless the text defines that id or drops the clone. */
+function resolveCloneIds({ configuration, part }: Admission, drafts: readonly PlacedDraft[]): void {
+  const isDefined = (id: string): boolean => drafts.some(({ element }) => element.some((each) => ownId(each) === id));
+  for (const element of drafts.flatMap((draft) => (draft.isUnchanged ? [] : [...draft.element.walk()]))) {
+    for (const name of targetsOf(element)) {
+      const id = configuration.actualId(name);
+      if (id === name || isDefined(name)) continue;
+      if (isDefined(id) || !part.some((object) => object.id === id)) retarget(element, name, id);
+    }
+  }
 }
 
 function convertToSchema(

@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { actualId, isGeneratedCloneId } from '../../../cib/view/view.js';
 import { Element, type Node, positionOf, rootOf } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, namespaceOf } from '../objects/configured.js';
 import { NODE, type ObjectKind } from '../objects/kinds.js';
@@ -62,6 +63,11 @@ export class Configuration {
   /** The object that has this id, other than a node. */
   findResource(id: string): ConfiguredObject | undefined {
     return this.lookup.objects.other(id);
+  }
+
+  /** Resolves `ID-clone` and `ID-master`, unless an object or a node has that name. */
+  actualId(name: string): string {
+    return !isGeneratedCloneId(name) || this.findResource(name) || this.isNode(name) ? name : actualId(this.cib, name);
   }
 
   /** The node of this name or id. */

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { existingId } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 
 const FORCE = ['-f', '--force'];
@@ -11,7 +11,7 @@ export const DELETE = command({
   summary: 'Delete objects',
   help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. The commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --force vip web'],
-  grammar: many(word({ ...fromSources('<id>', (sources) => sources.ids()), options: FORCE }), 1),
+  grammar: many(word({ ...existingId('<id>', (sources) => sources.ids()), options: FORCE }), 1),
   async run(words, session) {
     const workspace = await session.workspace();
     const force = session.options.force || words.some((text) => FORCE.includes(text));

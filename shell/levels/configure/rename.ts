@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isValidId } from '../../../lib/editing/objects.js';
 import { sequence, word } from '../../grammar/argument.js';
-import { free, fromSources } from '../../grammar/expectation.js';
+import { existingId, free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 
 export const RENAME = command({
@@ -9,7 +9,7 @@ export const RENAME = command({
   summary: 'Rename an object',
   help: 'All references to the object are updated. The commit restarts a running primitive and its dependants.',
   examples: ['rename vip virtual-ip'],
-  grammar: sequence({ from: word(fromSources('<id>', (sources) => sources.ids())), to: word(free('<new id>')) }),
+  grammar: sequence({ from: word(existingId('<id>', (sources) => sources.ids())), to: word(free('<new id>')) }),
   async run({ from, to }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();

@@ -8,7 +8,7 @@ import { SHELL_STANDARDS } from '../../../lib/agents/shell-run.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { type AgentOutcome, runOn, stagedPrimitives } from '../../agents/run.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -21,7 +21,7 @@ export const RSCTEST = command({
   summary: 'Test resources before the cluster manages them',
   help: 'Checks that the resources are stopped everywhere, then starts them in order and stops them again, one node at a time. Defaults to all nodes. Other nodes are reached by ssh.',
   examples: ['rsctest vip', 'rsctest vip web alpha'],
-  grammar: many(word(fromSources('<resource>|<node>', (sources) => [...sources.resources(), ...sources.nodes()])), 1),
+  grammar: many(word(existingId('<resource>|<node>', (sources) => [...sources.resources(), ...sources.nodes()])), 1),
   skill: 'expert',
   async run(ids, session): Promise<CommandResult<never>> {
     const workspace = await session.workspace();

@@ -13,6 +13,7 @@ import type { Expectation } from '../../grammar/expectation.js';
 /** Selects the objects that a command works on. */
 export const SELECTOR: Expectation = {
   title: '<id>|type:<kind>|tag:<tag>|related:<id>|changed',
+  mayNameClone: true,
   complete: (sources, partial) => {
     if (partial.startsWith('type:')) return OBJECT_KINDS.map(({ name }) => ({ text: `type:${name}` }));
     if (partial.startsWith('tag:')) return sources.ids('tag').map((id) => ({ text: `tag:${id}` }));

@@ -20,6 +20,7 @@ const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
       const expectation: Expectation = {
         title: isValue ? '<value>' : '<path>',
         ...(isValue && { options: 'any' }),
+        mayNameClone: !isSet || before.every((text) => text.includes('=')),
         // A word without a dot may be a property or a selector.
         ...(before.length === 0 && { isPath: true, unlisted: /^(property|rsc_defaults|op_defaults)\.|^[^.]*$/ }),
         find: async (sources, partial) =>

@@ -1,7 +1,7 @@
 import { resourceView } from '../../../cib/view/view.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -52,7 +52,7 @@ async function setRole(session: Session, id: string, role: string): Promise<Comm
 }
 
 const promotable = word(
-  fromSources('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).isPromotable)),
+  existingId('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).isPromotable)),
 );
 
 export const PROMOTE = command({

@@ -3,7 +3,7 @@ import { nearest } from '../../../lib/command/suggest.js';
 import { COLUMNS, type Column, type TableName } from '../../../lib/status/rows/columns.js';
 import { either, list, object, orNull, type Shape } from '../../answer/shape.js';
 import { type Grammar, word } from '../../grammar/argument.js';
-import { type Expectation, fromSources, oneOf } from '../../grammar/expectation.js';
+import { type Expectation, existingId, fromSources, oneOf } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -14,7 +14,7 @@ const TABLE_NAMES = Object.keys(COLUMNS) as TableName[];
 const TABLE = oneOf(`{${TABLE_NAMES.join('|')}}`, TABLE_NAMES);
 
 const NODES = fromSources('<id>', (sources) => sources.nodes());
-const RESOURCES_AND_NODES = fromSources('<id>', (sources) => [
+const RESOURCES_AND_NODES = existingId('<id>', (sources) => [
   ...sources.resources(),
   ...sources.ids('tag'),
   ...sources.nodes(),
@@ -24,7 +24,7 @@ const IDS: Readonly<Record<TableName, Expectation>> = {
   nodes: NODES,
   failures: RESOURCES_AND_NODES,
   attributes: NODES,
-  constraints: fromSources('<id>', (sources) => [
+  constraints: existingId('<id>', (sources) => [
     ...sources.idsWhere(({ parent }) => parent?.name === 'constraints'),
     ...sources.resources(),
     ...sources.nodes(),
