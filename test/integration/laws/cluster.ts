@@ -118,6 +118,13 @@ ${parameters.map((name) => `<parameter name="${name}"><content type="string"/></
 <action name="monitor" timeout="20s" interval="10s"/></actions></resource-agent>'
 `;
 
+export const AGENTS = {
+  'ocf/resource.d/laws/Service': agent(['port', 'address'], ['start', 'stop', 'promote', 'demote', 'validate-all']),
+  'ocf/resource.d/pacemaker/remote': agent(['server', 'port'], ['start', 'stop']),
+  'ocf/resource.d/heartbeat/Dummy': agent([], ['start', 'stop']),
+  'bin/fence_laws': agent(['port', 'address', 'password'], ['on', 'off']),
+};
+
 export interface Outcome extends Ran {
   /** The CIB after the command. */
   readonly cib: string;
@@ -128,12 +135,7 @@ export type Run = (line: string, cib: string) => Promise<Outcome>;
 
 /** Installs stand-ins for the agents in a directory. PATH holds nothing else, so no command can reach another host. */
 export async function openCluster(top: string): Promise<{ readonly cib: string; readonly run: Run }> {
-  put(top, {
-    'ocf/resource.d/laws/Service': agent(['port', 'address'], ['start', 'stop', 'promote', 'demote', 'validate-all']),
-    'ocf/resource.d/pacemaker/remote': agent(['server', 'port'], ['start', 'stop']),
-    'ocf/resource.d/heartbeat/Dummy': agent([], ['start', 'stop']),
-    'bin/fence_laws': agent(['port', 'address', 'password'], ['on', 'off']),
-  });
+  put(top, AGENTS);
   const agents = { OCF_ROOT: join(top, 'ocf'), METRONOME_FENCE_AGENTS: join(top, 'bin'), PATH: join(top, 'bin') };
   const run: Run = async (line, cib) => {
     const HOME = mkdtempSync(join(top, 'run-'));

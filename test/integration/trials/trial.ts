@@ -13,6 +13,14 @@ export type Trial =
 
 export type Trials = Readonly<Record<string, readonly Trial[]>>;
 
+/** Tables that need no cluster. Each starts from these files in `$HOME`, where the CIB is `cib.xml`. */
+export interface FileTrials {
+  readonly files: Readonly<Record<string, string>>;
+  /** Runs before each table. */
+  readonly setup?: readonly string[];
+  readonly tables: Trials;
+}
+
 const EFFECT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 

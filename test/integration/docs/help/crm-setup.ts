@@ -21,13 +21,11 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^ra .* systemd/, "reads this machine's systemd units"],
 ];
 
-/** A line for crm, or a function. */
-type Step = string | ((site: Site) => unknown);
+/** A line for crm, or a function. One that only writes files has their `contents`. */
+type Step = string | (((site: Site) => unknown) & { readonly contents?: Record<string, string> });
 
-const files =
-  (contents: Record<string, string>): Step =>
-  ({ directory }) =>
-    put(directory, contents);
+const files = (contents: Record<string, string>): Step =>
+  Object.assign(({ directory }: Site) => put(directory, contents), { contents });
 
 const onHosts =
   (path: string, text: string): Step =>
@@ -66,7 +64,7 @@ const sbdRuns: Step = ({ node }) => {
 let daemon: DaemonProcess | undefined;
 
 /** One CIB daemon for all examples, whose history reaches revision 0.15.0. */
-const cibDaemon: Step = async ({ directory, session, run }) => {
+export const cibDaemon: Step = async ({ directory, session, run }) => {
   Object.assign(session.env, { CIB_file: '', METRONOME_DIR: daemon?.directory ?? directory });
   if (daemon) return run('cib confirm');
   daemon = await DaemonProcess.start(directory);

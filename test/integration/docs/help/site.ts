@@ -14,7 +14,7 @@ export function put(directory: string, files: Readonly<Record<string, string>>):
   }
 }
 
-const agent = (...parameters: string[]): string => `#!/bin/sh
+export const agent = (...parameters: string[]): string => `#!/bin/sh
 case "$1" in monitor) exit $((MONITOR_STATUS)) ;; validate-all) exit 0 ;; esac
 echo '<resource-agent name="agent"><version>1.1</version><shortdesc lang="en">An agent</shortdesc><parameters>
 ${parameters.map((name) => `<parameter name="${name}"><content type="string"/></parameter>`).join('')}
@@ -23,15 +23,17 @@ ${parameters.map((name) => `<parameter name="${name}"><content type="string"/></
 <action name="monitor" timeout="20s" interval="10s"/></actions></resource-agent>'
 `;
 
+export const AGENTS = {
+  'ocf/resource.d/heartbeat/IPaddr2': agent('ip', 'nic', 'cidr_netmask', 'broadcast', 'lvs_support'),
+  'ocf/resource.d/heartbeat/Xen': agent(),
+  'ocf/resource.d/heartbeat/Dummy': agent(),
+  'ocf/resource.d/pacemaker/Dummy': agent('port'),
+  'fence/fence_ipmilan': agent('ip', 'username', 'passwd'),
+};
+
 /** Writes stand-ins for the agents that the examples name. @returns the variables that lead to them */
 export function installAgents(directory: string): Record<string, string> {
-  put(directory, {
-    'ocf/resource.d/heartbeat/IPaddr2': agent('ip', 'nic', 'cidr_netmask', 'broadcast', 'lvs_support'),
-    'ocf/resource.d/heartbeat/Xen': agent(),
-    'ocf/resource.d/heartbeat/Dummy': agent(),
-    'ocf/resource.d/pacemaker/Dummy': agent('port'),
-    'fence/fence_ipmilan': agent('ip', 'username', 'passwd'),
-  });
+  put(directory, AGENTS);
   return { OCF_ROOT: join(directory, 'ocf'), METRONOME_FENCE_AGENTS: join(directory, 'fence') };
 }
 

@@ -8,22 +8,13 @@ import { splitWords } from '../../../../shell/grammar/words.js';
 import { TOOLS } from '../../../../tools/registry.js';
 import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 import { runCommandLine } from '../../../harness/command-line.js';
-import { CIB, installAgents, openSite, put } from './site.js';
+import { installAgents, openSite, put } from './site.js';
+import { FILES, linesFor, NOT_SIMULATED } from './tools-setup.js';
 
-/** These run until they are stopped, or need the daemons, so they are only parsed. */
-const NOT_SIMULATED = /^crm_mon .*--(interval|daemonize)|^cibsecret /;
 /** As with diff(1), a difference is exit status 1. */
 const FINDS_DIFFERENCE = /^crm_(diff (?!.*--patch)|shadow --diff)/;
 /** A plan with changes exits with 2. */
 const PLANS = /--dry-run/;
-
-const SETUP: readonly (readonly [example: RegExp, ...lines: string[]])[] = [
-  [/<resources\/>/, 'cibadmin --replace --scope constraints --xml-text <constraints/>'],
-  [/pacemaker\.xml/, 'cibadmin --query > pacemaker.xml'],
-  [/--user tony/, 'pcs acl role create all read xpath /cib', 'pcs acl user create tony all', 'pcs acl enable'],
-  [/^crm_shadow --create-empty/, 'crm_shadow --delete test --force'],
-  [/^crm_shadow --diff/, 'crm_shadow --reset test --force', 'crm_attribute --name batch-limit --update 9'],
-];
 
 const argumentsOf = (line: string): string[] =>
   splitWords(line)
@@ -38,8 +29,7 @@ for (const tool of tools) {
     const HOME = t.testdir();
     process.chdir(HOME);
     t.teardown(() => process.chdir(start));
-    const changed = CIB.replace('60s', '90s').replace(' epoch="1"', ' epoch="2"');
-    put(HOME, { 'cib.xml': CIB, 'file.xml': CIB, 'cib-old.xml': CIB, 'cib-new.xml': changed });
+    put(HOME, FILES);
     const base = { ...installAgents(HOME), HOME, CIB_file: 'cib.xml', CIB_shadow_dir: HOME, METRONOME_DIR: HOME };
     for (const { command } of tool.examples ?? []) {
       if (NOT_SIMULATED.test(command)) {
@@ -47,9 +37,8 @@ for (const tool of tools) {
         continue;
       }
       const env = { ...base, ...(command === 'crm_shadow --diff' && { CIB_shadow: 'test' }) };
-      const [, ...setup] = SETUP.find(([pattern]) => pattern.test(command)) ?? [];
-      for (const line of [...setup, command]) {
-        const { code, stderr } = await runCommandLine(line.replace(/ \| less.*/, '').replace('/tmp/', ''), { env });
+      for (const line of linesFor(command)) {
+        const { code, stderr } = await runCommandLine(line, { env });
         t.equal(code, FINDS_DIFFERENCE.test(line) ? 1 : PLANS.test(line) ? 2 : 0, line, { stderr });
       }
     }

@@ -1,9 +1,6 @@
-import { chmodSync } from 'node:fs';
-import t from 'tap';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { put } from '../docs/help/site.js';
-import { butNot, runTrials, type Trials } from './trial.js';
+import { butNot, type FileTrials, type Trials } from './trial.js';
 
 const AGENT = `#!/bin/sh
 echo '<resource-agent name="Disk"><version>1.0</version><parameters>
@@ -12,7 +9,7 @@ echo '<resource-agent name="Disk"><version>1.0</version><parameters>
 </parameters><actions/></resource-agent>'
 `;
 
-const trialsIn = (directory: string): Trials => ({
+const TRIALS: Trials = {
   'a unique parameter may repeat within one resource': [
     'crm configure primitive a ocf:test:Disk params rule site eq x device=1 params rule site eq y device=1',
     ['! crm configure primitive b ocf:test:Disk device=1', /Resources a,b violate uniqueness/],
@@ -36,20 +33,14 @@ const trialsIn = (directory: string): Trials => ({
     ['crm configure unset type:primitive debug', 'crm configure show flat', butNot(/a\.params\.device 1/, /debug/)],
   ],
   crm_verify: [
-    `crm_verify --live-check --quiet --save-xml ${directory}/saved.xml`,
-    [`crm_verify --xml-file ${directory}/saved.xml`, /^$/],
-    [`! crm_verify --live-check --xml-file ${directory}/missing.xml`, butNot(/Verification failed/, /connect/)],
+    'crm_verify --live-check --quiet --save-xml $HOME/saved.xml',
+    ['crm_verify --xml-file $HOME/saved.xml', /^$/],
+    ['! crm_verify --live-check --xml-file $HOME/missing.xml', butNot(/Verification failed/, /connect/)],
   ],
-});
+};
 
-const HOME = t.testdir();
-put(HOME, { 'resource.d/test/Disk': AGENT });
-chmodSync(`${HOME}/resource.d/test/Disk`, 0o755);
-
-for (const [title, trials] of Object.entries(trialsIn(HOME))) {
-  t.test(title, async (t) => {
-    put(HOME, { 'cib.xml': serialize(emptyCib()) });
-    const env = { HOME, OCF_ROOT: HOME, CIB_file: `${HOME}/cib.xml`, METRONOME_DIR: HOME };
-    await runTrials(t, ['crm configure property fencing-enabled=false', ...trials], { env });
-  });
-}
+export const EDITING: FileTrials = {
+  files: { 'cib.xml': serialize(emptyCib()), 'ocf/resource.d/test/Disk': AGENT },
+  setup: ['crm configure property fencing-enabled=false'],
+  tables: TRIALS,
+};

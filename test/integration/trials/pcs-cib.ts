@@ -1,8 +1,7 @@
 /** pcs on a CIB file: rarely used options, and configurations that pcs itself does not create. */
-import t from 'tap';
 import { cibWith, meta, pairs } from '../../harness/cib.js';
-import { CIB, installAgents, put } from '../docs/help/site.js';
-import { butNot, runTrials, type Trial, type Trials } from './trial.js';
+import { CIB } from '../docs/help/site.js';
+import { butNot, type FileTrials, type Trial, type Trials } from './trial.js';
 
 const PCS = 'pcs -f $HOME/cib.xml';
 const XML = 'cat $HOME/cib.xml';
@@ -147,16 +146,7 @@ const OPTIONS: Trials = {
   ],
 };
 
-for (const [cib, tables] of [
-  [UNUSUAL_CIB, UNUSUAL],
-  [CIB, OPTIONS],
-] as const) {
-  for (const [title, trials] of Object.entries(tables)) {
-    t.test(title, async (t) => {
-      const HOME = t.testdir();
-      put(HOME, { 'cib.xml': cib, 'broken.xml': '<cib' });
-      const env = { ...installAgents(HOME), HOME, CIB_file: `${HOME}/cib.xml`, METRONOME_DIR: HOME };
-      await runTrials(t, trials, { env });
-    });
-  }
-}
+export const PCS_CIB: readonly FileTrials[] = [
+  { files: { 'cib.xml': UNUSUAL_CIB, 'broken.xml': '<cib' }, tables: UNUSUAL },
+  { files: { 'cib.xml': CIB }, tables: OPTIONS },
+];

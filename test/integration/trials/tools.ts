@@ -1,7 +1,6 @@
 /** Rare options and unusual input of the tools, on a CIB file. */
-import t from 'tap';
 import { cibWith } from '../../harness/cib.js';
-import { butNot, runTrials, type Trials } from './trial.js';
+import { butNot, type FileTrials, type Trials } from './trial.js';
 
 const AGENT = 'class="ocf" provider="heartbeat" type="Dummy"';
 const CIB = cibWith({
@@ -75,9 +74,4 @@ const TRIALS: Trials = {
   ],
 };
 
-for (const [title, trials] of Object.entries(TRIALS)) {
-  t.test(title, async (t) => {
-    const HOME = t.testdir({ 'cib.xml': CIB, 'a.xml': '<a/>' });
-    await runTrials(t, trials, { env: { HOME, CIB_file: `${HOME}/cib.xml`, PCMK_secrets_dir: `${HOME}/secrets` } });
-  });
-}
+export const RARE_INPUT: FileTrials = { files: { 'cib.xml': CIB, 'a.xml': '<a/>' }, tables: TRIALS };
