@@ -17,7 +17,7 @@ primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op mon
 clone dbs db meta promotable=true
 commit`;
 
-/** What that release leaves on a node that has gone back and upgraded again. */
+/** What 0.5.0-dev.2 leaves on a node that has gone back and upgraded again. */
 const DROP_IN = '/etc/systemd/system/pacemaker.service.d/stack.conf';
 const LEFTOVER =
   '[Service]\nType=simple\nExecStart=\nExecStart=/usr/sbin/pacemakerd\nEnvironment=PATH=/usr/sbin:/usr/sbin:/usr/bin:/sbin:/bin\n';
