@@ -1,11 +1,23 @@
 /** A model of Corosync's votequorum for fake nodes. It is the tests' oracle, so it uses no code of the product. */
 import type { FakeNode, Program } from './fake.js';
 
-const numberIn = (text: string, key: string): number | undefined => {
-  const found = text.match(new RegExp(`\\s${key}: (\\d+)`));
-  return found ? Number(found[1]) : undefined;
-};
-const entriesOf = (text: string): string[] => text.match(/\snode \{[^}]*/g) ?? [];
+/** Votes are counted around every request to a host, from the same few texts. */
+function cached<Value>(read: (text: string) => Value): (text: string) => Value {
+  const values = new Map<string, Value>();
+  return (text) => {
+    if (!values.has(text)) values.set(text, read(text));
+    return values.get(text) as Value;
+  };
+}
+
+const numbersIn = cached((text) =>
+  cached((key) => {
+    const found = text.match(new RegExp(`\\s${key}: (\\d+)`));
+    return found ? Number(found[1]) : undefined;
+  }),
+);
+const numberIn = (text: string, key: string): number | undefined => numbersIn(text)(key);
+const entriesOf = cached((text): readonly string[] => text.match(/\snode \{[^}]*/g) ?? []);
 const entryOf = (text: string, name: string): string | undefined =>
   entriesOf(text).find((entry) => entry.includes(`name: ${name}\n`));
 const listedVotes = (text: string): number =>
