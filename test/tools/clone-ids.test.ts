@@ -1,5 +1,5 @@
 /** `ID-clone` and `ID-master` name the same promotable clone in every front end. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { meta, primitive } from '../harness/cib.js';
@@ -80,4 +80,22 @@ t.test('values and new ids stay as they are', async (t) => {
     const text = 'location l db-clone 1: n1\nprimitive db-clone lsb:x';
     t.match(await run(`crm -F ${line}`, clone('db-master'), text), { cib }, line);
   }
+});
+
+t.test('file names stay as they are', async (t) => {
+  const directory = process.cwd();
+  process.chdir(HOME);
+  t.teardown(() => process.chdir(directory));
+  for (const name of ['db-clone', 'db-clone.crm']) {
+    await run(`crm configure save ${name}`, clone('db-master'));
+    t.ok(existsSync(name), name);
+  }
+  writeFileSync('db-clone.crm', 'primitive wanted lsb:x\n');
+  const { cib } = await run('crm -F configure apply FILE db-clone.crm', clone('db-master'), 'primitive web lsb:x');
+  t.match(cib, 'id="wanted"');
+});
+
+t.test('a selector of apply that names a deleted clone does not delete its successor', async (t) => {
+  const result = await run('crm -F configure apply FILE web db-clone', clone('db-master'), 'primitive web lsb:x');
+  t.match(result, { code: 0, cib: '<clone id="db-master"' });
 });

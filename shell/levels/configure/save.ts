@@ -23,6 +23,8 @@ export const SAVE = command({
       const words = many(
         word({
           ...SELECTOR,
+          // The word may be the file's name.
+          mayNameClone: false,
           complete: (sources, partial) => [
             ...(SELECTOR.complete?.(sources, partial) ?? []),
             ...(FILE.complete?.(sources, partial) ?? []),
