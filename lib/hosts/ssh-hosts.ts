@@ -48,7 +48,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     openCib: () => context.cib(),
     readConfiguration: read,
     async writeConfiguration(nodes, text) {
-      await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text));
+      await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text, nodes));
       await everywhere(nodes, (node) => runner.write(node, path, text));
     },
     reload: (node) => reload(context, node),

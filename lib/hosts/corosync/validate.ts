@@ -32,10 +32,22 @@ export async function rejectionOf(
   return new CibError('EINVAL', `Corosync rejects this corosync.conf (exit status ${status})`, {}, lines);
 }
 
-/** An invalid file may be repaired in several edits. @throws CibError `EINVAL` if a valid file would become invalid */
-export async function checkChange(context: Environment, runner: Runner, host: Host, text: string): Promise<void> {
+/**
+ * An invalid file may be repaired in several edits.
+ * @param targets the hosts that get the text
+ * @throws CibError `EINVAL` if a valid file would become invalid
+ */
+export async function checkChange(
+  context: Environment,
+  runner: Runner,
+  host: Host,
+  text: string,
+  targets: readonly Host[] = [host],
+): Promise<void> {
   const rejection = await rejectionOf(context, runner, host, text);
   if (!rejection) return;
-  const current = await runner.read(host, configurationFile(context.env));
-  if (current && !(await rejectionOf(context, runner, host, current.toString('utf8')))) throw rejection;
+  for (const target of targets) {
+    const current = await runner.read(target, configurationFile(context.env));
+    if (current && !(await rejectionOf(context, runner, target, current.toString('utf8')))) throw rejection;
+  }
 }

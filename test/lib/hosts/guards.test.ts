@@ -44,6 +44,8 @@ const REFUSALS: readonly (readonly [string, Layout, RegExp])[] = [
   ['corosync reload', MORE_VOTES, /differs between the nodes.*would leave host, beta, gamma without quorum/s],
   ['corosync reload', INVALID, /parse error in config/],
   ['corosync push', INVALID, /parse error in config/],
+  ['corosync link update 0 options knet_link_priority=2', INVALID, /parse error in config/],
+  ['cluster rename other', INVALID, /parse error in config/],
 ];
 
 t.test('a refused or failed command leaves the cluster as it was', async (t) => {
