@@ -99,3 +99,8 @@ t.test('a selector of apply that names a deleted clone does not delete its succe
   const result = await run('crm -F configure apply FILE web db-clone', clone('db-master'), 'primitive web lsb:x');
   t.match(result, { code: 0, cib: '<clone id="db-master"' });
 });
+
+t.test('crm_resource --delete names the clone that it deletes instead', async (t) => {
+  const { stdout } = await run('crm_resource -r db-clone --delete -t clone --output-as=xml', clone('db-master'));
+  t.match(stdout, 'there is no db-clone; using the promotable clone db-master');
+});

@@ -6,11 +6,13 @@ import type { CibJob } from '../job.js';
 import { Fault } from '../report.js';
 
 /** Delete a resource from the CIB. Deleting a missing resource succeeds. */
-export async function deleteResource({ client, request }: CibJob): Promise<undefined> {
+export async function deleteResource({ client, request, context }: CibJob): Promise<undefined> {
   const { resource = '', type } = request;
   if (type === undefined) throw new Fault('USAGE', 'You need to specify a resource type with -t');
   try {
     const id = isGeneratedCloneId(resource) ? actualId(await queryCib(client), resource) : resource;
+    if (id !== resource)
+      context.warn(`${context.program}: warning: there is no ${resource}; using the promotable clone ${id}\n`);
     await client.call({ operation: 'delete', section: 'resources', input: new Element(type, { id }) });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
