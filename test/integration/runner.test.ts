@@ -29,7 +29,8 @@ else {
 const compilerOptions = { module: 'nodenext', rootDir: '.', outDir: 'dist/js', sourceMap: true };
 put(cwd, {
   ...Object.fromEntries(FILES.map((name) => [`test/${name}.test.ts`, testNamed(name)])),
-  'test/integration/coverage/assess.ts': 'export const assess = () => ({ problems: [] });',
+  'test/integration/coverage/assess.ts':
+    'export const assess = () => ({ problems: [process.env.UNTESTED].filter(Boolean) });',
   'test/runner/times.json': JSON.stringify(TIMES),
   'tsconfig.json': JSON.stringify({ compilerOptions, include: ['test'], exclude: [] }),
   'build/check.mjs': "(await import('node:fs')).appendFileSync('log', 'lint\\n');",
@@ -56,7 +57,7 @@ t.test('shards divide the files by time, and skip the check of commands', async 
   const [first, second] = [npmTest('--all --shard 1/2'), npmTest('--all --shard=2/2')];
   t.strictSame(first.ran, ['lint', 'system/slow', 'cib/unit quick']);
   t.strictSame(second.ran, ['integration/middle', 'simulator/seeded', 'shell/both']);
-  t.match(second, { status: 0, output: 'skipped 1: the check of commands needs a whole run' });
+  t.match(first, { status: 0, output: 'skipped 1: the check of commands needs a whole run' });
 });
 
 t.test('an uncaught exception fails its file, which --failed runs again', async (t) => {
@@ -67,6 +68,13 @@ t.test('an uncaught exception fails its file, which --failed runs again', async 
   t.match(output, 'npm test -- --all --failed');
   t.equal(npmTest('cib/unit').status, 0, 'a filtered run keeps the other results');
   t.strictSame(npmTest('--all --failed').ran, ['shell/both']);
+});
+
+t.test('--failed repeats a failed check of commands, with the files that count for it', async (t) => {
+  t.equal(npmTest('--all', { UNTESTED: 'crm new' }).status, 1);
+  const { status, ran } = npmTest('--all --failed', { UNTESTED: 'crm new' });
+  t.strictSame([status, ran], [1, ['integration/middle', 'simulator/seeded', 'shell/both']]);
+  t.equal(npmTest('--all --failed').status, 0);
 });
 
 t.test('--failed resumes a run that was killed', async (t) => {

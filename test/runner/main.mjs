@@ -5,8 +5,8 @@ import { buildJs } from '../../build/typescript.mjs';
 import { COMMANDS_CHECK, checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
 import { lineCoverage, recordLines, recordLinesOfCommands } from './lines.mjs';
-import { forgetResult, hasPassed, markPassed } from './passed.mjs';
 import { Report, verdictOf } from './report.mjs';
+import { forgetVerdict, lastVerdict, saveVerdict } from './results.mjs';
 import { scheduleBatches, shardOf } from './schedule.mjs';
 import { findTests, OPTIONS_HELP, readOptions } from './selection.mjs';
 import { CI_SUITES, SUITES } from './suites.mjs';
@@ -38,7 +38,11 @@ function optionsOrExit() {
 const options = optionsOrExit();
 const { filters, shard } = options;
 const suites = options.all ? CI_SUITES : [suite];
-const isDue = (id) => !options.failed || !hasPassed(id);
+const isDue = (id) => !options.failed || lastVerdict(id) !== 'ok';
+const checksCommands = suites.includes(SUITES.integration) && filters.length === 0 && isDue(COMMANDS_CHECK);
+/** The check of commands can only be repeated together with all the files that count for it. */
+const repeatsCheck = checksCommands && lastVerdict(COMMANDS_CHECK) === 'FAIL';
+const countsForCheck = (test) => test.suite.recordsCommands;
 
 bootstrap();
 buildJs();
@@ -49,7 +53,7 @@ if (matching.length === 0) {
   fail(`No test file of this suite matches '${filters.join(' ')}'${hint}`);
 }
 const batches = shardOf(scheduleBatches(matching), shard)
-  .map((batch) => batch.filter(({ id }) => isDue(id)))
+  .map((batch) => batch.filter((test) => isDue(test.id) || (repeatsCheck && countsForCheck(test))))
   .filter((batch) => batch.length > 0);
 const tests = batches.flat();
 
@@ -59,25 +63,24 @@ else process.exit((await runSelected()) ? 0 : 1);
 async function runSelected() {
   const measuresCoverage = suite === SUITES.coverage;
   const lints = suite === SUITES.default && filters.length === 0 && shard.part === 1 && isDue(LINT);
-  const checksCommands = suites.includes(SUITES.integration) && filters.length === 0 && isDue(COMMANDS_CHECK);
   if (options.failed) console.log(`Files that failed or did not run last time: ${tests.length}`);
-  for (const { id } of tests) forgetResult(id);
-  if (checksCommands) forgetResult(COMMANDS_CHECK);
+  for (const { id } of tests) forgetVerdict(id);
+  if (checksCommands && !repeatsCheck) forgetVerdict(COMMANDS_CHECK);
   if (lints) {
-    forgetResult(LINT);
+    forgetVerdict(LINT);
     await import('../../build/check.mjs');
-    markPassed(LINT);
+    saveVerdict(LINT, 'ok');
   }
   if (measuresCoverage || startsProcesses(tests.map(({ file }) => file))) {
     await (suites.some((each) => each.needsMachineCode) ? buildExecutables() : buildExecutablesQuickly());
     await generate();
   }
 
-  const isWhole = tests.length === matching.length;
+  const isWhole = matching.filter(countsForCheck).every((test) => tests.includes(test));
   const recorder = (checksCommands && isWhole) || measuresCoverage ? recordCommands() : {};
   if (measuresCoverage || suite.measures) recordLines();
   if (measuresCoverage) recordLinesOfCommands(recorder);
-  const report = new Report(tests.length, ({ id }) => markPassed(id));
+  const report = new Report(tests.length);
   // Imported late: it needs the dependencies that bootstrap() installs.
   const { runTests } = await import('./run.mjs');
   await runTests(batches, recorder, report);

@@ -1,4 +1,5 @@
 /** Prints the progress of a test run, its failures, and the totals. */
+import { saveVerdict } from './results.mjs';
 import { withSourceLines } from './source-lines.mjs';
 
 const MAX_SLOWEST = 5;
@@ -18,10 +19,8 @@ export const verdictOf = ({ passed, failed, skips }) =>
 export class Report {
   #results = [];
   #total;
-  #onPass;
 
-  constructor(total, onPass) {
-    this.#onPass = onPass;
+  constructor(total) {
     this.#total = total;
   }
 
@@ -39,7 +38,7 @@ export class Report {
     this.#results.push(result);
     const { name, failed, problem, output } = result;
     const verdict = verdictOf(result);
-    if (verdict === 'ok') this.#onPass(result);
+    saveVerdict(result.id, verdict);
     console.log(`[${this.#results.length}/${this.#total}] ${verdict} ${name} (${duration(result)})`);
     if (failed > 0) console.log([withSourceLines(failuresIn(output)), problem].filter(Boolean).join('\n'));
   }
