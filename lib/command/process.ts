@@ -40,7 +40,7 @@ export const processContext: MakeContext = (invocation): Context => {
     policy ??= logPolicy(process.env, invocation.program, invocation.verbosity, invocation.logs);
     if (policy.shows(level, source)) processStreams.stderr(policy.line(level, source, text));
   };
-  return {
+  const context: Context = {
     ...invocation,
     ...localDaemons(process.env, invocation.program),
     env: process.env,
@@ -61,7 +61,8 @@ export const processContext: MakeContext = (invocation): Context => {
     log,
     cib: () =>
       (client ??= import('../clients/cib/open.js').then(({ openCib }) =>
-        openCib(process.env, invocation.program, log),
+        openCib(process.env, invocation.program, log, { warn: (text) => context.warn(text) }),
       )),
   };
+  return context;
 };
