@@ -21,10 +21,15 @@ export async function withActualIds(session: Session, command: Command, words: r
     // An id may contain dots.
     const longer = [...rest.matchAll(/[.:]|$/g)].map(({ index }) => name + rest.slice(0, index));
     if (id === name || longer.some((each) => configuration?.find(each))) continue;
-    session.say('warning', `there is no ${name}; using the promotable clone ${id}`);
-    resolved[at] = { ...word, text: prefix + id + rest };
+    resolved[at] = { ...word, text: prefix + noteActualId(session, name, id) + rest };
   }
   return resolved;
+}
+
+/** Warns if the id is not the name that was given. @returns the id */
+export function noteActualId(session: Session, name: string, id: string): string {
+  if (id !== name) session.say('warning', `there is no ${name}; using the promotable clone ${id}`);
+  return id;
 }
 
 async function configurationFor(session: Session, { isStatement }: Command): Promise<Configuration | undefined> {

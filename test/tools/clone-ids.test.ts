@@ -33,14 +33,13 @@ const LINES = [
   'crm -F configure set ID.meta.priority 1',
   'crm -F configure set web.meta.priority=2 ID.meta.priority=1',
   'crm -F configure rename ID other',
-  'crm -F configure delete ID',
+  'crm configure delete ID',
   'crm -F configure colocation c inf: web ID:Promoted',
   'crm -F configure tag t ID',
   'crm -F configure load update FILE << order o Mandatory: [ ID:promote ] web:start',
   'crm test FILE << scenario s\nexpect ID started',
   'crm_resource -r ID --ban -N n1',
   'crm_resource -r ID --meta -p priority -v 1',
-  'crm_resource -r ID --delete -t clone',
   'crm_mon -1 --inactive --resource ID',
   'pcs resource disable ID',
   'pcs status query resource ID exists',
@@ -76,7 +75,7 @@ t.test('values and new ids stay as they are', async (t) => {
     ['configure set web.description db-clone', 'description="db-clone"'],
     ['configure rename db-master db-clone', '<clone id="db-clone"'],
     ['configure load update FILE', 'rsc="db-clone"'],
-  ]) {
+  ] as const) {
     const text = 'location l db-clone 1: n1\nprimitive db-clone lsb:x';
     t.match(await run(`crm -F ${line}`, clone('db-master'), text), { cib }, line);
   }
@@ -100,7 +99,11 @@ t.test('a selector of apply that names a deleted clone does not delete its succe
   t.match(result, { code: 0, cib: '<clone id="db-master"' });
 });
 
-t.test('crm_resource --delete names the clone that it deletes instead', async (t) => {
-  const { stdout } = await run('crm_resource -r db-clone --delete -t clone --output-as=xml', clone('db-master'));
-  t.match(stdout, 'there is no db-clone; using the promotable clone db-master');
+t.test('a deletion that tolerates a missing id does not take the other one', async (t) => {
+  for (const line of [
+    'crm_resource -r db-clone --delete -t clone',
+    'crm configure delete db-clone --force',
+    'crm -F configure delete db-clone',
+  ])
+    t.match(await run(line, clone('db-master')), { code: 0, cib: '<clone id="db-master"' }, line);
 });

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
+import { noteActualId } from '../../clone-ids.js';
 import { many, word } from '../../grammar/argument.js';
-import { existingId } from '../../grammar/expectation.js';
+import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 
 const FORCE = ['-f', '--force'];
@@ -11,11 +12,13 @@ export const DELETE = command({
   summary: 'Delete objects',
   help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. The commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --force vip web'],
-  grammar: many(word({ ...existingId('<id>', (sources) => sources.ids()), options: FORCE }), 1),
+  grammar: many(word({ ...fromSources('<id>', (sources) => sources.ids()), options: FORCE }), 1),
   async run(words, session) {
     const workspace = await session.workspace();
     const force = session.options.force || words.some((text) => FORCE.includes(text));
-    const ids = words.filter((text) => !FORCE.includes(text));
+    const names = words.filter((text) => !FORCE.includes(text));
+    // With force, a script may be deleting a clone's former id.
+    const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
     const [known, unknown] = [ids.filter((id) => workspace.find(id)), ids.filter((id) => !workspace.find(id))];
     const messages: Message[] = force
       ? []
