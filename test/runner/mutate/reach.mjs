@@ -71,7 +71,7 @@ export async function measureReach(files, modules, cache) {
   for (const module of modules) writeFileSync(module.path, withProbes(module));
   const batches = batchesOf(stale);
   for (let batch = batches.shift(); batch; batch = batches.shift()) {
-    console.error(`Measuring ${nameOf(batch[0])}${batch.length > 1 ? ` and ${batch.length - 1} more` : ''} …`);
+    console.error(`Measuring ${nameOf(batch[0] ?? '')}${batch.length > 1 ? ` and ${batch.length - 1} more` : ''} …`);
     const { log, begun, failure } = await runBatch(batch, { bails: false, timeoutSeconds: () => TIMEOUT_SECONDS });
     if (failure) console.error(`It failed without a mutant: ${failure}`);
     const measured = [...measurementsIn(log, moduleOf)].map(([file, measurement]) => [nameOf(file), measurement]);

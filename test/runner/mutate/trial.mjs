@@ -46,11 +46,11 @@ export class Trials {
     const reaching = [...this.#tests.values()].filter(({ reached }) => reached.has(mutant.id));
     if (reaching.length === 0) return { verdict: 'unreached', detail: '' };
     const files = this.#withinBudget(reaching.sort((a, b) => rank(a, mutant) - rank(b, mutant)));
-    for (const batch of batchesOf(files).sort(([a], [b]) => files.indexOf(a) - files.indexOf(b))) {
+    for (const batch of batchesOf(files).sort(([a = ''], [b = '']) => files.indexOf(a) - files.indexOf(b))) {
       const { begun, failure } = await this.#runMutated(batch, mutant);
       if (!failure) continue;
       if (!(await this.#passesWithoutMutant(begun))) return this.run(mutant);
-      const killer = nameOf(begun.at(-1));
+      const killer = nameOf(begun.at(-1) ?? '');
       if (failure === 'timeout') return { verdict: 'timeout', detail: killer };
       return { verdict: 'killed', detail: `${killer}: ${failure}` };
     }
@@ -92,7 +92,7 @@ export class Trials {
     if (this.#sound.has(files.join())) return true;
     const { begun, failure } = await this.#runBatch(files);
     if (failure) {
-      console.error(`Leaving out ${nameOf(begun.at(-1))}, which fails without a mutant: ${failure}`);
+      console.error(`Leaving out ${nameOf(begun.at(-1) ?? '')}, which fails without a mutant: ${failure}`);
       this.#tests.delete(begun.at(-1) ?? '');
       return false;
     }
