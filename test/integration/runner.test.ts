@@ -66,7 +66,7 @@ t.test('an uncaught exception fails its file, which --failed runs again', async 
   t.ok(ran.includes('teardown'));
   t.match(output, 'test/shell/both.test.ts:9:');
   t.match(output, 'npm test -- --all --failed');
-  t.equal(npmTest('cib/unit').status, 0, 'a filtered run keeps the other results');
+  t.equal(npmTest('test/cib/unit.test.ts').status, 0, 'a filtered run keeps the other results');
   t.strictSame(npmTest('--all --failed').ran, ['shell/both']);
 });
 

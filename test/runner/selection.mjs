@@ -17,7 +17,7 @@ import { readTimes } from './times.mjs';
 
 export const OPTIONS_HELP = `  FILTER           only the files whose path contains this
   --all            the default, integration and system suites together, each file once (npm test only)
-  --failed         only the files that failed or did not run last time
+  --failed         only the files that failed last time, were not reached, or have never run
   --shard I/N      only part I of N parts that take about equally long
   --list           print the selected files instead of running them
   --record-times   save the files' times in test/runner/times.json`;
@@ -38,7 +38,9 @@ export function readOptions(args) {
   const [, part = 0, count = 0] = (/^(\d+)\/(\d{1,3})$/.exec(values.shard) ?? []).map(Number);
   if (part < 1 || part > count)
     throw new Error(`Invalid --shard '${values.shard}': expected I/N with 1 <= I <= N <= 999, such as 1/4`);
-  return { ...values, shard: { part, count }, filters: positionals };
+  // Tab completes the path of the source, but filters apply to the compiled file's path below test/.
+  const filters = positionals.map((text) => text.replace(/^(?:\.\/)?test\//, '').replace(/\.ts$/, '.js'));
+  return { ...values, shard: { part, count }, filters };
 }
 
 const TESTS = at('dist', 'js', 'test');
