@@ -13,6 +13,12 @@ const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|is overridden|is still set|Multip
 /** Remarks on the spelling itself. */
 const REMARK = /deprecated|is another name|cibadmin --upgrade|^Configuration may need attention/;
 
+/** XML output has the remarks in its status, which is an empty element without them. */
+const withoutXmlRemarks = (text: string): string =>
+  text
+    .replace(/<error>([^<\n]*)<\/error>/g, (error, message) => (REMARK.test(message) ? '' : error))
+    .replace(/>\s*<errors>\s*<\/errors>\s*<\/status>/, '/>');
+
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 const without = (lines: readonly string[], others: readonly string[]): string[] =>
   lines.filter((line) => !others.includes(line));
@@ -59,7 +65,7 @@ export class SpellingLaw {
     const start = this.cibIn(spelling);
     const spelt = await this.run(line, start);
     const said = (outcome: Outcome): string[] =>
-      linesOf(withoutIds(outcome.stdout + outcome.stderr))
+      linesOf(withoutIds(withoutXmlRemarks(outcome.stdout) + outcome.stderr))
         .filter((each) => !REMARK.test(each))
         .map((each) => each.replace(/\S+\[@.* has extra content: \w+$/, 'extra content'))
         .map((each) => each.replace(/\b(?:master|ms)(?=:|$)/g, 'clone'));
