@@ -6,7 +6,7 @@ import t from 'tap';
 import { SUBDAEMONS } from '../../../../daemon/launcher/core.js';
 import { ping } from '../../../../lib/clients/ping.js';
 import { killPrograms, processesOf, runsProgram } from '../../../../lib/lab/processes.js';
-import { runBuiltCrm } from '../../../harness/crm.js';
+import { runBuiltCrm, runCrm } from '../../../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-launcher-'));
 const node = join(directory, 'node1');
@@ -38,7 +38,8 @@ t.test('every daemon answers a ping without logging an error', async (t) => {
 t.test('the next launcher takes the daemons over, and stops them', async (t) => {
   killPrograms(node, ['pacemakerd']);
   const daemons = processesOf(node);
-  await lab('start node1');
+  // On Node.js, for the coverage of commands.
+  await runCrm({ METRONOME_LAB: directory }, ['lab', 'start', 'node1']);
   while (!(await lab('sh node1 crmadmin --pacemakerd').catch(() => '')).includes('running'));
   t.equal(processesOf(node).filter((pid) => !daemons.includes(pid)).length, 1, 'it alone is new');
   await lab('sh node1 pacemakerd --shutdown');
