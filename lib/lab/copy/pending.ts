@@ -5,7 +5,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { type Fault, matchesOperation } from '../../agents/stand-ins/model.js';
-import { recordedId } from './status.js';
+import { recordedId } from '../../scenarios/observed/resources.js';
 
 const ROLE_CHANGES = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
 

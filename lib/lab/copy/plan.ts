@@ -18,6 +18,7 @@ import { defaultVotes, hasQuorum, type QuorumVotes } from '../../corosync/votes.
 import { readAliases } from '../../fencing/device.js';
 import { usesSbd } from '../../protection/fencing-plan.js';
 import { savedVotes } from '../../protection/read-votes.js';
+import { recordedId } from '../../scenarios/observed/resources.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { MAX_NODES } from '../layout.js';
 import {
@@ -28,7 +29,6 @@ import {
   isOutdated,
   lostState,
   promotionScores,
-  recordedId,
   transientAttributes,
 } from './status.js';
 

@@ -11,6 +11,7 @@ import { parseScore } from '../../../cib/number/score.js';
 import { settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions, CopiedCluster, Fault, InstanceRole } from '../../agents/stand-ins/model.js';
+import { recordedId } from '../../scenarios/observed/resources.js';
 
 export interface CopiedInstance {
   readonly node: string;
@@ -22,9 +23,6 @@ export interface CopiedInstance {
 const HARD_ERRORS = ['2', '3', '4', '5', '6'];
 /** OCF_ERR_CONFIGURED, which bans a resource from all nodes. */
 const NOT_CONFIGURED = '6';
-
-/** The name of an instance in the stand-ins' records. */
-export const recordedId = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));
 
 /** A node's transient attributes, except those that the daemons derive from the node's own state. */
 export function transientAttributes({ cib, resourcesById }: Cluster, { id, name }: Node): Record<string, string> {

@@ -3,9 +3,11 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
 import type { OperationFilter } from '../../agents/stand-ins/model.js';
 import { systemClock } from '../../os/time/clock.js';
+import { isOn, nodesOf, StepFailure, select, servicesOf } from '../../scenarios/observed/references.js';
+import { failureTargets, primitivesNamed, resourcesNamed } from '../../scenarios/observed/resources.js';
 import { type OperatorEvent, referenceText, type ScenarioEvent } from '../../scenarios/scenario.js';
 import { setAttributes } from '../copy/clients.js';
-import { addFaults, crash, failureTargets, primitivesNamed, removeFaults, resourcesNamed } from '../copy/faults.js';
+import { addFaults, crash, removeFaults } from '../copy/faults.js';
 import { inOneTransition } from '../copy/idle.js';
 import {
   failNodes,
@@ -16,7 +18,6 @@ import {
   setQuorumDevice,
   shutDownNodes,
 } from './node-events.js';
-import { isOn, nodesOf, StepFailure, select, servicesOf } from './references.js';
 import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 type Event<Kind> = ScenarioEvent & { readonly kind: Kind };

@@ -2,11 +2,11 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
+import { StepFailure } from '../../scenarios/observed/references.js';
 import { setAttributes } from '../copy/clients.js';
 import { inOneTransition, untilJoined } from '../copy/idle.js';
 import { requestShutdown } from '../copy/start.js';
 import { killNodes } from '../processes.js';
-import { StepFailure } from './references.js';
 import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 /** Transient attributes that the cluster, or an operator, sets for one boot only. */

@@ -9,13 +9,13 @@ import { NODE_MARK } from '../../os/lab.js';
 import { endText, startProgram } from '../../os/processes/program.js';
 import { commandFor } from '../../os/processes/subdaemon.js';
 import { systemClock } from '../../os/time/clock.js';
+import { catalogOf, type Facts, factsOf } from '../../scenarios/observed/facts.js';
+import { type Scope, StepFailure } from '../../scenarios/observed/references.js';
 import { callCib, withDaemon } from '../copy/clients.js';
 import { type Partition, untilIdle } from '../copy/idle.js';
 import type { CopyPlan } from '../copy/plan.js';
 import { completeShutdowns } from '../copy/start.js';
 import type { Lab } from '../lab.js';
-import { catalogOf, type Facts, factsOf } from './facts.js';
-import { type Scope, StepFailure } from './references.js';
 
 /** The scenario depends on something that a lab does not reproduce. */
 export class NotCopied extends Error {}

@@ -9,15 +9,15 @@ import { matchesOperation, type OperationFilter } from '../../agents/stand-ins/m
 import type { Environment } from '../../os/environment.js';
 import { systemClock } from '../../os/time/clock.js';
 import { checkNames } from '../../scenarios/names.js';
+import type { Facts } from '../../scenarios/observed/facts.js';
+import { judge } from '../../scenarios/observed/judge.js';
+import { hostNames, StepFailure, servicesOf } from '../../scenarios/observed/references.js';
 import { referencesIn, type Scenario, type ScenarioStep, type TestFile } from '../../scenarios/scenario.js';
 import type { CopyPlan } from '../copy/plan.js';
 import { startCopy } from '../copy/start.js';
 import type { Lab } from '../lab.js';
 import { adaptPlan, operationsToHold, separateOrders } from './adapt.js';
 import { faultsOf, perform } from './events.js';
-import type { Facts } from './facts.js';
-import { judge } from './judge.js';
-import { hostNames, StepFailure, servicesOf } from './references.js';
 import { NotCopied, Rehearsal } from './rehearsal.js';
 import { withTemporaryLab } from './temporary.js';
 

@@ -6,15 +6,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../lib/agents/stand-ins/store.js';
 import { openLive } from '../../../lib/clients/cib/live.js';
-import {
-  addFaults,
-  crash,
-  failureTargets,
-  primitivesNamed,
-  removeFaults,
-  resourcesNamed,
-} from '../../../lib/lab/copy/faults.js';
+import { addFaults, crash, removeFaults } from '../../../lib/lab/copy/faults.js';
 import type { Lab } from '../../../lib/lab/lab.js';
+import { failureTargets, primitivesNamed, resourcesNamed } from '../../../lib/scenarios/observed/resources.js';
 import { list, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';

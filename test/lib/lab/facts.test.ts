@@ -1,6 +1,6 @@
 import t from 'tap';
 import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
-import { factsOf } from '../../../lib/lab/scenarios/facts.js';
+import { factsOf } from '../../../lib/scenarios/observed/facts.js';
 
 const CATALOG = { resources: new Map([['db', { service: 'db', maxActive: 2, maxPromoted: 1 }]]), guests: new Map() };
 

@@ -1,9 +1,9 @@
 /** The outages, restarts, fencing and double runs of one event, as predicted and as a lab's stand-ins recorded them. */
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
-import type { Facts } from '../../../lib/lab/scenarios/facts.js';
 import type { Outcome } from '../../../lib/prediction/engine/predict.js';
 import { doubleRunsIn } from '../../../lib/prediction/engine/strays.js';
+import type { Facts } from '../../../lib/scenarios/observed/facts.js';
 import { restarts } from '../../../lib/scenarios/restarts.js';
 
 interface Account {

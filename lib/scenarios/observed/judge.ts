@@ -1,6 +1,6 @@
-/** Checks a scenario's expectations against the stand-ins' records. */
+/** Checks a scenario's expectations against what was observed, in a lab or on the real cluster. */
 import type { StandInRecord } from '../../agents/stand-ins/model.js';
-import type { Condition, OperationReference, ScenarioExpectation } from '../../scenarios/scenario.js';
+import type { Condition, OperationReference, ScenarioExpectation } from '../scenario.js';
 import { catalogOf, type ObservedInstance } from './facts.js';
 import { hostNames, isOn, nodesOf, type Scope, select, servicesOf } from './references.js';
 
@@ -99,7 +99,7 @@ function isMet(scope: Scope, condition: Condition, instances: readonly ObservedI
 }
 
 /**
- * Checks an order expectation. The first operation was blocked until all other activity ceased, so if the second began
+ * Checks an order expectation. A lab blocks the first operation until all other activity ceases, so if the second began
  * only after the first ended, it must have waited for it.
  */
 function orderProblem(
