@@ -5,6 +5,7 @@ import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
 import { downtimeText } from './downtime.js';
+import type { Effects } from './engine/effects.js';
 
 const MAX_NAMES = 8;
 const NODE_EVENTS = { node: 'fails', isolation: 'is isolated' };
@@ -26,14 +27,16 @@ const outageStatements = ({ down, unpromoted, twice }: Consequence): Statement[]
   ...unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
 ];
 
+type Changes = Effects & Pick<Consequence, 'fenced'>;
+
 /** The short form omits the source nodes, and a failed node's own fencing and clone instance. */
 function recoveryStatements(
-  { failure, promoted, fewer, moved, restarted, fenced }: Consequence,
+  { failure, promoted, fewer, moved, restarted, fenced }: Changes & Partial<Pick<Consequence, 'failure'>>,
   isFull: boolean,
 ): Statement[] {
   const origin = (word: string, from: readonly string[]): string =>
     isFull && from.length > 0 ? ` ${word} ${from.join(', ')}` : '';
-  const showsAll = isFull || failure.kind === 'resource';
+  const showsAll = isFull || failure?.kind === 'resource';
   return [
     ...promoted.map(
       ({ resource, from, to }): Statement => [
@@ -51,7 +54,7 @@ function recoveryStatements(
       ],
     ),
     ...restarted.map(({ resource, nodes }): Statement => [resource, does('restart', `on ${nodes.join(', ')}`)]),
-    ...fenced.filter((node) => showsAll || node !== failure.node).map((node): Statement => [node, is('fenced')]),
+    ...fenced.filter((node) => showsAll || node !== failure?.node).map((node): Statement => [node, is('fenced')]),
   ];
 }
 
@@ -138,13 +141,28 @@ const listText = (names: readonly string[]): string =>
 const groupsOf = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
   [...groupBy(items, keyOf).values()] as [Item, ...Item[]][];
 
-function briefText(consequence: Consequence, names: ResourceNames): string {
-  const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
-  const clauses = groupsOf(statements, ([, [one]]) => one).map((similar) => {
+const clausesOf = (statements: readonly Statement[], names: ResourceNames, list = listText): string[] =>
+  groupsOf(statements, ([, [one]]) => one).map((similar) => {
     const subjects = names.shorten(similar.map(([subject]) => subject));
     const [[, [one, many]]] = similar;
-    return `${listText(subjects)} ${subjects.length === 1 ? one : many}`;
+    return `${list(subjects)} ${subjects.length === 1 ? one : many}`;
   });
+
+/** What a deliberate event does. Every affected resource or its group is named. */
+export const changeClauses = (changes: Changes, names: ResourceNames): string[] =>
+  clausesOf(
+    [
+      ...changes.down.map((resource): Statement => [resource, is('stopped')]),
+      ...changes.unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
+      ...recoveryStatements(changes, true),
+    ],
+    names,
+    (subjects) => subjects.join(', '),
+  );
+
+function briefText(consequence: Consequence, names: ResourceNames): string {
+  const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
+  const clauses = clausesOf(statements, names);
   const [longest] = isHarmful(consequence) ? [] : consequence.downtime.toSorted((a, b) => b.seconds - a.seconds);
   const downtime = longest?.seconds
     ? [`downtime ${longest.unrecorded.length > 0 ? 'at least' : 'about'} ${longest.seconds}s`]

@@ -17,9 +17,17 @@ import { planBan, planClear, planMove } from '../editing/locations.js';
 import { StepFailure } from './progress.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
 
-/** @returns the changed configuration @throws StepFailure if the command would be refused */
-export function configurationAfter(cluster: Cluster, event: OperatorEvent, nodes: readonly Node[]): Element {
-  const cib = withStatus(cluster.cib, new Element('status')).clone();
+/**
+ * @param stored the cluster's CIB, which may have an older schema
+ * @returns the changed configuration @throws StepFailure if the command would be refused
+ */
+export function configurationAfter(
+  cluster: Cluster,
+  event: OperatorEvent,
+  nodes: readonly Node[],
+  stored: Element = cluster.cib,
+): Element {
+  const cib = withStatus(stored, new Element('status')).clone();
   const used = new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
   switch (event.kind) {
     case 'cluster-maintenance':

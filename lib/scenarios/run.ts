@@ -58,7 +58,7 @@ export function* runScenarios(tests: TestFile, start: Outcome): Iterable<Scenari
 /** Each race multiplies the number of branches. */
 const MAX_BRANCHES = 256;
 
-function runScenario(
+export function runScenario(
   { steps }: Scenario,
   start: Outcome,
   each: string | undefined,

@@ -14,7 +14,7 @@ export async function runLabTests(
   tests: TestFile,
   cib: Element,
   report: (result: TestResult) => void,
-): Promise<TestResult[]> {
+): Promise<{ results: readonly TestResult[]; failed: boolean }> {
   const progress = session.isOnTerminal ? session.console.progress : undefined;
   const now = session.now().getTime();
   const plan = await planCopy(cib, now, await votesOf(session, unpack(cib, { now })));
@@ -28,5 +28,6 @@ export async function runLabTests(
   } finally {
     progress?.('');
   }
-  return results;
+  const failed = results.some(({ failures }) => failures.length > 0) || !results.some(({ passed }) => passed);
+  return { results, failed };
 }

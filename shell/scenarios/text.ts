@@ -1,14 +1,12 @@
 /** The results of failover tests, as text and as TAP. */
+
+import type { LiveResult } from '../../lib/live-test/result.js';
+import { observationLines, titleOf } from '../../lib/live-test/text.js';
 import { assumptionsText } from '../../lib/prediction/audit-text.js';
-import type { ScenarioResult } from '../../lib/scenarios/run.js';
 import type { Paint } from '../syntax/paint.js';
 
-export interface TestResult extends ScenarioResult {
-  /** Why a lab could not run the scenario. A skipped scenario counts as neither passed nor failed. */
-  readonly skipped?: string;
-}
-
-const titleOf = ({ name, node }: TestResult): string => (node === undefined ? name : `${name} (${node})`);
+/** Each engine's result is a subset of the live test's. A skipped scenario counts as neither passed nor failed. */
+export type TestResult = LiveResult;
 
 const indented = (text: string, indent: string): string => text.replace(/^(?=.)/gm, indent);
 
@@ -21,10 +19,16 @@ const failuresText = ({ file, failures, warnings = [] }: TestResult): string =>
     )
     .join('');
 
+const detailsText = (result: TestResult): string =>
+  failuresText(result) +
+  observationLines(result)
+    .map((line) => `  ${line}\n`)
+    .join('');
+
 export const resultText = (result: TestResult, { state }: Paint): string =>
   result.skipped !== undefined
     ? `SKIP ${titleOf(result)}\n  ${result.skipped}\n`
-    : `${result.passed ? state.ok('PASS') : state.error('FAIL')} ${titleOf(result)}\n${failuresText(result)}`;
+    : `${result.passed ? state.ok('PASS') : state.error('FAIL')} ${titleOf(result)}\n${detailsText(result)}`;
 
 export function countText(results: readonly TestResult[]): string {
   const passed = results.filter((each) => each.passed).length;
@@ -47,7 +51,7 @@ export function tapText(results: readonly TestResult[]): string {
   // In a description, `#` would begin a directive such as SKIP.
   const points = results.map(
     (each, at) =>
-      `${each.passed || each.skipped ? 'ok' : 'not ok'} ${at + 1} - ${titleOf(each).replace(/[\\#]/g, '\\$&')}${each.skipped ? ` # SKIP ${each.skipped}` : ''}\n${comment(failuresText(each))}`,
+      `${each.passed || each.skipped ? 'ok' : 'not ok'} ${at + 1} - ${titleOf(each).replace(/[\\#]/g, '\\$&')}${each.skipped ? ` # SKIP ${each.skipped}` : ''}\n${comment(detailsText(each))}`,
   );
   return `TAP version 13\n1..${results.length}\n${points.join('')}${comment(assumptionsText(results.flatMap((each) => each.assumptions)))}`;
 }

@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
+import { controllerNodeName } from '../../../lib/command/daemons.js';
 import { valueIn } from '../../../lib/corosync/document.js';
 import { addressKey, linkNumbers, nodeSections } from '../../../lib/hosts/corosync/edit.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
@@ -44,7 +45,7 @@ const [MAX_KILLS, FENCING_TIMEOUT_MS, POLL_INTERVAL_MS] = [20, 60_000, 2000];
 export const CRASH_TEST = command({
   name: 'crash_test',
   summary: 'Inject a failure to test recovery and fencing',
-  help: `Do not use on a production cluster. Runs one test at a time.\n\n${optionsHelp(OPTIONS)}`,
+  help: `Do not use on a production cluster. Runs one test at a time, waits until the cluster is idle, and reports each service's downtime. It fails if a service does not come back, and cannot report if this node is fenced. For a planned test with checks and a record, see \`test --live\`.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['crash_test --kill-corosync', 'crash_test --fence-node beta'],
   grammar: mapGrammar(withOptions(OPTIONS), ({ options }) => {
     if (selectedTests(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
@@ -75,6 +76,14 @@ async function confirm(session: Session, { force }: Options, consequence: string
   return force || session.options.force || session.ask(`${consequence} Run?`);
 }
 
+/** A shadow copy or a file does not show the recovery. */
+async function withRecovery(session: Session, cause: () => Promise<void>): Promise<CommandResult<never>> {
+  if ((await session.cib()).backend === 'live')
+    return (await import('./crash-report.js')).reportRecovery(session, cause);
+  await cause();
+  return {};
+}
+
 /** sbd has several processes. */
 async function pidsOf(session: Session, name: string): Promise<string[]> {
   const { stdout } = await (await session.runner()).run(undefined, ['pidof', name]);
@@ -84,8 +93,16 @@ async function pidsOf(session: Session, name: string): Promise<string[]> {
 async function killDaemon(session: Session, name: string, options: Options): Promise<CommandResult<never>> {
   const consequence = options.loop ? 'This node will be fenced.' : 'This node may be fenced.';
   if (!(await confirm(session, options, `Kill ${name}. ${consequence}`))) return { failed: true };
+  const result = await withRecovery(session, () => killRepeatedly(session, name, options.loop ? MAX_KILLS : 1));
+  return {
+    ...result,
+    ...remarks(options.loop ? `${name} was restarted all ${MAX_KILLS} times` : `${name} was restarted`),
+  };
+}
+
+async function killRepeatedly(session: Session, name: string, count: number): Promise<void> {
   const runner = await session.runner();
-  for (let times = 0; times < (options.loop ? MAX_KILLS : 1); times++) {
+  for (let times = 0; times < count; times++) {
     const before = await pidsOf(session, name);
     if (before.length === 0) throw new CibError('ESRCH', `Process ${name} is not running!`);
     session.say('info', `Trying to run "kill -9 ${before.join(' ')}"`);
@@ -93,7 +110,6 @@ async function killDaemon(session: Session, name: string, options: Options): Pro
     const after = await waitForRestart(session, name, before);
     session.say('info', `Success! Process ${name}(pid ${after}) is restarted!`);
   }
-  return remarks(options.loop ? `${name} was restarted all ${MAX_KILLS} times` : `${name} was restarted`);
 }
 
 /** Waits for the process to restart, and returns its new pid. @throws CibError `ETIME` */
@@ -110,6 +126,12 @@ async function waitForRestart(session: Session, name: string, before: readonly s
 async function fenceNode(session: Session, node: string, options: Options): Promise<CommandResult<never> | undefined> {
   if (!(await clusterNodes(session)).includes(node)) throw new CibError('ENXIO', `Node "${node}" not in cluster!`);
   if (!(await confirm(session, options, `Node ${node} will be fenced.`))) return { failed: true };
+  const isOther = node !== (await controllerNodeName(session.daemons('crm')));
+  if (isOther && (await session.cib()).backend === 'live') {
+    const { fenceAndReport } = await import('./crash-report.js');
+    return fenceAndReport(session, node);
+  }
+  // The DC completes the request, although this node does not survive it.
   const request = ['-t', 'status', '-N', node, '-n', 'terminate', '-v', 'true'];
   return succeeded(await showTool(session, 'crm_attribute', request));
 }
@@ -133,7 +155,7 @@ async function isolateNode(session: Session, options: Options): Promise<CommandR
       ];
     });
   const interruption = new Interruption(withOwnInterruption);
-  await interruption.during(async () => {
+  const isolate = async (): Promise<void> => {
     try {
       for (const argv of commands('-I')) await runOrThrow({ runner }, undefined, argv);
       const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
@@ -145,6 +167,7 @@ async function isolateNode(session: Session, options: Options): Promise<CommandR
     } finally {
       for (const argv of commands('-D')) await runner.run(undefined, argv);
     }
-  });
-  return remarks('Connectivity restored; this node was not fenced');
+  };
+  const result = await withRecovery(session, () => interruption.during(isolate));
+  return { ...result, ...remarks('Connectivity restored; this node was not fenced') };
 }

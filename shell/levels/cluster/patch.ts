@@ -29,7 +29,7 @@ const OPTIONS = {
   abort: { flags: ['--abort'], summary: 'end an unfinished run, and return its current node to service' },
 } as const;
 
-function readyCommands(values: readonly string[]): Map<string, string> {
+export function readyCommands(values: readonly string[]): Map<string, string> {
   const commands = new Map<string, string>();
   for (const given of values) {
     const [, resource, line] = /^\s*([^\s=]+)=(.*\S.*)$/s.exec(given) ?? [];

@@ -44,7 +44,7 @@ async function openLive(session: Session, request: Partial<LiveReportOptions> = 
 }
 
 /** The report options from the user's preferences. */
-async function defaultReportOptions(session: Session): Promise<ReportOptions> {
+export async function defaultReportOptions(session: Session): Promise<ReportOptions> {
   const words = (await session.preferences()).get('core.report_tool_options').split(/\s+/).filter(Boolean);
   const reader = new Reader(plainWords(['report', ...words]));
   reader.any({ title: 'report' });

@@ -1,23 +1,104 @@
-import { flag, list, maybe, number, object, text } from '../../answer/shape.js';
+import { CibError } from '../../../cib/result/error.js';
+import { SOURCES } from '../../../lib/live-test/result.js';
+import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
+import { type GivenOptions, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
+import type { TestResult } from '../../scenarios/text.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';
 
-const GRAMMAR: Grammar<{ readonly file: string; readonly isTap: boolean; readonly isLab: boolean }> = {
-  usage: '[--lab] [--tap] <file>',
-  read(reader) {
-    const options = () => [reader.keyword('--lab', '--tap'), reader.keyword('--lab', '--tap')];
-    const leading = options();
-    const [file] = reader.need(/.+/, 'Expected <file>', FILE);
-    const given = [...leading, ...options()];
-    return { file, isTap: given.includes('--tap'), isLab: given.includes('--lab') };
+const LIVE_OPTIONS = {
+  cluster: { flags: ['--cluster'], value: 'NAME', nonEmpty: true, summary: "the cluster's name, instead of typing it" },
+  probe: {
+    flags: ['--probe'],
+    value: 'COMMAND',
+    nonEmpty: true,
+    summary: 'a client check, run four times a second to measure downtime',
   },
+  report: { flags: ['--report'], value: 'FILE', nonEmpty: true, summary: 'write the record as one HTML page' },
+  ready: {
+    flags: ['--ready'],
+    value: 'RSC=COMMAND',
+    many: true,
+    summary: 'a replica of RSC is up to date if COMMAND succeeds on its node',
+  },
+  timeout: {
+    flags: ['--timeout'],
+    value: 'SECONDS',
+    number: true,
+    summary: 'limit for each wait, such as for a boot (default: 900)',
+  },
+} as const;
+
+const OPTIONS = {
+  lab: { flags: ['--lab'], summary: 'run the scenarios in a temporary copy of the cluster' },
+  live: { flags: ['--live'], summary: 'run the scenarios on the real cluster' },
+  tap: { flags: ['--tap'], summary: 'print the Test Anything Protocol' },
+  ...LIVE_OPTIONS,
+} as const;
+
+const WITH_OPTIONS = withOptions(OPTIONS, FILE);
+
+const GRAMMAR: Grammar<GivenOptions<typeof OPTIONS>['options'] & { readonly file: string }> = {
+  usage: '[--lab|--live] [--tap] [<option> ...] <file>',
+  options: OPTIONS,
+  read(reader, context) {
+    const { options, words } = WITH_OPTIONS.read(reader, context);
+    const [file = reader.fail('Expected <file>'), extra] = words;
+    if (extra !== undefined) reader.fail(`Expected one file, but '${extra}' follows`);
+    return { ...options, file };
+  },
+};
+
+function checkOptions(options: GivenOptions<typeof OPTIONS>['options']): void {
+  if (options.lab && options.live) throw new CibError('EINVAL', '--lab and --live cannot be combined');
+  const given = (Object.keys(LIVE_OPTIONS) as (keyof typeof LIVE_OPTIONS)[]).find((name) => options[name]?.length);
+  if (given && !options.live) throw new CibError('EINVAL', `--${given} applies only to --live`);
+}
+
+const BOUNDS = { atLeast: number('Seconds'), atMost: maybe(number('Absent if unknown')) };
+
+const LIVE_FIELDS = {
+  needsOperator: maybe(text('With --live: why a fenced node is still out of the cluster')),
+  downtimes: maybe(
+    list(
+      'downtime',
+      object({
+        event: text(),
+        resource: text(),
+        predicted: maybe(number('Seconds')),
+        isLowerBound: maybe(flag('The prediction lacks the duration of a step')),
+        change: maybe(text('Absent if the resource was not interrupted')),
+        measured: maybe(object(BOUNDS, 'Absent if it was not interrupted, or is still down')),
+      }),
+      'With --live',
+    ),
+  ),
+  probe: maybe(
+    object(
+      { runs: number(), failed: number(), outages: list('outage', object({ start: text('ISO 8601'), ...BOUNDS })) },
+      'With --probe',
+    ),
+  ),
+  timeline: maybe(
+    list(
+      'entry',
+      object({ time: text('ISO 8601'), source: oneOf(SOURCES), text: text(), failed: flag() }),
+      'With --live',
+    ),
+  ),
 };
 
 const HELP = `Runs each scenario of the file on a simulation of the cluster, with any staged edits. The cluster itself is not touched. The command fails if an expectation does not hold. --tap prints the Test Anything Protocol.
 
 --lab runs each scenario on real daemons instead, in a temporary copy of the cluster whose agents are stand-ins. A scenario that a lab cannot reproduce is skipped; the command fails if all are.
+
+--live runs them on the real cluster, and interrupts its services. It needs a healthy cluster and a passing prediction, lists the interruptions, and asks for the cluster's name. It stops at the first failure, and takes back its own changes. Its events are standby, online, move, ban, clear, stop, start, \`fail <node>\` (through the fence device), return and \`fail monitor of\`. A scenario with another event, or one that would fence this node, is skipped.
+
+${optionsHelp(LIVE_OPTIONS)}
+
+A scenario has events and expectations:
 
   scenario "the site survives the loss of its node"
     fail node of website
@@ -62,9 +143,14 @@ export const TEST = command({
   name: 'test',
   readsStatus: true,
   previews: false,
-  summary: 'Test failover scenarios from a file, by simulation or in a lab',
+  summary: 'Test failover scenarios from a file, by simulation, in a lab or live',
   help: HELP,
-  examples: ['test failover.test', 'test --tap failover.test', 'test --lab failover.test'],
+  examples: [
+    'test failover.test',
+    'test --tap failover.test',
+    'test --lab failover.test',
+    "test --live failover.test --probe 'curl -fsm 1 http://192.0.2.100/' --report test.html",
+  ],
   grammar: GRAMMAR,
   output: list(
     'scenario',
@@ -74,7 +160,7 @@ export const TEST = command({
       line: number(),
       node: maybe(text('What `each node` stood for')),
       passed: flag(),
-      skipped: maybe(text('Why --lab could not run it')),
+      skipped: maybe(text('Why --lab or --live did not run it')),
       failures: list(
         'failure',
         object({
@@ -86,18 +172,28 @@ export const TEST = command({
       ),
       assumptions: list('assumption', text()),
       warnings: maybe(list('warning', text(), 'Double runs that no expectation asks about')),
+      ...LIVE_FIELDS,
     }),
   ),
-  async run({ file, isTap, isLab }, session) {
+  async run({ file, ...options }, session) {
+    checkOptions(options);
+    const isTap = options.tap;
     const { loadTests, runTests } = await import('../../scenarios/run.js');
     const { resultsText, resultText, summaryText, tapText } = await import('../../scenarios/text.js');
-    if (isLab) {
-      const { runLabTests } = await import('../../scenarios/lab.js');
+    if (options.lab || options.live) {
       const isText = session.options.format === 'text';
-      const results = await runLabTests(session, await loadTests(session, file), await stagedCib(session), (result) => {
+      const tests = await loadTests(session, file);
+      const onResult = (result: TestResult): void => {
         if (isText && !isTap) session.console.out(resultText(result, session.console.paint));
-      });
-      const failed = results.some(({ failures }) => failures.length > 0) || !results.some(({ passed }) => passed);
+      };
+      const { results, failed } = options.live
+        ? await (await import('../../scenarios/live.js')).runLiveTests(session, tests, options, onResult)
+        : await (await import('../../scenarios/lab.js')).runLabTests(
+            session,
+            tests,
+            await stagedCib(session),
+            onResult,
+          );
       if (!isText) return { failed, value: results };
       session.console.out(isTap ? tapText(results) : summaryText(results));
       return { failed };

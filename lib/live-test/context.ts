@@ -1,0 +1,20 @@
+import type { Sleep } from '../clients/cib/changes.js';
+import type { Daemons } from '../command/daemons.js';
+import type { Evidence } from '../history/incidents/evidence.js';
+import type { Setup } from '../hosts/setup.js';
+
+/** The scheduler's inputs explain causes, which a test already knows. */
+export type Logs = Omit<Evidence, 'inputs'>;
+
+/** What the front end supplies to a test of the real cluster. */
+export interface LiveContext {
+  readonly setup: Setup;
+  readonly daemons: Pick<Daemons, 'controller' | 'fencer'>;
+  readonly sleep: Sleep;
+  /** The limit of each wait. */
+  readonly timeoutMs: number;
+  /** Replaces the line of progress; an empty text erases it. */
+  readonly progress: ((text: string) => void) | undefined;
+  /** Collects and reads the logs of these nodes, from a time in milliseconds since 1970. */
+  readLogs(nodes: readonly string[], from: number): Promise<Logs>;
+}

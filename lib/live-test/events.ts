@@ -1,0 +1,128 @@
+/** Performs a scenario's events on the real cluster. */
+import type { Node } from '../../cib/cluster/model/node.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { currentState } from '../editing/live.js';
+import type { ClusterLock } from '../hosts/lock.js';
+import { runToolOrThrow } from '../hosts/setup.js';
+import { addressOf, attributeOf } from '../patching/nodes.js';
+import { configurationAfter } from '../scenarios/commands.js';
+import { nodesOf, StepFailure } from '../scenarios/observed/references.js';
+import { failureTargets } from '../scenarios/observed/resources.js';
+import {
+  type OperatorEvent,
+  type ResourceReference,
+  referenceText,
+  type ScenarioEvent,
+} from '../scenarios/scenario.js';
+import type { Edit, OwnChanges } from './changes.js';
+import type { LiveContext } from './context.js';
+import { crashInstance, crashOf } from './crash.js';
+import { awaitLoss, awaitReturn, fence } from './nodes.js';
+import type { Observer } from './observer.js';
+import type { Absence } from './return.js';
+
+export interface Access {
+  readonly live: LiveContext;
+  readonly lock: ClusterLock;
+  readonly changes: OwnChanges;
+  readonly ownNode: string;
+}
+
+export class Performer {
+  /** The fenced nodes that have not returned, each with the standby that keeps it out of service. */
+  readonly away = new Map<string, Edit | undefined>();
+  readonly absences: Absence[] = [];
+
+  constructor(
+    private readonly access: Access,
+    private readonly observer: Observer,
+  ) {}
+
+  /** Does not wait for the cluster's reaction. @throws StepFailure, CibError */
+  async perform(event: ScenarioEvent, text: string): Promise<void> {
+    const { observer } = this;
+    const given = 'node' in event && event.node ? nodesOf(observer, event.node) : [];
+    const isOnHost = given.length === 0 && (event.kind === 'crash' || event.kind === 'ban');
+    const nodes = isOnHost ? nodesOf(observer, { kind: 'host', resource: event.resource }) : given;
+    if (nodes.length > 0) observer.that = nodes;
+    if (event.kind === 'fail-node') return this.fail(nodes.filter((node) => !this.away.has(node)));
+    if (event.kind === 'crash') return this.crash(event.resource, nodes);
+    if (event.kind === 'return') {
+      const holds = nodes.flatMap((node) => this.away.get(node) ?? []);
+      await this.awaitNodes(nodes, true);
+      if (this.absences[0]) throw new StepFailure(this.absences[0].text);
+      return this.access.changes.revert(holds);
+    }
+    // The scenario's own standby outlasts the return.
+    if (event.kind === 'node-mode') for (const node of nodes) if (this.away.has(node)) this.away.set(node, undefined);
+    await this.edit(
+      event as OperatorEvent,
+      given,
+      given.every((node) => text.includes(node)) ? text : `${text} (${given.join(', ')})`,
+    );
+  }
+
+  private async edit(event: OperatorEvent, names: readonly string[], text: string): Promise<Edit | undefined> {
+    const { setup } = this.access.live;
+    const { cib, cluster } = await currentState(await setup.context.cib(), setup.context.now());
+    const nodes = cluster.nodes.filter(({ name }) => names.includes(name));
+    const edit = await this.access.changes.edit(text, cib, configurationAfter(cluster, event, nodes, cib));
+    // A transient `off` would override the permanent value.
+    for (const node of event.kind === 'node-mode' ? names : [])
+      if (!this.away.has(node) && attributeOf(cib, node, 'standby', 'reboot') !== undefined)
+        await runToolOrThrow(setup, 'crm_attribute', [
+          `--node=${node}`,
+          '--lifetime=reboot',
+          '--name=standby',
+          '--delete',
+        ]);
+    return edit;
+  }
+
+  private async fail(nodes: readonly string[]): Promise<void> {
+    const { live, lock, ownNode } = this.access;
+    const { cluster } = this.observer;
+    if (nodes.includes(ownNode)) throw new StepFailure(`unlike predicted, this would fence the local node ${ownNode}`);
+    for (const node of nodes) {
+      // The lock shows later whether the node has rebooted.
+      await lock.take([addressOf(findNode(cluster, node) as Node)]);
+      await fence(live, cluster, node, 'test');
+      await this.keepAway(node);
+      await awaitLoss(live, cluster, node);
+    }
+  }
+
+  /** In a scenario, a fenced node stays down until `return`. A real one boots at once, so it waits in standby. */
+  async keepAway(name: string): Promise<void> {
+    this.away.set(name, undefined);
+    const event: OperatorEvent = { kind: 'node-mode', node: { kind: 'name', name }, name: 'standby', value: 'on' };
+    this.away.set(name, await this.edit(event, [name], `standby of the fenced node ${name}`));
+  }
+
+  /** Waits for those of the nodes that are away, and adds to `absences`. @param mayStart see `awaitReturn` */
+  async awaitNodes(nodes: readonly string[], mayStart: boolean): Promise<void> {
+    const { live, lock } = this.access;
+    const { cluster } = this.observer;
+    for (const node of nodes.filter((each) => this.away.has(each))) {
+      live.setup.note(`Waiting for ${node} to return`);
+      const absence = await awaitReturn(live, cluster, node, mayStart);
+      this.away.delete(node);
+      if (absence) this.absences.push(absence);
+      else await lock.take([addressOf(findNode(cluster, node) as Node)]);
+    }
+  }
+
+  private async crash(resource: ResourceReference, nodes: readonly string[]): Promise<void> {
+    const { live, changes } = this.access;
+    const { id, role } = resource;
+    const instances = failureTargets(this.observer.cluster, id)
+      .flatMap(instancesWithin)
+      .filter(({ node, isPromoted }) => nodes.includes(node) && (!role || isPromoted === (role === 'promoted')));
+    if (instances.length === 0)
+      throw new StepFailure(`${referenceText(resource)} is not running on ${nodes.join(', ')}`);
+    for (const instance of instances) await changes.willCrash(crashOf(instance));
+    for (const result of await Promise.allSettled(instances.map((instance) => crashInstance(live, instance))))
+      if (result.status === 'rejected') throw result.reason;
+  }
+}

@@ -1,0 +1,89 @@
+/** Fences a real node, and follows its return. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { FencingAction, FencingActionName } from '../clients/fencer/fencer.js';
+import { withClient } from '../clients/with-client.js';
+import { runToolOrThrow } from '../hosts/setup.js';
+import { ownName } from '../os/accounts.js';
+import { isStopped } from '../os/processes/services.js';
+import { startStack } from '../patching/host.js';
+import { addressOf, isUp } from '../patching/nodes.js';
+import type { LiveContext } from './context.js';
+import { type Absence, advanceReturn, type HostView, type ReturnState } from './return.js';
+import { nowOf, waitFor } from './wait.js';
+
+/** @param command names the requester in the fencing history @throws CibError `EIO` if the action fails */
+export async function fence(
+  { daemons }: LiveContext,
+  { options }: Cluster,
+  target: string,
+  command: string,
+  action: FencingActionName = options.fencingAction === 'reboot' ? 'reboot' : 'off',
+): Promise<FencingAction> {
+  const request = { target, action, timeout: options.fencingTimeoutMs };
+  const result = await withClient(daemons.fencer(`${command}.${ownName()}`), (fencer) => fencer.fence(request));
+  if (result.state === 'success') return result;
+  throw new CibError('EIO', `the fencing action '${action}' of ${target} failed: ${result.reason ?? result.status}`);
+}
+
+/** @throws CibError if the host does not answer */
+async function viewHost({ setup: { hosts, runner, services } }: LiveContext, node: Node): Promise<HostView> {
+  const host = addressOf(node);
+  const runs = async (unit: string): Promise<boolean> => !isStopped(await services.state(host, unit));
+  return {
+    // A boot removes the cluster lock.
+    hasRebooted: (await hosts.swapLock(host, '', '')) === '',
+    isBooting: /^(?:initializing|starting)/.test((await runner.run(host, ['systemctl', 'is-system-running'])).stdout),
+    runsManager: await runs(node.remote ? 'pacemaker_remote' : 'pacemaker'),
+    runsCorosync: !node.remote && (await runs('corosync')),
+  };
+}
+
+/**
+ * Waits until a fenced node has joined.
+ * @param mayStart switches it on and starts the cluster there, if that does not happen by itself
+ * @returns why it has not
+ */
+export async function awaitReturn(
+  live: LiveContext,
+  before: Cluster,
+  name: string,
+  mayStart: boolean,
+): Promise<Absence | undefined> {
+  const { setup, timeoutMs } = live;
+  const node = findNode(before, name) as Node;
+  if (before.enableUnfencing && (await viewHost(live, node).catch(ignoreCibError))?.hasRebooted === false)
+    return { isFailure: false, text: `${name} was cut off from its devices, and needs a reboot` };
+  if (before.options.fencingAction !== 'reboot') {
+    if (!mayStart) return { isFailure: false, text: `${name} stays off, since fencing-action is not reboot` };
+    await fence(live, before, name, 'test', 'on');
+  }
+  let state: ReturnState = { node: name, deadline: nowOf(live) + timeoutMs, mayStart, isConnected: !node.remote };
+  let absence: Absence | undefined;
+  await waitFor({ ...live, timeoutMs: 2 * timeoutMs }, async (cluster) => {
+    const host = await viewHost(live, node).catch(ignoreCibError);
+    setup.interruption.check();
+    const next = advanceReturn(state, { now: nowOf(live), host, isUp: isUp(findNode(cluster, name) ?? node) });
+    const { effect } = next;
+    state = next.state;
+    if (effect.kind === 'start') await startStack(setup, node);
+    if (effect.kind === 'connect') await runToolOrThrow(setup, 'crm_resource', ['--cleanup', `--resource=${name}`]);
+    if (effect.kind !== 'end') return effect.text;
+    absence = effect.absence;
+    return undefined;
+  });
+  return absence;
+}
+
+/** Waits until the status no longer shows a fenced node's old membership. The node may have joined again by then. */
+export function awaitLoss(live: LiveContext, before: Cluster, name: string): Promise<void> {
+  const { id } = findNode(before, name) as Node;
+  const joinTime = ({ cib }: Cluster): string | undefined => cib.child('status')?.child('node_state', id)?.get('crmd');
+  return waitFor(live, (cluster) => {
+    const node = findNode(cluster, name);
+    const isStale = node && isUp(node) && !node.remote && joinTime(cluster) === joinTime(before);
+    return isStale ? `the cluster has not noticed the loss of ${name}` : undefined;
+  });
+}

@@ -1,0 +1,137 @@
+/** Follows the real cluster through one scenario: its status says what runs, and its logs what has happened. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { StandInRecord } from '../agents/stand-ins/model.js';
+import { Analysis } from '../history/incidents/analysis.js';
+import { type Fact, operationStart, type SavedInputs } from '../history/incidents/evidence.js';
+import { changeText } from '../history/incidents/format.js';
+import { timeText } from '../history/incidents/incident.js';
+import { eventText, isNoteworthy } from '../history/timeline/event-text.js';
+import { onlineMembers } from '../patching/nodes.js';
+import type { Downtime } from '../prediction/downtime.js';
+import { catalogOf, type Facts, factsOf } from '../scenarios/observed/facts.js';
+import type { Scope } from '../scenarios/observed/references.js';
+import type { LiveContext, Logs } from './context.js';
+import { asProbes, instancesIn, recordsOf } from './records.js';
+import type { ServiceDowntime, TimelineEntry } from './result.js';
+import { nowOf, readCluster } from './wait.js';
+
+/** The logs are read from this long before the scenario, in case a node's clock is behind. */
+const CLOCK_MARGIN_MS = 60_000;
+
+interface ObservedEvent {
+  readonly text: string;
+  readonly predicted: readonly Downtime[];
+  readonly firstRecord: number;
+  /** No fact of this event is earlier. */
+  since: number;
+}
+
+/** Every node logs a fencing, and the corrected time of a fact depends on which logs were read. */
+const keyOf = (fact: Fact): string =>
+  fact.kind === 'fenced' ? `${fact.id} ${fact.succeeded}` : JSON.stringify({ ...fact, at: 0, isIsolated: false });
+
+const NO_INPUTS: SavedInputs = { of: async () => undefined, beforeLogs: async () => undefined };
+const HIDDEN_KINDS: ReadonlySet<Fact['kind']> = new Set(['transition', 'transition-end']);
+
+export class Observer implements Scope {
+  that: readonly string[] = [];
+  /** The online nodes whose logs could not be read last time. */
+  unread: readonly string[] = [];
+  private readonly known = new Set<string>();
+  private readonly logged: Fact[] = [];
+  private readonly records: StandInRecord[];
+  private readonly events: ObservedEvent[] = [];
+  private readonly from: number;
+  private readonly initial: readonly Fact[];
+  private evidence: Logs | undefined;
+
+  private constructor(
+    private readonly live: LiveContext,
+    public cluster: Cluster,
+    readonly each: string | undefined,
+  ) {
+    this.from = nowOf(live) - CLOCK_MARGIN_MS;
+    this.initial = asProbes(cluster, this.from);
+    this.records = recordsOf(this.initial, cluster);
+  }
+
+  static async begin(live: LiveContext, each?: string): Promise<Observer> {
+    const observer = new Observer(live, await readCluster(live.setup), each);
+    await observer.readNewFacts(observer.cluster);
+    return observer;
+  }
+
+  get facts(): Facts {
+    const starts = this.events.map(({ firstRecord }) => firstRecord);
+    return { ...factsOf(this.records, catalogOf(this.cluster), starts), ...instancesIn(this.cluster) };
+  }
+
+  get latestRecords(): readonly StandInRecord[] {
+    return this.records.slice(this.events.at(-1)?.firstRecord ?? 0);
+  }
+
+  beginEvent(text: string, predicted: readonly Downtime[]): void {
+    this.events.push({ text, predicted, firstRecord: this.records.length, since: nowOf(this.live) });
+  }
+
+  /** Attributes the new entries of the logs to the latest event. */
+  async update(cluster: Cluster): Promise<void> {
+    const facts = await this.readNewFacts(cluster);
+    const event = this.events.at(-1);
+    for (const fact of facts) {
+      this.logged.push(fact);
+      if (event && fact.kind === 'action' && ['stop', 'demote'].includes(fact.action))
+        event.since = Math.min(event.since, operationStart(fact));
+    }
+    this.records.push(...recordsOf(facts, this.cluster));
+    this.cluster = cluster;
+  }
+
+  private async readNewFacts(cluster: Cluster): Promise<Fact[]> {
+    const nodes = onlineMembers(cluster);
+    const evidence = await this.live.readLogs(nodes, this.from);
+    // Ctrl-C also ends the collectors.
+    this.live.setup.interruption.check();
+    this.evidence = evidence;
+    this.unread = nodes.filter((node) => evidence.nodesWithoutLog.includes(node));
+    return evidence.facts.filter(
+      (fact) => !fact.isCoarse && !this.known.has(keyOf(fact)) && this.known.add(keyOf(fact)),
+    );
+  }
+
+  /** The measure is that of `crm history incidents`. */
+  async downtimes(): Promise<ServiceDowntime[]> {
+    const facts = [...this.initial, ...this.logged].sort((a, b) => a.at - b.at);
+    // A node without a log was fenced, so nothing ran there unseen.
+    const evidence = { ...(this.evidence as Logs), inputs: NO_INPUTS, facts, erased: [], unobservedNodes: this.unread };
+    const interruptions = (await new Analysis(evidence).incidents()).flatMap((each) => each.interruptions);
+    const { resources } = catalogOf(this.cluster);
+    const serviceOf = (resource: string): string => resources.get(resource)?.service ?? resource;
+    const eventAt = (time: string) => this.events.findLast(({ since }) => since <= Date.parse(time)) ?? this.events[0];
+    return this.events.flatMap((event) => {
+      const own = interruptions.filter(({ start }) => eventAt(start) === event);
+      const measured = own.map((each) => ({
+        resource: serviceOf(each.resource),
+        change: changeText(each),
+        measured: each.downtime && { atLeast: each.downtime.atLeast, atMost: each.downtime.atMost },
+      }));
+      const spared = event.predicted.filter(({ resource }) => !measured.some((each) => each.resource === resource));
+      return [...measured, ...spared.map(({ resource }) => ({ resource }))].map((row): ServiceDowntime => {
+        const predicted = event.predicted.find(({ resource }) => resource === row.resource);
+        const isLowerBound = predicted && predicted.unrecorded.length > 0;
+        return { event: event.text, ...row, predicted: predicted?.seconds, isLowerBound };
+      });
+    });
+  }
+
+  get timeline(): TimelineEntry[] {
+    return this.logged
+      .filter((fact) => isNoteworthy(fact) && !HIDDEN_KINDS.has(fact.kind))
+      .map((fact) => ({
+        time: timeText(fact.at),
+        source: 'cluster',
+        text: `${'target' in fact ? '' : `${fact.node}: `}${eventText(fact)}`,
+        failed: fact.kind === 'fenced' ? !fact.succeeded : fact.kind === 'action' && fact.failed,
+      }));
+  }
+}

@@ -1,0 +1,170 @@
+/** Predicts what each scenario would do to the real cluster, and decides which ones can run there. */
+import { bundleOf } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
+import { existingOutages, outagesIn, servesClients } from '../../cib/cluster/placement/services.js';
+import type { Element } from '../../cib/xml/element.js';
+import { changeClauses, ResourceNames } from '../prediction/audit-text.js';
+import { type Downtime, predictDowntime, type Timing } from '../prediction/downtime.js';
+import { effectsOf } from '../prediction/engine/effects.js';
+import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
+import { type Outcome, predict } from '../prediction/engine/predict.js';
+import { advance, type Branch, firstBranch } from '../scenarios/branches.js';
+import { failureTargets } from '../scenarios/observed/resources.js';
+import { runScenario } from '../scenarios/run.js';
+import type { Scenario, ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
+import { RESTORE } from './result.js';
+import { titleOf } from './text.js';
+
+/** One run of a scenario. */
+export interface Case {
+  readonly scenario: Scenario;
+  /** The value of `each node`. */
+  readonly node: string | undefined;
+}
+
+export interface Forecast {
+  /** Undefined for the restoration. */
+  readonly step: ScenarioStep | undefined;
+  readonly text: string;
+  readonly outcome: Outcome;
+  readonly downtimes: readonly Downtime[];
+}
+
+/** A skipped case has no forecasts. Any other has one for each event, and a last one for the restoration. */
+export interface Plan extends Case {
+  readonly skipped?: string;
+  readonly forecasts: readonly Forecast[];
+}
+
+export interface Site {
+  readonly start: Outcome;
+  readonly timing: Timing;
+  /** The node on which the test runs. */
+  readonly ownNode: string;
+}
+
+const REVERSIBLE: ReadonlySet<ScenarioEvent['kind']> = new Set(['move', 'ban', 'clear', 'stop', 'start']);
+
+function isSupported(event: ScenarioEvent): boolean {
+  if (event.kind === 'node-mode') return event.name === 'standby';
+  if (event.kind === 'crash') return !event.isPermanent;
+  return REVERSIBLE.has(event.kind) || event.kind === 'fail-node' || event.kind === 'return';
+}
+
+/** Resources stay where a scenario has left them, so each one is predicted from the end of the previous one. */
+export function planCases(cases: readonly Case[], site: Site): Plan[] {
+  let { start } = site;
+  return cases.map((each) => {
+    const plan = planCase(each, { ...site, start });
+    start = plan.forecasts.at(-1)?.outcome ?? start;
+    return plan;
+  });
+}
+
+export function planCase({ scenario, node }: Case, { start, timing, ownNode }: Site): Plan {
+  const skip = (skipped: string): Plan => ({ scenario, node, skipped, forecasts: [] });
+  const events = scenario.steps.filter((step) => 'event' in step);
+  const unsupported = events.find(({ event }) => !isSupported(event));
+  if (unsupported) return skip(`'${unsupported.text}' cannot run on the real cluster: use --lab`);
+  const [failure] = runScenario(scenario, start, node).failures;
+  if (failure)
+    return skip(`after the earlier scenarios, '${failure.statement}' would fail (${failure.problem}): run it first`);
+  const forecasts: Forecast[] = [];
+  let branch = firstBranch(start, node);
+  for (const step of events) {
+    const { current } = branch;
+    const branches = advance(branch, step.event);
+    const obstacle = branches.map((each) => obstacleTo(step.event, each, ownNode)).find(Boolean);
+    if (obstacle) return skip(`'${step.text}' ${obstacle}`);
+    branch = branches[0] as Branch;
+    const detectionMs = detectionOf(step.event, current, branch.that, timing);
+    const downtimes = predictDowntime(branch.current, { ...timing, detectionMs });
+    forecasts.push({ step, text: step.text, outcome: branch.current, downtimes });
+  }
+  const outcome = predict(
+    branch.current,
+    restoration(
+      start,
+      branch.current,
+      events.map(({ event }) => event),
+    ),
+  );
+  const lost = outagesIn(existingOutages(outcome.cluster, outcome.placement));
+  if (lost.length > 0) return skip(`${lost.join(', ')} would not recover afterwards`);
+  const downtimes = predictDowntime(outcome, { ...timing, detectionMs: 0 });
+  return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, outcome, downtimes }] };
+}
+
+function obstacleTo(event: ScenarioEvent, { current, that }: Branch, ownNode: string): string | undefined {
+  const { cluster, fenced, members, facts, twice } = current;
+  const failed = event.kind === 'fail-node' ? that : [];
+  if ([...failed, ...fenced].includes(ownNode))
+    return `would fence ${ownNode}, where this command runs: run it on another node`;
+  if (!facts.quorum.isQuorate || members.length === 0) return 'would cost the cluster its quorum';
+  if (twice[0]) return `would run ${twice[0].resource} twice`;
+  const guest = failed.find((name) => findNode(cluster, name)?.kind === 'guest');
+  if (guest) return `names the guest node ${guest}, which has no fence device`;
+  const [target] = event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : [];
+  if (target && (bundleOf(target) || !servesClients(target)))
+    return 'needs an agent that can be run by hand, which a bundle, a fence device or a remote connection lacks';
+  return undefined;
+}
+
+/** The longest time between a crash and the start of the monitor that reports it. */
+export function monitorDelayMs(primitive: Primitive): number {
+  const tolerated = Math.max(0, ...toleratingMonitors(primitive).map(({ limit }) => limit));
+  return (monitorOf(primitive)?.intervalMs ?? 0) * (1 + tolerated);
+}
+
+function detectionOf(
+  event: ScenarioEvent,
+  { cluster }: Outcome,
+  nodes: readonly string[],
+  timing: Timing,
+): number | undefined {
+  if (event.kind === 'fail-node') return timing.detectionMs;
+  const targets = event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : [];
+  const hit = targets.filter(({ activeNodes }) => activeNodes.some(({ name }) => nodes.includes(name)));
+  return Math.max(0, ...hit.map(monitorDelayMs));
+}
+
+function restoration(start: Outcome, { cluster, facts }: Outcome, events: readonly ScenarioEvent[]): ClusterEvent[] {
+  const crashed = events.flatMap((event) => (event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : []));
+  const off = cluster.nodes.filter(({ name }) => facts.off.has(name) && !start.facts.off.has(name));
+  return [
+    { kind: 'configuration', configuration: start.cib.child('configuration') as Element },
+    ...off.map((node): ClusterEvent => ({ kind: 'node-returns', node })),
+    ...crashed.map((primitive): ClusterEvent => ({ kind: 'cleanup', primitive })),
+  ];
+}
+
+/** The services that a plan stops, moves, restarts or demotes. */
+export const interruptedBy = ({ forecasts }: Plan): string[] =>
+  forecasts.flatMap(({ outcome, downtimes }) => [
+    ...outagesIn(effectsOf(outcome)),
+    ...downtimes.map(({ resource }) => resource),
+  ]);
+
+function forecastClauses({ outcome, downtimes }: Forecast): string[] {
+  const clauses = changeClauses({ ...effectsOf(outcome), fenced: outcome.fenced }, new ResourceNames(outcome.cluster));
+  const [longest] = downtimes.toSorted((a, b) => b.seconds - a.seconds);
+  if (longest?.seconds)
+    clauses.push(`downtime ${longest.unrecorded.length > 0 ? 'at least' : 'about'} ${longest.seconds}s`);
+  return clauses;
+}
+
+/** The interruptions that the operator confirms. */
+export const planLines = (cluster: string, plans: readonly Plan[]): string[] => [
+  `Plan for the real cluster ${cluster}:`,
+  ...plans.flatMap(({ scenario: { name }, node, skipped, forecasts }, at) => [
+    `${at + 1}. ${titleOf({ name, node })}`,
+    ...(skipped === undefined ? [] : [`   skipped: ${skipped}`]),
+    ...forecasts.flatMap((forecast) => {
+      const clauses = forecastClauses(forecast);
+      if (clauses.length === 0) return forecast.step ? `   ${forecast.text}: no interruption` : [];
+      return [`   ${forecast.text}:`, ...clauses.map((clause) => `     ${clause}`)];
+    }),
+  ]),
+];

@@ -1,0 +1,233 @@
+/** Runs one scenario on the real cluster, and restores the cluster afterwards. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { outagesIn } from '../../cib/cluster/placement/services.js';
+import { CibError } from '../../cib/result/error.js';
+import { timeText } from '../history/incidents/incident.js';
+import type { ReadyCommands } from '../patching/replicas/readiness.js';
+import { baselineOf, missingInstances, outages, servicesOf } from '../patching/services.js';
+import { effectsOf } from '../prediction/engine/effects.js';
+import { judge } from '../scenarios/observed/judge.js';
+import { StepFailure } from '../scenarios/observed/references.js';
+import { StepFailure as CommandFailure } from '../scenarios/progress.js';
+import type { FailedStep } from '../scenarios/run.js';
+import type { ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
+import { type Access, Performer } from './events.js';
+import { Observer } from './observer.js';
+import type { Forecast, Plan } from './plan.js';
+import { Probe, probeResult, probeTimeline } from './probe.js';
+import { replicaProblem } from './readiness.js';
+import { type LiveResult, RESTORE, type TimelineEntry } from './result.js';
+import { nowOf, readCluster, settle, waitFor } from './wait.js';
+
+/** How long the probe may still fail once all services run. */
+const PROBE_GRACE_MS = 60_000;
+/** Events that can move a primary to a replica. */
+const DISRUPTIVE: ReadonlySet<ScenarioEvent['kind']> = new Set(['fail-node', 'crash', 'move', 'ban', 'node-mode']);
+
+export interface Checks {
+  readonly probe: string | undefined;
+  readonly ready: ReadyCommands;
+}
+
+export type Observed = Pick<LiveResult, 'failures' | 'needsOperator' | 'downtimes' | 'probe' | 'timeline'>;
+
+type Place = Pick<ScenarioStep, 'line' | 'text'>;
+
+export async function runLive(access: Access, plan: Plan, checks: Checks): Promise<Observed> {
+  const observer = await Observer.begin(access.live, plan.node);
+  const probe = checks.probe === undefined ? undefined : new Probe(access.live.setup.context, checks.probe);
+  const run = new ScenarioRun(access, plan, checks.ready, observer, probe);
+  try {
+    await run.steps();
+    await run.restore();
+  } finally {
+    await probe?.stop();
+  }
+  return run.result();
+}
+
+class ScenarioRun {
+  private readonly failures: FailedStep[] = [];
+  private readonly entries: TimelineEntry[] = [];
+  private readonly performer: Performer;
+  private readonly start: Cluster;
+  private isInterrupted = false;
+
+  constructor(
+    private readonly access: Access,
+    private readonly plan: Plan,
+    private readonly ready: ReadyCommands,
+    private readonly observer: Observer,
+    private readonly probe: Probe | undefined,
+  ) {
+    this.performer = new Performer(access, observer);
+    this.start = observer.cluster;
+  }
+
+  /** All expectations about an event are judged, but no event follows a failure. */
+  async steps(): Promise<void> {
+    for (const step of this.plan.scenario.steps) {
+      if ('expectation' in step) {
+        await this.attempt(step, async () => {
+          const problem = judge(this.observer, step.expectation, this.observer.latestRecords);
+          if (problem !== undefined) throw new StepFailure(problem);
+          this.log(`${step.text}: holds`);
+        });
+      } else if (this.failures.length > 0 || !(await this.attempt(step, () => this.event(step, step.event)))) return;
+    }
+  }
+
+  private async event(step: ScenarioStep, event: ScenarioEvent): Promise<void> {
+    const { observer, performer, access, plan } = this;
+    const forecast = plan.forecasts.find((each) => each.step === step) as Forecast;
+    this.requireLogs();
+    if (forecast === plan.forecasts[0]) await this.awaitProbe();
+    if (DISRUPTIVE.has(event.kind)) await this.awaitReplicas();
+    this.begin(forecast);
+    await performer.perform(event, step.text);
+    const predicted = baselineOf(servicesOf(forecast.outcome.cluster));
+    await this.observe(
+      forecast,
+      (cluster) => outages(predicted, servicesOf(cluster)),
+      event.kind === 'fail-node' ? observer.that : [],
+    );
+    const { placement } = (plan.forecasts.at(-1) as Forecast).outcome;
+    const expectsOutage = outagesIn(effectsOf({ ...forecast.outcome, before: placement })).length > 0;
+    // If a service is down against the prediction, the expectations say more than the probe.
+    if (!expectsOutage && outages(predicted, servicesOf(observer.cluster)).length === 0) await this.awaitProbe();
+    access.live.setup.interruption.check();
+  }
+
+  /**
+   * Waits for the cluster and reads its logs.
+   * @param targets the nodes that the test has just fenced
+   * @throws StepFailure for harm that no scenario may do
+   */
+  private async observe(
+    { outcome }: Forecast,
+    missing: (cluster: Cluster) => readonly string[],
+    targets: readonly string[] = [],
+  ): Promise<void> {
+    const { observer, performer, access } = this;
+    const before = observer.facts;
+    await observer.update(await settle(access.live, missing));
+    this.requireLogs();
+    const { activeTwice } = observer.facts;
+    const fenced = new Set(observer.latestRecords.flatMap((record) => (record.kind === 'fence' ? record.target : [])));
+    const unexpected = [...fenced].filter((node) => !outcome.fenced.includes(node) && !targets.includes(node));
+    const others = [...fenced].filter((node) => !performer.away.has(node));
+    if (unexpected.length > 0) throw new StepFailure(`${unexpected.join(', ')}: fenced, which was not predicted`);
+    if (activeTwice.length > before.activeTwice.length)
+      throw new StepFailure(`active twice: ${activeTwice.join(', ')}`);
+    for (const node of others) await performer.keepAway(node);
+    if (others.length > 0) await observer.update(await settle(access.live, missing));
+  }
+
+  /** After a failure or Ctrl-C, the changes are taken back first, since they may be what keeps a service down. */
+  async restore(): Promise<void> {
+    const { observer, access, plan } = this;
+    const { live, changes } = access;
+    const forecast = plan.forecasts.at(-1) as Forecast;
+    const attempt = (action: () => Promise<unknown>) =>
+      this.attempt({ line: plan.scenario.line, text: RESTORE }, action);
+    const readLogs = async () => observer.update(await readCluster(live.setup));
+    if (this.failures.length > 0 && !this.isInterrupted) await attempt(readLogs);
+    if (!this.isInterrupted) {
+      this.begin(forecast);
+      if (await attempt(() => this.recover(forecast))) return;
+    }
+    if (this.isInterrupted) await attempt(() => changes.takeBack());
+    await attempt(readLogs);
+  }
+
+  private async recover(forecast: Forecast): Promise<void> {
+    const { observer, performer, access } = this;
+    const { absences } = performer;
+    if (this.failures.length > 0) await access.changes.takeBack();
+    await performer.awaitNodes([...performer.away.keys()], false);
+    await access.changes.takeBack();
+    const fault = absences.find(({ isFailure }) => isFailure);
+    if (fault) throw new StepFailure(fault.text);
+    const baseline = baselineOf(servicesOf(this.start));
+    const missing = (cluster: Cluster): string[] => {
+      const services = servicesOf(cluster);
+      return [
+        ...new Set([
+          ...outages(baseline, services),
+          ...(absences.length > 0 ? [] : missingInstances(baseline, services)),
+        ]),
+      ];
+    };
+    await this.observe(forecast, missing);
+    // Services that only the absent node can run were predicted to be down.
+    const { cluster: last } = (this.plan.forecasts.at(-2) ?? forecast).outcome;
+    const excused = absences.length > 0 ? outages(baseline, servicesOf(last)) : [];
+    const lost = missing(observer.cluster).filter((service) => !excused.includes(service));
+    if (lost.length > 0) throw new StepFailure(`${lost.join(', ')} did not recover: see 'crm resource why ${lost[0]}'`);
+    if (this.failures.length > 0) return;
+    await this.awaitReplicas();
+    await this.awaitProbe();
+  }
+
+  private begin({ text, downtimes }: Forecast): void {
+    this.access.live.setup.note(`  ${text}`);
+    this.observer.beginEvent(text, downtimes);
+    this.log(text);
+  }
+
+  private requireLogs(): void {
+    const { unread } = this.observer;
+    if (unread.length > 0) throw new StepFailure(`cannot read the logs of ${unread.join(', ')}`);
+  }
+
+  private awaitReplicas(): Promise<void> {
+    const { live } = this.access;
+    return waitFor(live, (cluster) => replicaProblem(live.setup, cluster, this.ready));
+  }
+
+  private awaitProbe(): Promise<void> {
+    const { live } = this.access;
+    const since = nowOf(live);
+    return waitFor({ ...live, timeoutMs: Math.min(live.timeoutMs, PROBE_GRACE_MS) }, () =>
+      this.probe?.problemSince(since),
+    );
+  }
+
+  private log(text: string, failed = false): void {
+    this.entries.push({ time: timeText(nowOf(this.access.live)), source: 'test', text, failed });
+  }
+
+  /** Records the failure of a step. @returns whether it succeeded */
+  private async attempt({ line, text }: Place, action: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await action();
+      return true;
+    } catch (error) {
+      if (!(error instanceof StepFailure || error instanceof CommandFailure || error instanceof CibError)) throw error;
+      if (error instanceof CibError && error.code === 'ECANCELED') {
+        this.isInterrupted = true;
+        this.access.live.setup.interruption.beginCleanup();
+      }
+      const problem = [error.message, ...(error instanceof CibError ? error.details : [])]
+        .join(' ')
+        .replace(/\s+/g, ' ');
+      if (!this.failures.some((each) => each.problem === problem && text === RESTORE))
+        this.failures.push({ line, statement: text, problem });
+      this.log(`${text}: ${problem}`, true);
+      return false;
+    }
+  }
+
+  async result(): Promise<Observed> {
+    const { observer, failures, entries, probe, performer } = this;
+    const all = [...entries, ...observer.timeline, ...probeTimeline(probe?.samples ?? [])];
+    const unawaited = [...performer.away.keys()].map((node) => `${node} was fenced: check that it returns`);
+    return {
+      failures,
+      needsOperator: [...performer.absences.map(({ text }) => text), ...unawaited].join('; ') || undefined,
+      downtimes: await observer.downtimes(),
+      probe: probe && probeResult(probe.samples),
+      timeline: all.sort((a, b) => Date.parse(a.time) - Date.parse(b.time)),
+    };
+  }
+}

@@ -1,0 +1,39 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readEvidence } from '../../lib/history/incidents/read/report.js';
+import { openLive } from '../../lib/history/timeline/live.js';
+import type { LiveContext, Logs } from '../../lib/live-test/context.js';
+import { setupFor } from '../levels/cluster/host-engine.js';
+import { reportContext } from '../levels/history/context.js';
+import { defaultReportOptions } from '../levels/history/state.js';
+import type { Session } from '../session.js';
+
+/** A server can take several minutes to boot. */
+const DEFAULT_TIMEOUT_SECONDS = 900;
+
+/** Progress goes to standard error, since standard output may be TAP or JSON. */
+export async function liveContext(session: Session, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS): Promise<LiveContext> {
+  const setup = await setupFor(session, { quiet: false, yes: true, inLab: true });
+  return {
+    setup: { ...setup, note: (text) => session.console.err(`${text}\n`) },
+    daemons: session.daemons('crm'),
+    sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
+    timeoutMs: 1000 * timeoutSeconds,
+    progress: session.console.progress,
+    readLogs: (nodes, from) => readLogs(session, nodes, from),
+  };
+}
+
+/** Does not share the cache of `crm history`, which an operator may be using to watch the test. */
+async function readLogs(session: Session, nodes: readonly string[], from: number): Promise<Logs> {
+  const context = { ...(await reportContext(session)), say() {} };
+  const directory = mkdtempSync(join(tmpdir(), 'crm-test-'));
+  try {
+    const defaults = () => defaultReportOptions(session);
+    const { report } = await openLive(context, directory, { nodes, from, force: true, defaults });
+    return (await readEvidence(report)).evidence;
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
