@@ -3,17 +3,19 @@ import { failures } from '../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import type { Instance } from '../../cib/cluster/placement/instances.js';
+import { historyIdOn, type Instance } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentCall } from '../agents/call.js';
 import { currentState } from '../editing/live.js';
+import type { Operation } from '../history/incidents/evidence.js';
 import { runOrThrow, runToolOrThrow, type Setup } from '../hosts/setup.js';
 import { addressOf, isUp } from '../patching/nodes.js';
 import { monitorOf } from '../prediction/engine/events.js';
 import { recordedId } from '../scenarios/observed/resources.js';
 import type { LiveContext } from './context.js';
 import { monitorDelayMs } from './plan.js';
-import { waitFor } from './wait.js';
+import { unloggedOperation } from './records.js';
+import { nowOf, waitFor } from './wait.js';
 
 export interface Crash {
   readonly resource: string;
@@ -38,8 +40,21 @@ function failCountOf(cluster: Cluster, { resource, node }: Crash): number | unde
   return primitive && place && isUp(place) ? failures(primitive, place).failCount : undefined;
 }
 
-/** Returns when a monitor has noticed. @throws CibError */
-export async function crashInstance(live: LiveContext, instance: Instance): Promise<void> {
+const historyOf = ({ history }: Cluster, { primitive, place }: Instance): string | undefined => {
+  const entries = history.get(place.name)?.get(historyIdOn(primitive, place))?.elements('lrm_rsc_op');
+  return entries?.map((entry) => entry.get('call-id')).join();
+};
+
+/**
+ * Returns when the cluster has noticed: by a monitor, or because the agent's stop has withdrawn a score.
+ * @param onStopped gets the stop, which no log has
+ * @throws CibError
+ */
+export async function crashInstance(
+  live: LiveContext,
+  instance: Instance,
+  onStopped: (stop: Operation) => void,
+): Promise<void> {
   const { primitive, place, isPromoted } = instance;
   const crash = crashOf(instance);
   const run = (action: string): Promise<string> =>
@@ -49,15 +64,18 @@ export async function crashInstance(live: LiveContext, instance: Instance): Prom
       '--force',
       `--resource=${crash.resource}`,
     ]);
+  const start = nowOf(live);
   await run('stop').catch(async (error) => {
     // Some agents refuse to stop a promoted instance.
     if (!isPromoted || !(error instanceof CibError) || error.code !== 'EIO') throw error;
     await run('demote');
     await run('stop');
   });
+  onStopped({ ...unloggedOperation(crash.resource, 'stop', crash.node, nowOf(live)), took: nowOf(live) - start });
   const { timeoutMs } = agentCall(primitive, place.name, 'monitor', monitorOf(primitive)?.intervalMs);
   await waitFor({ ...live, timeoutMs: monitorDelayMs(primitive) + timeoutMs + MARGIN_MS }, (cluster) =>
-    failCountOf(cluster, crash) === crash.failCount
+    failCountOf(cluster, crash) === crash.failCount &&
+    historyOf(cluster, instance) === historyOf(primitive.cluster, instance)
       ? `no monitor has noticed that ${crash.resource} stopped on ${crash.node}`
       : undefined,
   );

@@ -3,6 +3,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { currentState } from '../editing/live.js';
+import type { Operation } from '../history/incidents/evidence.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import { runToolOrThrow } from '../hosts/setup.js';
 import { addressOf, attributeOf } from '../patching/nodes.js';
@@ -105,7 +106,7 @@ export class Performer {
     const { live, lock } = this.access;
     const { cluster } = this.observer;
     for (const node of nodes.filter((each) => this.away.has(each))) {
-      live.setup.note(`Waiting for ${node} to return`);
+      live.setup.note(`  waiting for ${node} to return`);
       const absence = await awaitReturn(live, cluster, node, mayStart);
       this.away.delete(node);
       if (absence) this.absences.push(absence);
@@ -122,7 +123,10 @@ export class Performer {
     if (instances.length === 0)
       throw new StepFailure(`${referenceText(resource)} is not running on ${nodes.join(', ')}`);
     for (const instance of instances) await changes.willCrash(crashOf(instance));
-    for (const result of await Promise.allSettled(instances.map((instance) => crashInstance(live, instance))))
+    const onStopped = (stop: Operation): void => void this.observer.unlogged.push(stop);
+    for (const result of await Promise.allSettled(
+      instances.map((instance) => crashInstance(live, instance, onStopped)),
+    ))
       if (result.status === 'rejected') throw result.reason;
   }
 }

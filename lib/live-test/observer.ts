@@ -21,6 +21,7 @@ const CLOCK_MARGIN_MS = 60_000;
 interface ObservedEvent {
   readonly text: string;
   readonly predicted: readonly Downtime[];
+  readonly monitorDelay: number | undefined;
   readonly firstRecord: number;
   /** No fact of this event is earlier. */
   since: number;
@@ -37,12 +38,13 @@ export class Observer implements Scope {
   that: readonly string[] = [];
   /** The online nodes whose logs could not be read last time. */
   unread: readonly string[] = [];
+  /** The initial state, and the test's own stops. */
+  readonly unlogged: Fact[];
   private readonly known = new Set<string>();
   private readonly logged: Fact[] = [];
   private readonly records: StandInRecord[];
   private readonly events: ObservedEvent[] = [];
   private readonly from: number;
-  private readonly initial: readonly Fact[];
   private evidence: Logs | undefined;
 
   private constructor(
@@ -51,8 +53,8 @@ export class Observer implements Scope {
     readonly each: string | undefined,
   ) {
     this.from = nowOf(live) - CLOCK_MARGIN_MS;
-    this.initial = asProbes(cluster, this.from);
-    this.records = recordsOf(this.initial, cluster);
+    this.unlogged = asProbes(cluster, this.from);
+    this.records = recordsOf(this.unlogged, cluster);
   }
 
   static async begin(live: LiveContext, each?: string): Promise<Observer> {
@@ -70,8 +72,8 @@ export class Observer implements Scope {
     return this.records.slice(this.events.at(-1)?.firstRecord ?? 0);
   }
 
-  beginEvent(text: string, predicted: readonly Downtime[]): void {
-    this.events.push({ text, predicted, firstRecord: this.records.length, since: nowOf(this.live) });
+  beginEvent(text: string, predicted: readonly Downtime[], monitorDelay?: number): void {
+    this.events.push({ text, predicted, monitorDelay, firstRecord: this.records.length, since: nowOf(this.live) });
   }
 
   /** Attributes the new entries of the logs to the latest event. */
@@ -101,7 +103,7 @@ export class Observer implements Scope {
 
   /** The measure is that of `crm history incidents`. */
   async downtimes(): Promise<ServiceDowntime[]> {
-    const facts = [...this.initial, ...this.logged].sort((a, b) => a.at - b.at);
+    const facts = [...this.unlogged, ...this.logged].sort((a, b) => a.at - b.at);
     // A node without a log was fenced, so nothing ran there unseen.
     const evidence = { ...(this.evidence as Logs), inputs: NO_INPUTS, facts, erased: [], unobservedNodes: this.unread };
     const interruptions = (await new Analysis(evidence).incidents()).flatMap((each) => each.interruptions);
@@ -119,7 +121,13 @@ export class Observer implements Scope {
       return [...measured, ...spared.map(({ resource }) => ({ resource }))].map((row): ServiceDowntime => {
         const predicted = event.predicted.find(({ resource }) => resource === row.resource);
         const isLowerBound = predicted && predicted.unrecorded.length > 0;
-        return { event: event.text, ...row, predicted: predicted?.seconds, isLowerBound };
+        return {
+          event: event.text,
+          ...row,
+          predicted: predicted?.seconds,
+          isLowerBound,
+          monitorDelay: predicted && event.monitorDelay,
+        };
       });
     });
   }

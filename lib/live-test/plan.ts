@@ -15,7 +15,7 @@ import { failureTargets } from '../scenarios/observed/resources.js';
 import { runScenario } from '../scenarios/run.js';
 import type { Scenario, ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
 import { RESTORE } from './result.js';
-import { titleOf } from './text.js';
+import { predictedText, titleOf } from './text.js';
 
 /** One run of a scenario. */
 export interface Case {
@@ -30,6 +30,8 @@ export interface Forecast {
   readonly text: string;
   readonly outcome: Outcome;
   readonly downtimes: readonly Downtime[];
+  /** For a crash, the most seconds until a monitor runs. */
+  readonly monitorDelay?: number | undefined;
 }
 
 /** A skipped case has no forecasts. Any other has one for each event, and a last one for the restoration. */
@@ -79,9 +81,10 @@ export function planCase({ scenario, node }: Case, { start, timing, ownNode }: S
     const obstacle = branches.map((each) => obstacleTo(step.event, each, ownNode)).find(Boolean);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
     branch = branches[0] as Branch;
-    const detectionMs = detectionOf(step.event, current, branch.that, timing);
+    const detectionMs = step.event.kind === 'fail-node' ? timing.detectionMs : 0;
+    const monitorDelay = monitorDelayOf(step.event, current, branch.that);
     const downtimes = predictDowntime(branch.current, { ...timing, detectionMs });
-    forecasts.push({ step, text: step.text, outcome: branch.current, downtimes });
+    forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
   }
   const outcome = predict(
     branch.current,
@@ -118,16 +121,11 @@ export function monitorDelayMs(primitive: Primitive): number {
   return (monitorOf(primitive)?.intervalMs ?? 0) * (1 + tolerated);
 }
 
-function detectionOf(
-  event: ScenarioEvent,
-  { cluster }: Outcome,
-  nodes: readonly string[],
-  timing: Timing,
-): number | undefined {
-  if (event.kind === 'fail-node') return timing.detectionMs;
-  const targets = event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : [];
+function monitorDelayOf(event: ScenarioEvent, { cluster }: Outcome, nodes: readonly string[]): number | undefined {
+  if (event.kind !== 'crash') return undefined;
+  const targets = failureTargets(cluster, event.resource.id);
   const hit = targets.filter(({ activeNodes }) => activeNodes.some(({ name }) => nodes.includes(name)));
-  return Math.max(0, ...hit.map(monitorDelayMs));
+  return Math.max(0, ...hit.map(monitorDelayMs)) / 1000;
 }
 
 function restoration(start: Outcome, { cluster, facts }: Outcome, events: readonly ScenarioEvent[]): ClusterEvent[] {
@@ -147,12 +145,12 @@ export const interruptedBy = ({ forecasts }: Plan): string[] =>
     ...downtimes.map(({ resource }) => resource),
   ]);
 
-function forecastClauses({ outcome, downtimes }: Forecast): string[] {
+function forecastClauses({ outcome, downtimes, monitorDelay }: Forecast): string[] {
   const clauses = changeClauses({ ...effectsOf(outcome), fenced: outcome.fenced }, new ResourceNames(outcome.cluster));
   const [longest] = downtimes.toSorted((a, b) => b.seconds - a.seconds);
-  if (longest?.seconds)
-    clauses.push(`downtime ${longest.unrecorded.length > 0 ? 'at least' : 'about'} ${longest.seconds}s`);
-  return clauses;
+  if (!longest) return clauses;
+  const prediction = { predicted: longest.seconds, isLowerBound: longest.unrecorded.length > 0, monitorDelay };
+  return [...clauses, `downtime ${predictedText(prediction)}`];
 }
 
 /** The interruptions that the operator confirms. */

@@ -34,13 +34,16 @@ export function instancesIn(cluster: Cluster): Pick<Facts, 'active' | 'blocked'>
   };
 }
 
+export const unloggedOperation = (resource: string, action: string, node: string, at: number): Operation => ({
+  ...{ kind: 'action', at, time: timeText(at), node, program: 'crm' },
+  ...{ resource, action, interval: 0, target: node, took: 0, result: 'ok', failed: false },
+});
+
 /** What runs at a time, as probes that find it. The logs need not reach back to its start. */
 export const asProbes = (cluster: Cluster, at: number): Operation[] =>
   instancesIn(cluster).active.map(({ resource, place, isPromoted }) => ({
-    ...{ kind: 'action', at, time: timeText(at), node: place, program: 'cib' },
-    ...{ resource, action: 'monitor', interval: 0, target: place, took: 0 },
+    ...unloggedOperation(resource, 'monitor', place, at),
     result: isPromoted ? 'promoted' : 'ok',
-    failed: false,
   }));
 
 /** @param before the cluster before these facts, which shows where the guest nodes ran */

@@ -15,6 +15,8 @@ export interface ServiceDowntime {
   readonly predicted?: number | undefined;
   /** The prediction lacks the duration of a step that has no record. */
   readonly isLowerBound?: boolean | undefined;
+  /** The longest wait for a monitor, which comes on top of the prediction. */
+  readonly monitorDelay?: number | undefined;
   /** Such as `moved from a to b`; absent if the resource was not interrupted. */
   readonly change?: string | undefined;
   /** Absent if it was not interrupted, or did not come back. */

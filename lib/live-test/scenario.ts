@@ -169,9 +169,9 @@ class ScenarioRun {
     await this.awaitProbe();
   }
 
-  private begin({ text, downtimes }: Forecast): void {
+  private begin({ text, downtimes, monitorDelay }: Forecast): void {
     this.access.live.setup.note(`  ${text}`);
-    this.observer.beginEvent(text, downtimes);
+    this.observer.beginEvent(text, downtimes, monitorDelay);
     this.log(text);
   }
 

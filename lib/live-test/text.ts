@@ -11,8 +11,15 @@ export function measuredText({ change, measured }: ServiceDowntime): string {
   return change === undefined ? 'not interrupted' : 'still down';
 }
 
-export const predictedText = ({ predicted, isLowerBound }: ServiceDowntime): string | undefined =>
-  predicted === undefined ? undefined : `${isLowerBound ? 'at least' : 'about'} ${secondsText(predicted)}`;
+export function predictedText({
+  predicted,
+  isLowerBound,
+  monitorDelay,
+}: Omit<ServiceDowntime, 'event' | 'resource'>): string | undefined {
+  if (predicted === undefined) return undefined;
+  const wait = monitorDelay ? `, plus up to ${secondsText(monitorDelay)} until a monitor runs` : '';
+  return `${isLowerBound ? 'at least' : 'about'} ${secondsText(predicted)}${wait}`;
+}
 
 export function probeText({ runs, failed, outages }: ProbeResult): string {
   if (failed === 0) return `all ${runs} runs succeeded`;

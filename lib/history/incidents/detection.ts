@@ -21,7 +21,9 @@ export async function detectionMs(
   const { onset, start, node, lastSeen } = outage;
   if (onset.kind === 'started') {
     const last = lastEntryOf(evidence.facts, evidence.hosts.has(node) ? onset.node : node, start);
-    return last && start - last.at;
+    // A node can be back before its fencing is confirmed.
+    const alive = last ?? pendingFencing(evidence.facts, node, start);
+    return alive && start - alive.at;
   }
   if (onset.kind !== 'action') {
     const request = pendingFencing(evidence.facts, onset.target, start);
