@@ -52,6 +52,8 @@ class ScenarioRun {
   private readonly performer: Performer;
   private readonly start: Cluster;
   private isInterrupted = false;
+  /** The logs of the latest event have been read. */
+  private isObserved = true;
 
   constructor(
     private readonly access: Access,
@@ -111,6 +113,7 @@ class ScenarioRun {
     const { observer, performer, access } = this;
     const before = observer.facts;
     await observer.update(await settle(access.live, missing));
+    this.isObserved = true;
     this.requireLogs();
     const { activeTwice } = observer.facts;
     const fenced = new Set(observer.latestRecords.flatMap((record) => (record.kind === 'fence' ? record.target : [])));
@@ -131,7 +134,7 @@ class ScenarioRun {
     const attempt = (action: () => Promise<unknown>) =>
       this.attempt({ line: plan.scenario.line, text: RESTORE }, action);
     const readLogs = async () => observer.update(await readCluster(live.setup));
-    if (this.failures.length > 0 && !this.isInterrupted) await attempt(readLogs);
+    if (!this.isObserved && !this.isInterrupted) await attempt(readLogs);
     if (!this.isInterrupted) {
       this.begin(forecast);
       if (await attempt(() => this.recover(forecast))) return;
@@ -171,6 +174,7 @@ class ScenarioRun {
 
   private begin({ text, downtimes, monitorDelay }: Forecast): void {
     this.access.live.setup.note(`  ${text}`);
+    this.isObserved = false;
     this.observer.beginEvent(text, downtimes, monitorDelay);
     this.log(text);
   }

@@ -12,6 +12,9 @@ import type { LiveContext } from './context.js';
 /** A longer line could wrap, and would then not be replaced. */
 const PROGRESS_COLUMNS = 79;
 
+/** How long a node that runs Corosync may take to start the cluster too. */
+const JOIN_MS = 60_000;
+
 /** Returns what is still wrong, or undefined. */
 type Check = (cluster: Cluster) => string | undefined | Promise<string | undefined>;
 
@@ -51,16 +54,32 @@ async function untilIdle(live: LiveContext): Promise<Cluster> {
   });
 }
 
+function joiningNode({ nodes }: Cluster): string | undefined {
+  const node = nodes.find(({ pending }) => pending);
+  return node && `${node.name} to join`;
+}
+
+/** A cluster is also idle while its starts wait for a node that is joining. */
+async function untilJoinedAndIdle(live: LiveContext): Promise<Cluster> {
+  const deadline = nowOf(live) + live.timeoutMs;
+  for (;;) {
+    const cluster = await untilIdle(live);
+    if (!joiningNode(cluster) || nowOf(live) >= deadline) return cluster;
+    const hasJoined = await waitFor({ ...live, timeoutMs: JOIN_MS }, joiningNode).then(() => true, ignoreCode('ETIME'));
+    if (!hasJoined) return untilIdle(live);
+  }
+}
+
 /**
  * Waits until the cluster is idle. An agent may allow a promotion only in its next monitor, so an idle cluster in which
  * something is missing gets that long to act again.
  * @throws CibError `ETIME`
  */
 export async function settle(live: LiveContext, missing: (cluster: Cluster) => readonly string[]): Promise<Cluster> {
-  const cluster = await untilIdle(live);
-  if (missing(cluster).length === 0) return cluster;
+  const cluster = await untilJoinedAndIdle(live);
+  if (missing(cluster).length === 0 || joiningNode(cluster)) return cluster;
   await waitFor({ ...live, timeoutMs: scoreDelayMs(cluster) }, (each) =>
     missing(each).length > 0 ? `${missing(each).join(', ')} to recover` : undefined,
   ).catch(ignoreCode('ETIME'));
-  return untilIdle(live);
+  return untilJoinedAndIdle(live);
 }
