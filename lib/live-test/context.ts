@@ -15,6 +15,6 @@ export interface LiveContext {
   readonly timeoutMs: number;
   /** Replaces the line of progress; an empty text erases it. */
   readonly progress: ((text: string) => void) | undefined;
-  /** Collects and reads the logs of these nodes, from a time in milliseconds since 1970. */
-  readLogs(nodes: readonly string[], from: number): Promise<Logs>;
+  /** Collects and reads the logs of these nodes, between two times in milliseconds since 1970. */
+  readLogs(nodes: readonly string[], from: number, to: number): Promise<Logs>;
 }

@@ -15,7 +15,7 @@ import { asProbes, instancesIn, recordsOf } from './records.js';
 import type { ServiceDowntime, TimelineEntry } from './result.js';
 import { nowOf, readCluster } from './wait.js';
 
-/** The logs are read from this long before the scenario, in case a node's clock is behind. */
+/** The logs are read with this margin, in case a node's clock differs. */
 const CLOCK_MARGIN_MS = 60_000;
 
 interface ObservedEvent {
@@ -36,7 +36,7 @@ const HIDDEN_KINDS: ReadonlySet<Fact['kind']> = new Set(['transition', 'transiti
 
 export class Observer implements Scope {
   that: readonly string[] = [];
-  /** The online nodes whose logs could not be read last time. */
+  /** The online nodes whose logs could not be read last time, or lack the start of a running resource. */
   unread: readonly string[] = [];
   /** The initial state, and the test's own stops. */
   readonly unlogged: Fact[];
@@ -87,15 +87,22 @@ export class Observer implements Scope {
     }
     this.records.push(...recordsOf(facts, this.cluster));
     this.cluster = cluster;
+    const recorded = new Set(
+      this.records.flatMap((each) => ('resource' in each ? `${each.node} ${each.resource}` : [])),
+    );
+    const unexplained = instancesIn(cluster).active.filter(
+      ({ place, resource }) => !recorded.has(`${place} ${resource}`),
+    );
+    this.unread = [...new Set([...this.unread, ...unexplained.map(({ node }) => node)])];
   }
 
   private async readNewFacts(cluster: Cluster): Promise<Fact[]> {
     const nodes = onlineMembers(cluster);
-    const evidence = await this.live.readLogs(nodes, this.from);
+    const evidence = await this.live.readLogs(nodes, this.from, nowOf(this.live) + CLOCK_MARGIN_MS);
     // Ctrl-C also ends the collectors.
     this.live.setup.interruption.check();
     this.evidence = evidence;
-    this.unread = nodes.filter((node) => evidence.nodesWithoutLog.includes(node));
+    this.unread = evidence.nodesWithoutLog;
     return evidence.facts.filter(
       (fact) => !fact.isCoarse && !this.known.has(keyOf(fact)) && this.known.add(keyOf(fact)),
     );
@@ -120,12 +127,12 @@ export class Observer implements Scope {
       const spared = event.predicted.filter(({ resource }) => !measured.some((each) => each.resource === resource));
       return [...measured, ...spared.map(({ resource }) => ({ resource }))].map((row): ServiceDowntime => {
         const predicted = event.predicted.find(({ resource }) => resource === row.resource);
-        const isLowerBound = predicted && predicted.unrecorded.length > 0;
+        const isPartial = predicted && predicted.unrecorded.length > 0;
         return {
           event: event.text,
           ...row,
           predicted: predicted?.seconds,
-          isLowerBound,
+          isPartial,
           monitorDelay: predicted && event.monitorDelay,
         };
       });

@@ -26,6 +26,7 @@ table { border-collapse: collapse; width: 100%; margin: .5rem 0 }
 th, td { text-align: left; vertical-align: top; padding: .2rem 1rem .2rem .3rem; border-bottom: 1px solid #e4e8ec }
 td:last-child, p, li { overflow-wrap: anywhere }
 th, .time { white-space: nowrap; font-variant-numeric: tabular-nums }
+pre { white-space: pre-wrap }
 tr { break-inside: avoid }
 .passed { color: #116329 } .failed { color: #b3202c } .skipped, .incomplete { color: #7d4e00 }
 .verdict { font-size: 1.15rem; border-left: 5px solid; padding: .5rem 1rem; background: #f6f8fa }
@@ -65,7 +66,7 @@ function scenarioSection(result: LiveResult, at: number): Content {
     row([each.event, each.resource, predictedText(each) ?? 'no figure', measuredText(each), each.change]),
   );
   return html`<h2 id="scenario-${at + 1}">${at + 1}. ${titleOf(result)}: <span class="${stateOf(result)}">${stateOf(result)}</span></h2>
-${failures.map(({ line, statement, problem }) => html`<p class="failed">Line ${line}, <code>${statement}</code>: ${problem}</p>\n`)}
+${failures.map(({ line, statement, problem, why }) => html`<p class="failed">Line ${line}, <code>${statement}</code>: ${problem}</p>${why && html`<pre>${why}</pre>`}\n`)}
 <h3>Downtime</h3>
 ${rows.length > 0 ? table(['Event', 'Resource', 'Predicted', 'Measured', 'Change'], rows) : html`<p>The logs show no interruption of a service.</p>`}
 ${probe && html`<p><b>Probe:</b> ${probeText(probe)}.</p>`}

@@ -81,9 +81,8 @@ export function planCase({ scenario, node }: Case, { start, timing, ownNode }: S
     const obstacle = branches.map((each) => obstacleTo(step.event, each, ownNode)).find(Boolean);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
     branch = branches[0] as Branch;
-    const detectionMs = step.event.kind === 'fail-node' ? timing.detectionMs : 0;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
-    const downtimes = predictDowntime(branch.current, { ...timing, detectionMs });
+    const downtimes = predictDowntime(branch.current, deliberate(timing));
     forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
   }
   const outcome = predict(
@@ -96,9 +95,19 @@ export function planCase({ scenario, node }: Case, { start, timing, ownNode }: S
   );
   const lost = outagesIn(existingOutages(outcome.cluster, outcome.placement));
   if (lost.length > 0) return skip(`${lost.join(', ')} would not recover afterwards`);
-  const downtimes = predictDowntime(outcome, { ...timing, detectionMs: 0 });
+  const downtimes = predictDowntime(outcome, deliberate(timing));
   return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, outcome, downtimes }] };
 }
+
+/** Nothing waits for a detection first. The others notice the loss of a fenced node while its device is still at work. */
+const deliberate = (timing: Timing): Timing => ({
+  ...timing,
+  detectionMs: 0,
+  fencing(target) {
+    const time = timing.fencing(target, 0);
+    return time && { ...time, ms: Math.max(time.ms, timing.detectionMs ?? 0) };
+  },
+});
 
 function obstacleTo(event: ScenarioEvent, { current, that }: Branch, ownNode: string): string | undefined {
   const { cluster, fenced, members, facts, twice } = current;
@@ -146,10 +155,14 @@ export const interruptedBy = ({ forecasts }: Plan): string[] =>
   ]);
 
 function forecastClauses({ outcome, downtimes, monitorDelay }: Forecast): string[] {
-  const clauses = changeClauses({ ...effectsOf(outcome), fenced: outcome.fenced }, new ResourceNames(outcome.cluster));
+  const before = new Map([...outcome.before].filter(([, [instance]]) => instance && servesClients(instance.primitive)));
+  const clauses = changeClauses(
+    { ...effectsOf({ ...outcome, before }), fenced: outcome.fenced },
+    new ResourceNames(outcome.cluster),
+  );
   const [longest] = downtimes.toSorted((a, b) => b.seconds - a.seconds);
   if (!longest) return clauses;
-  const prediction = { predicted: longest.seconds, isLowerBound: longest.unrecorded.length > 0, monitorDelay };
+  const prediction = { predicted: longest.seconds, isPartial: longest.unrecorded.length > 0, monitorDelay };
   return [...clauses, `downtime ${predictedText(prediction)}`];
 }
 

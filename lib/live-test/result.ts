@@ -14,7 +14,7 @@ export interface ServiceDowntime {
   /** Absent if no recovery was predicted for this event. */
   readonly predicted?: number | undefined;
   /** The prediction lacks the duration of a step that has no record. */
-  readonly isLowerBound?: boolean | undefined;
+  readonly isPartial?: boolean | undefined;
   /** The longest wait for a monitor, which comes on top of the prediction. */
   readonly monitorDelay?: number | undefined;
   /** Such as `moved from a to b`; absent if the resource was not interrupted. */

@@ -68,7 +68,7 @@ export function advanceReturn(
   if (mayStart)
     return { state: { ...state, mayStart: false, stalledSince: undefined }, effect: { kind: 'start', text } };
   return end(
-    `${node} has booted without starting the cluster: check its data, then run 'crm cluster start' there`,
+    `${node} has booted without starting the cluster: there, read 'journalctl -b -u pacemaker', check the data, and run 'crm cluster start'`,
     false,
   );
 }

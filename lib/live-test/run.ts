@@ -1,6 +1,7 @@
 /** `crm test --live`: checks, plans and confirms a run under the cluster lock, then runs its scenarios. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
+import { SecretStore } from '../agents/secrets.js';
 import { withClient } from '../clients/with-client.js';
 import { revisionIn } from '../editing/journal.js';
 import { healthReport } from '../health/report.js';
@@ -54,7 +55,7 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
   const plan = async (lock: ClusterLock): Promise<Step[]> => {
     await takeBackLeftovers(live, request, cluster, name);
     const current = await readCluster(setup);
-    const mask = maskOf(current.cib, request.secrets, request.probe);
+    const mask = maskOf(current.cib, SecretStore.of(setup.context.env), request.secrets, request.probe);
     const warnings = await checkCluster(setup, current, request, mask);
     const plans = predictAll(request.tests, await siteOf(setup, current, ownNode));
     const replicas = readinessPlan(replicatedServices(current), request.ready);

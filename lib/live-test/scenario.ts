@@ -8,8 +8,8 @@ import { baselineOf, missingInstances, outages, servicesOf } from '../patching/s
 import { effectsOf } from '../prediction/engine/effects.js';
 import { judge } from '../scenarios/observed/judge.js';
 import { StepFailure } from '../scenarios/observed/references.js';
-import { StepFailure as CommandFailure } from '../scenarios/progress.js';
-import type { FailedStep } from '../scenarios/run.js';
+import { StepFailure as ExplainedFailure } from '../scenarios/progress.js';
+import { type FailedStep, whyText } from '../scenarios/run.js';
 import type { ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
 import { type Access, Performer } from './events.js';
 import { Observer } from './observer.js';
@@ -72,7 +72,9 @@ class ScenarioRun {
       if ('expectation' in step) {
         await this.attempt(step, async () => {
           const problem = judge(this.observer, step.expectation, this.observer.latestRecords);
-          if (problem !== undefined) throw new StepFailure(problem);
+          const { expectation } = step;
+          if (problem !== undefined)
+            throw new ExplainedFailure(problem, expectation.kind === 'active' ? expectation.resource.id : undefined);
           this.log(`${step.text}: holds`);
         });
       } else if (this.failures.length > 0 || !(await this.attempt(step, () => this.event(step, step.event)))) return;
@@ -207,7 +209,8 @@ class ScenarioRun {
       await action();
       return true;
     } catch (error) {
-      if (!(error instanceof StepFailure || error instanceof CommandFailure || error instanceof CibError)) throw error;
+      if (!(error instanceof StepFailure || error instanceof ExplainedFailure || error instanceof CibError))
+        throw error;
       if (error instanceof CibError && error.code === 'ECANCELED') {
         this.isInterrupted = true;
         this.access.live.setup.interruption.beginCleanup();
@@ -215,8 +218,14 @@ class ScenarioRun {
       const problem = [error.message, ...(error instanceof CibError ? error.details : [])]
         .join(' ')
         .replace(/\s+/g, ' ');
+      const resource = error instanceof ExplainedFailure ? error.resource : undefined;
       if (!this.failures.some((each) => each.problem === problem && text === RESTORE))
-        this.failures.push({ line, statement: text, problem });
+        this.failures.push({
+          line,
+          statement: text,
+          problem,
+          ...(resource && { why: whyText(this.observer.cluster, resource) }),
+        });
       this.log(`${text}: ${problem}`, true);
       return false;
     }

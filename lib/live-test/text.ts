@@ -13,12 +13,15 @@ export function measuredText({ change, measured }: ServiceDowntime): string {
 
 export function predictedText({
   predicted,
-  isLowerBound,
+  isPartial,
   monitorDelay,
 }: Omit<ServiceDowntime, 'event' | 'resource'>): string | undefined {
   if (predicted === undefined) return undefined;
-  const wait = monitorDelay ? `, plus up to ${secondsText(monitorDelay)} until a monitor runs` : '';
-  return `${isLowerBound ? 'at least' : 'about'} ${secondsText(predicted)}${wait}`;
+  return [
+    `about ${secondsText(predicted)}`,
+    ...(isPartial ? ['steps not yet timed'] : []),
+    ...(monitorDelay ? [`up to ${secondsText(monitorDelay)} until a monitor runs`] : []),
+  ].join(', plus ');
 }
 
 export function probeText({ runs, failed, outages }: ProbeResult): string {

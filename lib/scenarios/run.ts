@@ -136,8 +136,11 @@ function failureOf(
   const premise = conditions.length > 0 ? `if ${conditions.join(' and ')}: ` : '';
   const problem = premise + [...new Set([message, blockageOf(outcome) ?? message])].join('; ');
   if (resource === undefined) return { line, statement: text, problem };
-  const cluster = schedule(outcome.cib, { ...outcome.run, explain: true });
-  // A suggested command would be meant for the predicted cluster, but would be run on the real one.
-  const why = explanationText(explain(cluster, resource, undefined, { remedy: false }), { remedy: false });
-  return { line, statement: text, problem, why };
+  return { line, statement: text, problem, why: whyText(outcome, resource) };
+}
+
+/** The answer of `resource why`. It suggests no command, which would be run on a cluster in another state. */
+export function whyText({ cib, run }: Pick<Outcome, 'cib' | 'run'>, resource: string): string {
+  const cluster = schedule(cib, { ...run, explain: true });
+  return explanationText(explain(cluster, resource, undefined, { remedy: false }), { remedy: false });
 }

@@ -21,18 +21,26 @@ export async function liveContext(session: Session, timeoutSeconds = DEFAULT_TIM
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
     timeoutMs: 1000 * timeoutSeconds,
     progress: session.console.progress,
-    readLogs: (nodes, from) => readLogs(session, nodes, from),
+    readLogs: (...request) => readLogs(session, ...request),
   };
 }
 
 /** Does not share the cache of `crm history`, which an operator may be using to watch the test. */
-async function readLogs(session: Session, nodes: readonly string[], from: number): Promise<Logs> {
+async function readLogs(session: Session, nodes: readonly string[], from: number, to: number): Promise<Logs> {
   const context = { ...(await reportContext(session)), say() {} };
   const directory = mkdtempSync(join(tmpdir(), 'crm-test-'));
   try {
-    const defaults = () => defaultReportOptions(session);
+    const defaults = async () => ({
+      ...(await defaultReportOptions(session)),
+      to,
+      logsOnly: true,
+      single: false,
+      without: [],
+    });
     const { report } = await openLive(context, directory, { nodes, from, force: true, defaults });
-    return (await readEvidence(report)).evidence;
+    const { evidence } = await readEvidence(report);
+    // A quiet node has logged nothing in so short a time.
+    return { ...evidence, nodesWithoutLog: nodes.filter((node) => !report.nodes.includes(node)) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }

@@ -43,6 +43,7 @@ const COLLECTORS: readonly ((collection: Collection) => Promise<void>)[] = [
   systemInfo,
   systemState,
 ];
+const LOG_COLLECTORS: typeof COLLECTORS = [cluster, logs, events, journal];
 /** Host-wide collectors, which are skipped for lab nodes. */
 const HOST_COLLECTORS: ReadonlySet<(typeof COLLECTORS)[number]> = new Set([journal, sbd, permissions]);
 
@@ -54,7 +55,7 @@ export async function gather(
 ): Promise<Files> {
   const files: Files = new Map();
   const runner = await context.runner();
-  for (const collector of COLLECTORS) {
+  for (const collector of request.logsOnly ? LOG_COLLECTORS : COLLECTORS) {
     if (isLab(context.env) && HOST_COLLECTORS.has(collector)) continue;
     try {
       await collector({ context, runner, request, files, warn });
@@ -98,6 +99,7 @@ async function cluster(collection: Collection): Promise<void> {
     put(collection, 'STOPPED', '');
     return;
   }
+  if (collection.request.logsOnly) return;
   let state = '';
   for (const [options, title] of VIEWS) {
     const { output, errorOutput } = await context.runTool('crm_mon', options);

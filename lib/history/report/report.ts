@@ -100,9 +100,9 @@ const MARK = 'REPORT:';
 const WARNING_MARK = 'REPORT WARNING: ';
 
 async function filesOf(context: ReportContext, runner: Runner, node: string, options: ReportOptions): Promise<Files> {
-  const { from, to, extra, without, log, quick, verbose } = options;
+  const { from, to, extra, without, log, quick, logsOnly, verbose } = options;
   if (verbose) context.say('info', `Collecting from ${node}`);
-  const part: GatherOptions = { from, to, extra, without, quick, ...(log === undefined ? {} : { log }) };
+  const part: GatherOptions = { from, to, extra, without, quick, logsOnly, ...(log === undefined ? {} : { log }) };
   if (node === context.host) return gather(context, part, (text) => context.say('warning', text));
   const { status, stdout, stderr } = await runner.run(node, [
     crmOnPeers(),

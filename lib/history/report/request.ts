@@ -16,6 +16,8 @@ export interface GatherOptions extends Span {
   readonly log?: string;
   /** Skip the slow steps. */
   readonly quick: boolean;
+  /** Collect only the CIB and the logs. Older releases ignore this. */
+  readonly logsOnly?: boolean | undefined;
 }
 
 export interface ReportOptions extends GatherOptions {

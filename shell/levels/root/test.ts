@@ -68,7 +68,7 @@ const LIVE_FIELDS = {
         event: text(),
         resource: text(),
         predicted: maybe(number('Seconds')),
-        isLowerBound: maybe(flag('The prediction lacks the duration of a step')),
+        isPartial: maybe(flag('The prediction lacks the duration of a step')),
         monitorDelay: maybe(number('The longest wait for a monitor, on top of the prediction')),
         change: maybe(text('Absent if the resource was not interrupted')),
         measured: maybe(object(BOUNDS, 'Absent if it was not interrupted, or is still down')),

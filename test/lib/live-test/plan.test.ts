@@ -61,7 +61,7 @@ t.test('each scenario is planned from where the previous one ends', async (t) =>
   const text = planLines('c', plan('fail node of web', 'fail node of web')).join('\n');
   t.match(
     text,
-    /1\. s.*node2 is fenced\n +downtime about 9.0s.*2\. s.*node3 is fenced.*restore the cluster:.*mail moves from node. to node3/s,
+    /1\. s.*node2 is fenced\n +downtime about 6.0s.*2\. s.*node3 is fenced.*restore the cluster:.*mail moves from node. to node3/s,
   );
   t.match(plan('standby node2', 'move web to node3')[1]?.skipped, /after the earlier scenarios.*already runs on node3/);
   t.match(planLines('c', plan('fail monitor of web')).join('\n'), 'about 2.0s, plus up to 10.0s until a monitor runs');

@@ -33,8 +33,17 @@ t.test('every text of the report stays text', async (t) => {
 });
 
 t.test('secrets are masked wherever an agent or a probe quotes them', async (t) => {
-  const cib = parseXml('<cib><nvpair name="passwd" value="s3&amp;cret"/><nvpair name="pin" value="987654"/></cib>');
-  const mask = maskOf(cib, /^pin$/, 'PGPASSWORD=hunter22 psql');
+  const cib = parseXml(
+    '<cib><nvpair name="passwd" value="s3&amp;cret"/><nvpair name="pin" value="987654"/>' +
+      '<primitive id="db"><set><nvpair name="key" value="lrm://"/></set></primitive></cib>',
+  );
+  const mask = maskOf(
+    cib,
+    { get: (resource, name) => `${resource}-${name}-value` },
+    /^pin$/,
+    'PGPASSWORD=hunter22 psql',
+  );
+  t.equal(mask('wrong db-key-value'), 'wrong ******');
   t.equal(
     mask('login s3&cret, 987654 or hunter22\u001b\nat pg://u:other@h'),
     'login ******, ****** or ****** at pg://u:******@h',

@@ -35,6 +35,8 @@ t.test('a live test', async (t) => {
 
   await t.test('that passes', async (t) => {
     write('f.test', FILE);
+    // A cluster is usually quiet before a test.
+    await sh('truncate --size 0 lab/node*/log/*');
     // On Node.js, so that the command is recorded.
     const crm = `NODE_OPTIONS='${process.env['NODE_OPTIONS'] ?? ''}' ${process.execPath} ${MAIN} crm`;
     const run = await sh(`${crm} -o json test --live f.test --cluster lab ${PROBE} --report r.html > out`);
