@@ -165,7 +165,7 @@ function predictAll(tests: TestFile, site: Site): Plan[] {
   );
 }
 
-const VERSIONS = 'crm_resource --version | grep -e ^Pacemaker -e metronome; corosync -v | head -n 1';
+const VERSIONS = 'crm_resource --version; corosync -v';
 
 async function describeRun(
   { context, runner }: Setup,
@@ -174,12 +174,14 @@ async function describeRun(
   const sudoer = sudoerOf(context.env);
   const versions = onlineMembers(cluster).map(async (node) => {
     const { stdout } = await runner.run(node, ['sh', '-c', VERSIONS]);
-    return { node, text: stdout.trim().split('\n').join('; ') };
+    const manager = (/metronome \S+/.exec(stdout) ?? /^Pacemaker \S+/m.exec(stdout))?.[0] ?? 'unknown';
+    const corosync = /version '([^']+)'/.exec(stdout)?.[1];
+    return { node, text: corosync ? `${manager}, Corosync ${corosync}` : manager };
   });
   return {
     operator: sudoer ? `${ownName()} (through sudo: ${sudoer}, unverified)` : ownName(),
     start: context.now().toISOString(),
-    revision: revisionIn(cluster.cib),
+    revision: revisionIn(cluster.cib).replace(/\d+$/, '0'),
     versions: await Promise.all(versions),
   };
 }
