@@ -6,6 +6,7 @@ import { agentName } from '../../cib/view/agent.js';
 import { agentLimits, resourceEnvironment } from '../../lib/agents/environment.js';
 import {
   alreadyEnded,
+  type Execution,
   missingAgentResult,
   type RunningOperation,
   serviceClass,
@@ -69,9 +70,35 @@ function startProgramAgent(
   env: Environment,
   onSpawn?: (pid: number) => void,
 ): RunningOperation {
-  const { agent, resource, timeout } = action;
   const parameters = new Map(Object.entries(action.parameters));
-  const secretsFailure = revealSecrets(parameters, resource, action.action, env);
+  const keepsRemoved = action.action !== 'start' && !isProbe(action.action, action.interval);
+  const revealed = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
+  const start = (failure?: Execution): RunningOperation => startWithSecrets(action, parameters, failure, env, onSpawn);
+  if (!(revealed instanceof Promise)) return start(revealed);
+  let running: RunningOperation | undefined;
+  return {
+    get pid() {
+      return running?.pid;
+    },
+    ended: revealed.then((failure) => {
+      running ??= start(failure);
+      return running.ended;
+    }),
+    kill() {
+      running ??= alreadyEnded({ status: 'cancelled', exit: Exit.error });
+      running.kill();
+    },
+  };
+}
+
+function startWithSecrets(
+  action: ResourceAction,
+  parameters: ReadonlyMap<string, string>,
+  secretsFailure: Execution | undefined,
+  env: Environment,
+  onSpawn?: (pid: number) => void,
+): RunningOperation {
+  const { agent, resource, timeout } = action;
   // The scheduler treats a probe's "invalid parameter" as "stopped", but the agent has not run.
   // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
   if (secretsFailure && isProbe(action.action, action.interval))

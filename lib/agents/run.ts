@@ -14,7 +14,7 @@ export interface AgentCall extends Operation {
 export async function runAgent(call: AgentCall, env: Environment, variables: Environment = {}): Promise<Execution> {
   const parameters = new Map(call.parameters);
   return (
-    revealSecrets(parameters, call.instance, call.action, env) ??
+    (await revealSecrets(parameters, call.instance, call.action, env)) ??
     startOperation(call.agent, { ...call, parameters }, { ...resourceEnvironment(env), ...variables }).ended
   );
 }

@@ -11,7 +11,7 @@ import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT }
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
 import { initScript, ocfDirectory, unitName } from './list.js';
 import type { AgentCall } from './run.js';
-import { SECRET, SECRETS_DIRECTORY, SECRETS_FAILURE } from './secrets.js';
+import { CHECKSUM_WAIT_MS, READ_ATTEMPTS, SECRET, SECRETS_DIRECTORY, SECRETS_FAILURE } from './secrets.js';
 
 /** Runs a program on the agent's host. */
 type Run = (argv: readonly string[], input?: string) => Promise<{ status: number; stdout: string; stderr: string }>;
@@ -21,6 +21,15 @@ export const SHELL_STANDARDS: ReadonlySet<string> = new Set(['ocf', 'lsb', 'syst
 /** The exit statuses of timeout(1) after SIGTERM and SIGKILL. */
 const TIMEOUT_STATUSES = [124, 137];
 const UNIT_INACTIVE = 3;
+
+/** The equivalent of `SecretStore.awaitVerified`. It sets `value` to the secret in the file `$1`. */
+const READ_SECRET = `read_secret() {
+  for attempt in $(seq ${READ_ATTEMPTS + CHECKSUM_WAIT_MS / 1000}); do
+    value=$(cat "$1") && [ "$(printf %s "$value" | md5sum | cut -c -32)" = "$(cat "$1.sign")" ] && return
+    [ $attempt -lt ${READ_ATTEMPTS} ] || ! [ "$(stat -Lc %W "$1")" -gt "$(stat -Lc %Y "$1.sign")" ] || sleep 1
+  done
+  return 1
+}`;
 
 /** @param call for one of `SHELL_STANDARDS` */
 export async function runThroughShell(call: AgentCall, env: Environment, run: Run): Promise<Execution> {
@@ -47,6 +56,7 @@ function hostSettings(env: Environment): string[] {
     'run=$METRONOME_DIR/run; mkdir -p -m 755 "$run/resource-agents" 2>/dev/null',
     `[ "$run" = /run ] || export HA_RSCTMP="\${HA_RSCTMP:-$run/resource-agents}" HA_VARRUN="\${HA_VARRUN:-$run}"`,
     `secrets=\${PCMK_secrets_dir:-$METRONOME_DIR${SECRETS_DIRECTORY}}`,
+    READ_SECRET,
   ];
 }
 
@@ -81,8 +91,7 @@ function agentScript(call: AgentCall, env: Environment): string[] {
 function assignment({ instance, action }: AgentCall, name: string, value: string): string {
   if (value !== SECRET) return `value=${quote(value)}`;
   const file = `"$secrets"/${quote(`${instance}/${name}`)}`;
-  const isIntact = `[ "$(printf %s "$value" | md5sum | cut -c -32)" = "$(cat ${file}.sign)" ]`;
   const { exit, reason } = SECRETS_FAILURE;
   const otherwise = action === 'stop' ? `value=${SECRET}` : `{ echo 'ERROR: ${reason}'; exit ${exit}; }`;
-  return `{ value=$(cat ${file}) && ${isIntact}; } 2>/dev/null || ${otherwise}`;
+  return `read_secret ${file} 2>/dev/null || ${otherwise}`;
 }

@@ -35,7 +35,8 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
         return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };
       }
       const values = new Map(Object.entries(parameters));
-      const unreadable = revealSecrets(values, device, parameters['action'] ?? '', env);
+      const keepsRemoved = action !== 'monitor';
+      const unreadable = await revealSecrets(values, device, parameters['action'] ?? '', env, { keepsRemoved });
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
       if (!agent.startsWith('fence_')) values.set('plugin', agent);
       // Parameters go to standard input, so that `ps` does not show passwords.

@@ -9,17 +9,10 @@ import { runOrThrow } from './setup.js';
 /** Prints the archive as base64, because the runner returns a command's output as text. */
 const PACK = 'set -e; file=$(mktemp); trap \'rm -f "$file"\' EXIT; tar -C "$1" -cf "$file" .; base64 "$file"';
 const MERGE = 'mkdir -p "$1" && base64 -d | tar -C "$1" -xpf -';
-const REPLACE = `set -e; rm -rf "$1.part"; mkdir -p -m 700 "$1.part"; base64 -d | tar -C "$1.part" -xpf -
-rm -rf "$1"; mv "$1.part" "$1"`;
 
 /** Archives a directory's files, with their owners and permissions. */
-export const packDirectory = (runner: Runner, host: Host, path: string): Promise<string> =>
+const packDirectory = (runner: Runner, host: Host, path: string): Promise<string> =>
   runOrThrow({ runner }, host, ['sh', '-c', PACK, 'pack', path]);
-
-/** Replaces a directory's contents with an archive from `packDirectory`. */
-export async function replaceDirectory(runner: Runner, host: Host, path: string, archive: string): Promise<void> {
-  await runOrThrow({ runner }, host, ['sh', '-c', REPLACE, 'unpack', path], archive);
-}
 
 /** Copies a local file or directory to the same absolute path on nodes. */
 export async function pushFile(

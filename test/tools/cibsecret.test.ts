@@ -88,8 +88,7 @@ t.test('other nodes get a copy', async (t) => {
     ...done,
     stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\nSyncing ${file} to up ...\n`,
   });
-  for (const path of [file, `${file}.sign`])
-    t.match(readFileSync(log, 'utf8'), new RegExp(`'file=${path} .* mv -fT "\\$part" "\\$file"'`));
+  t.match(readFileSync(log, 'utf8'), `set-secret ${secrets} bare key'`, 'one command changes both files');
   t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });

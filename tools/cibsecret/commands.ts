@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import { checksumFileOf, SECRET, type SecretStore } from '../../lib/agents/secrets.js';
+import { removeCommand, setCommand } from '../../lib/agents/secret-changes.js';
+import { SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
 import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
@@ -38,20 +39,20 @@ export const SUBCOMMANDS: Readonly<Record<string, SubCommand>> = {
   unstash: { arguments: PARAMETER, counts: [2], needsCib: true, run: unstash },
 };
 
-async function check({ client, store }: Job, resource: string, parameter: string): Promise<undefined> {
+async function get({ client, store }: Job, resource: string, parameter: string): Promise<string> {
   if (client && (await getParameter(client, resource, parameter)) !== SECRET) {
     const subject = `Resource ${resource} parameter ${parameter}`;
     throw new CibError('unpack_error', `${subject} not set as secret, nothing to check`);
   }
-  const verdict = store.check(resource, parameter);
+  const { value, checksum } = await store.awaitVerified(resource, parameter);
   const subject = `for resource ${resource} parameter ${parameter}`;
-  if (verdict === 'missing') throw new CibError('ENOENT', `No checksum ${subject}`);
-  if (verdict === 'bad') throw new CibError('digest_mismatch', `Checksum mismatch ${subject}`);
+  if (checksum === undefined) throw new CibError('ENOENT', `No checksum ${subject}`);
+  if (value === undefined) throw new CibError('digest_mismatch', `Checksum mismatch ${subject}`);
+  return value;
 }
 
-async function get(job: Job, resource: string, parameter: string): Promise<string | undefined> {
-  await check(job, resource, parameter);
-  return job.store.get(resource, parameter);
+async function check(job: Job, resource: string, parameter: string): Promise<undefined> {
+  await get(job, resource, parameter);
 }
 
 async function set(job: Job, resource: string, parameter: string, value?: string): Promise<undefined> {
@@ -66,7 +67,10 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   if (current !== SECRET) await checkSharing(job, resource, parameter);
   await peers.check();
   store.set(resource, parameter, secret);
-  await syncToPeers(job, resource, parameter, false);
+  await peers.run(
+    `Syncing ${store.fileOf(resource, parameter)} to`,
+    setCommand(store.directory, resource, parameter, secret),
+  );
   if (!client) return;
   await setParameter(client, resource, parameter, SECRET);
   for (const id of await plainTextIds(client, resource, parameter))
@@ -106,25 +110,26 @@ async function unstash(job: Job, resource: string, parameter: string): Promise<u
   await peers.check();
   // Update the CIB first: if that fails, the files are the only copies of the secret.
   if (client) await setParameter(client, resource, parameter, value);
-  store.remove(resource, parameter);
-  await syncToPeers(job, resource, parameter, true);
+  await removeFiles(job, resource, parameter);
 }
 
 async function remove(job: Job, resource: string, parameter: string): Promise<undefined> {
-  const { client, store, peers } = job;
+  const { client, peers } = job;
   if (client) await getParameter(client, resource, parameter);
   await peers.check();
   if (client) await removeParameter(client, resource, parameter);
-  store.remove(resource, parameter);
-  await syncToPeers(job, resource, parameter, true);
+  await removeFiles(job, resource, parameter);
 }
 
 async function sync({ store, peers }: Job): Promise<undefined> {
   await peers.check();
-  await peers.syncDirectory(store.directory);
+  await peers.sync(store);
 }
 
-function syncToPeers({ store, peers }: Job, resource: string, parameter: string, isDeleted: boolean): Promise<void> {
-  const file = store.fileOf(resource, parameter);
-  return peers.sync([file, checksumFileOf(file)], isDeleted);
+function removeFiles({ store, peers }: Job, resource: string, parameter: string): Promise<void> {
+  store.remove(resource, parameter);
+  return peers.run(
+    `Deleting ${store.fileOf(resource, parameter)} from`,
+    removeCommand(store.directory, resource, parameter),
+  );
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
-import { packDirectory, replaceDirectory } from '../../lib/hosts/copy.js';
+import { type SecretCommand, unpackCommand } from '../../lib/agents/secret-changes.js';
+import type { SecretStore } from '../../lib/agents/secrets.js';
 import { everywhere, nodeError, onEach } from '../../lib/hosts/fanout.js';
 import type { Runner } from '../../lib/hosts/runner.js';
 import { runOrThrow } from '../../lib/hosts/setup.js';
@@ -38,25 +39,20 @@ export class Peers {
     this.reachable = results.flatMap(({ node, ok }) => (ok ? node : []));
   }
 
-  /** Copies files to the nodes, or deletes them there. */
-  async sync(files: readonly string[], isDeleted: boolean): Promise<void> {
+  /** Makes a change on the nodes. @param announcement precedes their names */
+  async run(announcement: string, { args, input }: SecretCommand): Promise<void> {
     const { runner, reachable } = this;
     if (reachable.length === 0) return;
-    this.note(`${isDeleted ? `Deleting ${files[0]} from` : `Syncing ${files[0]} to`} ${reachable.join(' ')} ...`);
-    await everywhere(reachable, async (node) => {
-      if (isDeleted) await runOrThrow({ runner }, node, ['rm', '-f', ...files]);
-      else for (const file of files) await runner.copy(node, file, file);
-    });
+    this.note(`${announcement} ${reachable.join(' ')} ...`);
+    await everywhere(reachable, (node) => runOrThrow({ runner }, node, ['sh', ...args], input));
   }
 
-  /** Makes a directory on the nodes equal to the local one. */
-  async syncDirectory(directory: string): Promise<void> {
-    const { runner, reachable } = this;
-    if (reachable.length === 0) return;
+  /** Makes the nodes' secrets equal to the local ones. */
+  async sync(store: SecretStore): Promise<void> {
+    const { directory } = store;
+    if (this.reachable.length === 0) return;
     if (!existsSync(directory))
       throw new CibError('ENOENT', `${directory} does not exist: run this on a node that has the secrets`);
-    this.note(`Syncing ${directory} to ${reachable.join(' ')} ...`);
-    const archive = await packDirectory(runner, undefined, directory);
-    await everywhere(reachable, (node) => replaceDirectory(runner, node, directory, archive));
+    await this.run(`Syncing ${directory} to`, unpackCommand(directory, store.pack()));
   }
 }

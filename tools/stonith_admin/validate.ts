@@ -43,7 +43,7 @@ export async function validate(
     for (const [name, value] of Object.entries(agentParameters(configured, 'validate-all', ANY_TARGET)))
       input.set(name, value);
     // A missing secret keeps its placeholder, which the agent may reject.
-    if (device !== undefined) revealSecrets(input, device, 'validate-all', env);
+    if (device !== undefined) await revealSecrets(input, device, 'validate-all', env);
   }
   const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', input, timeoutMs);
   return { ...identity, verdict: exit === undefined ? 'timeout' : exit === 0 ? 'valid' : 'invalid', stdout, stderr };

@@ -18,7 +18,7 @@ function nodeOf(name: string) {
 const [member, node] = [nodeOf('member'), nodeOf('new')];
 member.secrets.set('db', 'password', 'two words');
 await installSharedFiles(node.access, await readSharedFiles(member.access, (path) => nodeFile(member.env, path)));
-t.same([node.secrets.get('db', 'password'), node.secrets.check('db', 'password')], ['two words', 'good']);
+t.equal(node.secrets.verify('db', 'password').value, 'two words');
 t.same(
   ['', 'db', 'db/password'].map((path) => statSync(join(node.secrets.directory, path)).mode & 0o777),
   [0o700, 0o700, 0o600],

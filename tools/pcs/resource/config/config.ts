@@ -75,7 +75,7 @@ async function secretReader({ env, reports }: PcsContext): Promise<SecretReader>
   const { SecretStore } = await import('../../../../lib/agents/secrets.js');
   const store = SecretStore.of(env);
   return (resource, name) => {
-    const value = store.check(resource, name) === 'good' ? store.get(resource, name) : undefined;
+    const { value } = store.verify(resource, name);
     if (value === undefined) reports.warning(`Unable to get secret '${name}' for resource '${resource}'`);
     return value;
   };
