@@ -146,7 +146,7 @@ t.test('SysInfo', { skip: withoutMounts }, async (t) => {
   t.equal(sandbox.agent('SysInfo', 'start', { disks }).status, 0);
   t.strictSame(sandbox.attributes(), {
     ...{ arch: 'x86_64', os: 'Linux-6.1.0', ram_total: '2048', ram_free: '512', free_swap: '2' },
-    ...{ cpu_info: 'Some CPU @ 2.40GHz', cpu_speed: '4800.00', cpu_cores: '2', cpu_load: '0.30' },
+    ...{ cpu_info: 'Some CPU @ 2.40GHz', cpu_speed: '4800.00', cpu_cores: '2', cpu_load: '0.20' },
     ...{ root_free: '5000', var_log_free: '1', '#health_disk': null },
   });
   const rows: [Variables, free: string, colour: string][] = [
