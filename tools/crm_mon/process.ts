@@ -30,6 +30,8 @@ export function processWatchIo({ format, to }: Mode, args: Args<Name>, { env, pr
       if (agent === undefined) return;
       const child = spawn(agent, { env: { ...process.env, ...environment }, stdio: 'ignore' });
       child.on('error', () => {});
+      // A slow script must not delay this process's exit.
+      child.unref();
     },
     after: systemClock.after,
     onEnd(callback) {
