@@ -7,9 +7,10 @@ import {
   signalInstance,
   startInstance,
   stateOf,
-  stopInstance,
 } from '../daemon/director/instance.js';
+import { stopInstance } from '../daemon/director/stop.js';
 import { type CommandResult, command } from '../lib/command/command.js';
+import type { Context } from '../lib/command/context.js';
 import { flag } from '../lib/os/arguments/option.js';
 
 const ACTIONS = ['start', 'stop', 'restart', 'try-restart', 'reload', 'force-reload', 'status'] as const;
@@ -50,8 +51,8 @@ export const ldirectord = command({
         if (!(error instanceof CibError)) throw error;
         return { exit: STATUS.misconfigured, errors: [`${context.program}: ${error.located}`, ...error.details] };
       }
-    if (!foreground && !args.has('background')) return perform(action, instance, () => startInstance(given));
-    return perform(action, instance, async () => {
+    if (!foreground && !args.has('background')) return perform(action, instance, context, () => startInstance(given));
+    return perform(action, instance, context, async () => {
       const { runDirector } = await import('../daemon/director/main.js');
       await runDirector(instance, foreground, () => {
         if (!foreground) context.write(READY);
@@ -64,6 +65,7 @@ export const ldirectord = command({
 async function perform(
   action: Action,
   instance: Instance,
+  context: Context,
   start: () => Promise<void>,
 ): Promise<CommandResult<undefined>> {
   const state = stateOf(instance);
@@ -84,13 +86,13 @@ async function perform(
       signalInstance(state.pid, 'SIGHUP');
       return {};
     case 'stop':
-      if (isRunning) await stopInstance(state.pid);
+      await stopInstance(instance, context);
       return {};
     case 'start':
       if (!isRunning) await start();
       return {};
     default:
-      if (isRunning) await stopInstance(state.pid);
+      await stopInstance(instance, context);
       if (isRunning || action === 'restart') await start();
       return {};
   }

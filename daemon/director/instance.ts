@@ -25,20 +25,33 @@ export function findInstance(given: string | undefined): Instance {
 
 export type State = { readonly kind: 'running'; readonly pid: number } | { readonly kind: 'stopped' | 'died' };
 
-export function stateOf({ pidFile }: Instance): State {
+export function stateOf(instance: Instance): State {
   let pid: number;
   try {
-    pid = Number(readFileSync(pidFile, 'utf8'));
+    pid = Number(readFileSync(instance.pidFile, 'utf8'));
   } catch {
     return { kind: 'stopped' };
   }
-  return isDirector(pid) ? { kind: 'running', pid } : { kind: 'died' };
+  return isDirector(instance, pid) ? { kind: 'running', pid } : { kind: 'died' };
 }
 
-/** Checks the command line, because the PID may have been reused. A zombie has an empty command line. */
-function isDirector(pid: number): boolean {
+/**
+ * Checks the command line, because the PID may have been reused, even by the agent or another instance. The word before
+ * the action is the instance's file, or else the program. A zombie has an empty command line.
+ */
+export function isDirector({ name }: Instance, pid: number): boolean {
   try {
-    return /ldirectord/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
+    const line = readFileSync(`/proc/${pid}/cmdline`, 'utf8');
+    const [subject = '', action = ''] = line
+      .split('\0')
+      .filter((word) => /^[^-]/.test(word))
+      .slice(-2);
+    return (
+      pid !== process.pid &&
+      line.includes('ldirectord') &&
+      /(?:start|reload)$/.test(action) &&
+      basename(subject) === name
+    );
   } catch {
     return false;
   }
@@ -68,19 +81,12 @@ export async function startInstance(given: readonly string[]): Promise<void> {
   if (output !== READY) throw new CibError('ECHILD', output.trim().replace(/^ldirectord: /, ''));
 }
 
-const POLL_INTERVAL_MS = 20;
-
 /** @throws CibError `EPERM` if the process belongs to another user */
 export function signalInstance(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
-  } catch {
-    if (isDirector(pid)) throw new CibError('EPERM', `process ${pid} belongs to another user`);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH')
+      throw new CibError('EPERM', `process ${pid} belongs to another user`);
   }
-}
-
-/** Send SIGTERM, and wait until the process has exited. @throws CibError `EPERM` */
-export async function stopInstance(pid: number): Promise<void> {
-  signalInstance(pid, 'SIGTERM');
-  while (isDirector(pid)) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
 }

@@ -1,7 +1,7 @@
 /** `ipvsadm` and `ldirectord` end to end, on the engine that this kernel supports. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
@@ -72,6 +72,38 @@ else if (inNamespace(['nft'])) {
     t.same(['reload', 'restart', 'status', 'stop', 'start'].map(order), [2, 2, 0, 0, 2]);
     t.equal(run('ipvsadm -Sn').stdout, '');
   });
+
+  const PID_FILE = '/run/ldirectord.test.cf.pid';
+  const stop = (timeoutMs: number) =>
+    spawnSync(`${BIN}/ldirectord`, [FILE, 'stop'], {
+      env: { ...process.env, OCF_RESKEY_CRM_meta_timeout: String(timeoutMs) },
+      timeout: 30_000,
+    }).status;
+
+  t.test('a suspended director stops', async (t) => {
+    writeFileSync(FILE, 'logfile="/run/log"\nvirtual=7\n');
+    run(`ldirectord ${FILE} start`);
+    const pid = Number(readFileSync(PID_FILE, 'utf8'));
+    process.kill(pid, 'SIGSTOP');
+    if (!t.same([stop(600_000), run('ipvsadm -Sn').stdout], [0, ''])) process.kill(pid, 'SIGKILL');
+  });
+
+  for (const [title, words, left] of [
+    ['kills a director that ignores SIGTERM, and removes its virtual servers', [FILE, 'start'], ['8']],
+    ['spares another director that has reused the PID', ['/run/other.cf', 'start'], ['7', '8']],
+    ['spares an agent that has reused the PID', ['stop'], ['7', '8']],
+  ] as const)
+    t.test(`a stop ${title}`, async (t) => {
+      writeFileSync(FILE, 'virtual=7\nvirtual=8\n cleanstop=no\n');
+      run('ipvsadm -R', '-A -f 7\n-A -f 8\n');
+      const child = spawn('sh', ['-c', 'trap "" TERM; echo; read line', 'ldirectord', ...words]);
+      await once(child.stdout, 'data');
+      writeFileSync(PID_FILE, `${child.pid}\n`);
+      t.same([stop(400), run('ipvsadm -Sn').stdout.match(/\d+/g)], [0, left]);
+      run('ipvsadm -C');
+      child.kill('SIGINT');
+      t.same(await once(child, 'exit'), [null, left.length === 1 ? 'SIGKILL' : 'SIGINT']);
+    });
 
   t.test(
     'a supervised director stays in the foreground; maintenance withdraws servers that are not checked',
