@@ -49,7 +49,8 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
         );
       if (kind === 'ocf' || kind === 'lsb') {
         const running = journal.track(action, (onSpawn) => startProgramAgent(action, env, onSpawn));
-        if (mayLeaveService(action) && !isLab(env)) void running.ended.then(() => units.protectLoginSessions());
+        const onEnd = isLab(env) ? undefined : units.loginSessions.begin(action);
+        if (onEnd) running.ended.then(onEnd, onEnd);
         return nodes.watchContainer(action, running);
       }
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
@@ -60,10 +61,6 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
     metadata: ({ standard, provider, type }) => readMetadata(agentName(standard, provider, type), env),
   };
 }
-
-/** A probe counts, because it may find a service that Pacemaker or an earlier release has started. */
-const mayLeaveService = ({ action, interval }: ResourceAction): boolean =>
-  ['start', 'promote', 'demote', 'reload', 'migrate_from'].includes(action) || isProbe(action, interval);
 
 function startProgramAgent(
   action: ResourceAction,

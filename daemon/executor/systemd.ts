@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import { unitName } from '../../lib/agents/list.js';
@@ -7,6 +7,7 @@ import { BUS, type Bus, BusError } from '../../lib/os/dbus/bus.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { loginSessions, unlessGone } from '../../lib/os/processes/login-sessions.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import { SessionWatch } from './session-watch.js';
 import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
@@ -56,7 +57,23 @@ export class SystemdUnits {
   /** The agent type of each watched unit, by object path. */
   private readonly watched = new Map<string, string>();
 
-  constructor(private readonly options: UnitOptions) {}
+  readonly loginSessions: SessionWatch;
+
+  constructor(private readonly options: UnitOptions) {
+    const { clock, directory = DROP_INS } = options;
+    const records = join(dirname(directory), 'sessions');
+    this.loginSessions = new SessionWatch(
+      {
+        version: () => unlessGone(() => statSync(records, { throwIfNoEntry: false }))?.mtimeMs,
+        unprotected: () =>
+          loginSessions(dirname(directory)).filter(
+            ({ scope, isOfService }) => isOfService && !existsSync(join(directory, `${scope}.d`, DROP_IN)),
+          ),
+        protect: (scopes) => void this.protectLoginSessions(scopes),
+      },
+      clock,
+    );
+  }
 
   start(action: ResourceAction): RunningOperation {
     const { clock } = this.options;
@@ -84,19 +101,18 @@ export class SystemdUnits {
    * Gives the drop-in to the login sessions that agents have opened with `su`. Their services then live until the
    * cluster stops them. This may include another program's session, which only ends later at shutdown.
    */
-  async protectLoginSessions(): Promise<void> {
+  private async protectLoginSessions(scopes: readonly string[]): Promise<void> {
     const { clock, directory = DROP_INS } = this.options;
-    const scopes = loginSessions(dirname(directory)).flatMap(({ scope, isOfService }) => (isOfService ? scope : []));
-    const added = scopes.filter((scope) => !existsSync(join(directory, `${scope}.d`, DROP_IN)));
-    if (added.length === 0) return;
+    if (scopes.length === 0) return;
     removeEndedSessions(directory);
     const session = this.newSession();
     const cancel = clock.after(RELOAD_TIMEOUT_MS, () => session.end());
-    await Promise.all(added.map((scope) => this.setDropIn(session, scope, true)));
+    await Promise.all(scopes.map((scope) => this.setDropIn(session, scope, true)));
     cancel();
   }
 
   close(): void {
+    this.loginSessions.close();
     void this.bus?.then((bus) => bus.close()).catch(() => {});
   }
 

@@ -80,7 +80,7 @@ async function byExecutor({ env, saved, received }: Awaited<ReturnType<typeof op
   if (!start) throw new Error('the scheduler does not start a on alpha');
   const nodes = { watchContainer: (_: unknown, running: unknown) => running };
   const journal = { track: (_: unknown, begin: () => unknown) => begin() };
-  const units = { protectLoginSessions: async () => {} };
+  const units = { loginSessions: { begin: (_: unknown) => () => {} } };
   const agents = hostAgents(agentEnvironment(env, 'log'), { nodes, units } as OtherAgents, journal as ActionJournal);
   const parameters = Object.fromEntries(actionAttributes(start, true));
   const agent = { standard: 'ocf', provider: 't', type: 'A' };
