@@ -37,3 +37,8 @@ for (const version of VERSIONS) {
     t.match(expected.join('\n'), /validates\n.*fails/s, 'both verdicts occur');
   });
 }
+
+t.test('a style sheet leads to each major version', async (t) => {
+  const sheets = Object.keys(schemaFiles()).filter((name) => name.endsWith('.xsl'));
+  t.same(sheets, ['upgrade-1.3.xsl', 'upgrade-2.10.xsl', 'upgrade-3.10.xsl']);
+});
