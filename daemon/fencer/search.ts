@@ -5,7 +5,7 @@ import {
   includesName,
   lacksHostArgument,
   listsStatically,
-  readTargets,
+  matchedTargets,
   supports,
 } from '../../lib/fencing/device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
@@ -120,7 +120,7 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
 
 /** Cache the output of `list`. @returns whether it can fence the target */
 function cacheTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
-  if (exit === 0) device.listed = { targets: readTargets(output), at: now };
+  if (exit === 0) device.listed = { targets: matchedTargets(output), at: now };
   // A device that cannot list its targets may still support `status`.
   else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.hasListFailed = true;
   return isListedTarget(device, target);

@@ -87,6 +87,14 @@ export function readTargets(text: string): string[] {
     .filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
 }
 
+/**
+ * The targets that such a list matches. As in Pacemaker, `node1:running` names `node1`. The whole entry counts too,
+ * because `pcmk_host_map` may name a port such as `1:3`.
+ */
+export const matchedTargets = (text: string): string[] => [
+  ...new Set(readTargets(text).flatMap((entry) => [entry, ...readTargets(entry.replace(/[^\w.-].*/, ''))])),
+];
+
 export const includesName = (names: readonly string[], name: string): boolean =>
   names.some((one) => isSameName(one, name));
 
@@ -119,7 +127,7 @@ export function hostCheck(device: Device): string {
 
 /** Whether `pcmk_host_list` or `pcmk_host_map` names the target. */
 export const listsStatically = ({ parameters, aliases }: Device, target: string): boolean =>
-  includesName(readTargets(parameters['pcmk_host_list'] ?? ''), target) ||
+  includesName(matchedTargets(parameters['pcmk_host_list'] ?? ''), target) ||
   aliases.has(target.toLowerCase()) ||
   includesName([...aliases.values()], target);
 

@@ -15,7 +15,7 @@ import type { SbdSetup } from '../../clients/sbd/description.js';
 import { remove, updateThrough } from '../../editing/edits.js';
 import { type DraftObject, primitive, properties } from '../../editing/objects.js';
 import { ConfigurationEditor } from '../../editing/workspace.js';
-import { includesName, readAliases, readTargets } from '../../fencing/device.js';
+import { includesName, matchedTargets, readAliases } from '../../fencing/device.js';
 import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
 import { agentOf, fenceDevices, parametersOf } from '../steps/cib.js';
 import type { SbdChange } from './change.js';
@@ -56,7 +56,7 @@ function disksToWrite({ target, former, readable }: SbdFit): readonly string[] |
 function targetsAny(device: Element, nodes: readonly string[]): boolean {
   const values = (name: string): string[] => parametersOf(device, name).map(({ value }) => value);
   const mapped = values('pcmk_host_map').flatMap((map) => [...readAliases(map)].flat());
-  const listed = [...values('pcmk_host_list').flatMap(readTargets), ...mapped];
+  const listed = [...values('pcmk_host_list').flatMap(matchedTargets), ...mapped];
   return listed.length === 0 || nodes.some((node) => includesName(listed, node));
 }
 

@@ -7,6 +7,7 @@ import {
   hostCheck,
   listsStatically,
   makeDevice,
+  matchedTargets,
   readTargets,
   traitsOf,
   UNKNOWN_AGENT,
@@ -30,6 +31,7 @@ t.test('host checks and static host lists', async (t) => {
     t.equal(listsStatically(device(parameters), 'node2'), node2, JSON.stringify(parameters));
   }
   t.equal(hostCheck(device({}, { ...TRAITS, actions: ['status'] })), 'status');
+  t.same(matchedTargets('a-1.b:running\nc (x) on:2'), ['a-1.b:running', 'a-1.b', 'c', '(x)', 'on:2']);
   t.same(readTargets('node1,on\nnode2,off\\nport 3;\nparameter x is invalid\n'), ['node1', 'node2', 'port', '3']);
 });
 
