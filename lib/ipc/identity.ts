@@ -21,7 +21,11 @@ export interface Identity {
  * @param daemon uid that the daemon runs as
  * @throws CibError `EACCES` if the user is neither privileged nor in `haclient`
  */
-export function identify({ uid, gid }: Credentials, daemon: number, accounts: () => Accounts): Identity {
+export function identify(
+  { uid, gid, groups: supplementary = [] }: Credentials,
+  daemon: number,
+  accounts: () => Accounts,
+): Identity {
   if (uid === 0) return { uid, user: 'root', groups: [], privileged: true };
   const known = accounts();
   const account = known.byUid(uid);
@@ -31,7 +35,8 @@ export function identify({ uid, gid }: Credentials, daemon: number, accounts: ()
   // The process's group counts too, even if the user is not listed as a member.
   const own = known.groupByGid(gid)?.name;
   const groups = [...new Set([...(own === undefined ? [] : [own]), ...(account ? known.groupsOf(account) : [])])];
-  if (!groups.includes(CLIENT_GROUP)) {
+  // A supplementary group admits the process, as with systemd's SupplementaryGroups=, but gives it no ACL role.
+  if (!groups.includes(CLIENT_GROUP) && !supplementary.includes(known.groupByName(CLIENT_GROUP)?.gid ?? -1)) {
     throw new CibError('EACCES', `user ${user} is not in group ${CLIENT_GROUP}`);
   }
   return { uid, user, groups, privileged: false };

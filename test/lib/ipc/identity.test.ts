@@ -54,3 +54,9 @@ t.test('peer credentials identify a client, and a privileged one may act as anot
     else t.same(ask(), groups ? { user, groups } : { user }, name);
   }
 });
+
+t.test('the supplementary group haclient admits a process, and no such group gives it rights', async (t) => {
+  const eveIn = (...groups: number[]) => identify({ pid: 1, uid: 1002, gid: 1002, groups }, 0, accounts);
+  t.same(eveIn(0, 90, 2000), { uid: 1002, user: 'eve', groups: ['eve'], privileged: false });
+  t.throws(() => eveIn(0, 2000), { code: 'EACCES' });
+});

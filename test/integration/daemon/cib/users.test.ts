@@ -11,14 +11,13 @@ import { DaemonProcess } from '../../../daemon/cib/process.js';
 const NOBODY = 65534;
 
 /** What the daemon first says to a process of another user, which claims to be root. */
-function firstAnswer(socket: string, gid: number): Promise<string> {
+function firstAnswer(socket: string, gid: number, groups: readonly number[] = []): Promise<string> {
   const hello = encodeFrame(FRAME.hello, 0, JSON.stringify({ protocol: 1, program: 'x', user: 'root' }));
-  const code = `const s = require('net').connect(process.argv[1]);
+  const code = `process.setgroups([${groups}]); process.setgid(${gid}); process.setuid(${NOBODY});
+    const s = require('net').connect(process.argv[1]);
     s.on('data', (d) => { process.stdout.write(d.subarray(9)); s.destroy(); }).on('error', () => {});
     s.write(Buffer.from(process.argv[2], 'base64'));`;
   const child = spawn(process.execPath, ['-e', code, socket, hello.toString('base64')], {
-    uid: NOBODY,
-    gid,
     cwd: '/',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -46,6 +45,14 @@ t.test('clients are identified by peer credentials', { skip: process.getuid?.() 
   if (clients) {
     const { user } = JSON.parse(await firstAnswer(daemon.socket, clients.gid)) as { user: string };
     t.not(user, 'root', 'a member of the group is itself, whatever it claims');
+    const many = Array.from({ length: 100 }, (_, at) => 50_000 + at);
+    t.match(await firstAnswer(daemon.socket, NOBODY, many), /EACCES/);
+    for (const others of [[], many])
+      t.has(
+        JSON.parse(await firstAnswer(daemon.socket, NOBODY, [...others, clients.gid])),
+        { user },
+        'a supplementary group',
+      );
   }
 });
 
