@@ -39,6 +39,21 @@ export function parseTokens(text: string): Token[] {
   return Array.isArray(entries) ? entries.filter(isToken) : [];
 }
 
+/**
+ * Saves a copy of a tokens file if rewriting it would lose entries. Refusing to rewrite it would prevent every login.
+ * @returns a warning if it is damaged
+ */
+export function backUpDamagedTokens(
+  path: string,
+  text: string,
+  write: (path: string, text: string) => void,
+): string | undefined {
+  const entries = tryParseJson(text.trim() || '[]');
+  if (Array.isArray(entries) && entries.length === parseTokens(text).length) return undefined;
+  write(`${path}.damaged`, text);
+  return `Unable to parse all tokens in '${path}'; its former content is in '${path}.damaged'`;
+}
+
 export interface Permission {
   readonly type: 'user' | 'group';
   readonly name: string;

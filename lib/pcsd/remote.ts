@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
+import { backUpDamagedTokens, isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
 import { type Exchange, type HttpResponse, MAX_LOGIN_BYTES } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { groupsOf } from './login.js';
@@ -81,6 +81,9 @@ async function issueToken(
     return { status: 429, body: `Too many login attempts, try again in ${result.seconds} s`, headers };
   }
   const token = newToken(result.user.name, host.now());
+  const before = String(host.read(PATHS.tokens) ?? '');
+  const warning = backUpDamagedTokens(PATHS.tokens, before, (path, text) => host.write(path, text, 0o600));
+  if (warning) host.log('warning', warning);
   host.write(PATHS.tokens, `${JSON.stringify([...readTokens(host), token], null, 2)}\n`, 0o600);
   return { status: 200, body: token.token };
 }

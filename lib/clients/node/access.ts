@@ -1,7 +1,7 @@
 /** A node's files, programs and units, for the code that crm runs over SSH and pcsd runs on its own host. */
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import type { Unit } from '../../corosync/stack.js';
-import { KNOWN_HOSTS_PATH } from '../pcsd/known-hosts-file.js';
+import { KNOWN_HOSTS_PATH } from '../pcsd/known-hosts.js';
 
 export const NODE_PATHS = {
   corosync: '/etc/corosync/corosync.conf',

@@ -3,13 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isLab, nodeFile } from '../../os/lab.js';
-import { type KnownHosts, parseKnownHosts } from './known-hosts.js';
+import { KNOWN_HOSTS_PATH, type KnownHosts, parseKnownHosts } from './known-hosts.js';
 
 interface Caller {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
-
-export const KNOWN_HOSTS_PATH: string = '/var/lib/pcsd/known-hosts';
 
 const LOCATION = 'PCS_SETTINGS_pcsd_known_hosts_location';
 
@@ -24,5 +22,5 @@ export function knownHostsFile({ env }: Caller): string {
 
 export function readKnownHosts(caller: Caller): KnownHosts {
   const path = knownHostsFile(caller);
-  return parseKnownHosts(existsSync(path) ? readFileSync(path, 'utf8') : undefined);
+  return parseKnownHosts(existsSync(path) ? readFileSync(path, 'utf8') : undefined, path);
 }

@@ -50,6 +50,29 @@ for (const [line, [stderr, after]] of Object.entries(CASES)) {
   });
 }
 
+t.test('a damaged known-hosts is overwritten only to remove all hosts', async (t) => {
+  const world = {
+    env: { ...env, PCS_SETTINGS_pcsd_known_hosts_location: at('hosts'), PCS_SETTINGS_corosync_conf_file: at('absent') },
+  };
+  const auth = () => pcs(`host auth n2 addr=127.0.0.1 --token ${at('token')}`, world);
+  for (const text of ['{"known_hosts":{"n1":{},}}', '[]', '{"known_hosts":["n1"]}']) {
+    writeFileSync(at('hosts'), text);
+    t.match(await auth(), { code: 1, stderr: `Unable to parse known-hosts file '${at('hosts')}'` });
+    t.equal(readFileSync(at('hosts'), 'utf8'), text);
+  }
+  t.same([(await pcs('host deauth', world)).code, (await auth()).code], [0, 0]);
+  writeFileSync(at('hosts'), '');
+  t.has(await auth(), { code: 0 }, 'an empty file has nothing to lose');
+});
+
+t.test('damaged tokens are saved before they are overwritten', async (t) => {
+  for (const text of ['[{"token":"t1"},]', '[{"token":"t1"}]']) {
+    writeFileSync(at('tokens'), text);
+    t.match(await pcs(`pcsd accept_token ${at('token')}`, { env }), { code: 0, stderr: /^Warning: .*tokens\.damaged/ });
+    t.equal(readFileSync(at('tokens.damaged'), 'utf8'), text);
+  }
+});
+
 t.test('pcs client cert-key-gen', async (t) => {
   writeFileSync(at('pcsd.crt'), own.certificate);
   t.match(await pcs('client cert-key-gen', { env }), { code: 1, stderr: /already exists, use --force/ });
@@ -64,6 +87,7 @@ t.test('pcs client local-auth', async (t) => {
   const logIn: LogIn = async (name, password) =>
     password === 'right' ? { kind: 'accepted', user: { name, groups: ['haclient'] } } : { kind: 'refused' };
   const host = new FakeHost();
+  host.files.set(PATHS.tokens, '[,');
   const server = createServer({ cert: own.certificate, key: own.key }, requestListener(host, logIn, HANDLERS));
   t.teardown(() => server.close());
   server.listen(0, 'localhost');
@@ -78,6 +102,7 @@ t.test('pcs client local-auth', async (t) => {
   t.notOk(existsSync(at('.pcs')));
   t.match(await pcs(`${line} right --request-timeout=60`, { env }), { code: 0 });
   t.match(await pcs(line.replace(/ -p$/, ''), { env, stdin: 'right\r\n' }), { code: 0 });
+  t.equal(host.files.get(`${PATHS.tokens}.damaged`), '[,');
   t.match(await pcs('pcsd status localhost', { env }), { stdout: '  localhost: Online\n' });
   writeFileSync(at('corosync.conf'), 'nodelist {\nnode {\nname: localhost\n}\n}\n');
   const login = `host auth localhost addr=localhost:${(server.address() as AddressInfo).port} -u hacluster -p right`;

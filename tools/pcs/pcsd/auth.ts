@@ -203,7 +203,9 @@ export async function deauth(words: readonly string[], context: PcsContext): Pro
   const form = { data_json: JSON.stringify({ known_hosts_add: {}, known_hosts_remove: removed }) };
   // The requests need the tokens, so the local file changes last.
   const replies = await requestHosts(context, syncTargets(context), 'known_hosts_change', form);
-  writeKnownHosts(context, changedHosts(readKnownHosts(context), {}, removed));
+  // A damaged file gets here only if all hosts are to be removed.
+  const { damagedFile: _, ...before } = readKnownHosts(context);
+  writeKnownHosts(context, changedHosts(before, {}, removed));
   const failed = [...replies]
     .filter(([name, reply]) => errorMessageOf(name, reply) !== undefined)
     .map(([name]) => name);

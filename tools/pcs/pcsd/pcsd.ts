@@ -6,7 +6,7 @@ import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-ho
 import { readKnownHosts } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { fingerprintOf } from '../../../lib/clients/pcsd/pinning.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
-import { newToken, parseTokens, type Token } from '../../../lib/pcsd/access.js';
+import { backUpDamagedTokens, newToken, parseTokens, type Token } from '../../../lib/pcsd/access.js';
 import { keyPairProblem, selfSigned } from '../../../lib/pcsd/certificate.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
@@ -106,8 +106,12 @@ function addPin(
   return changed;
 }
 
-const saveTokens = (context: PcsContext, tokens: readonly Token[]): void =>
-  write(filesOf(context).tokens, `${JSON.stringify(tokens, null, 2)}\n`);
+function saveTokens(context: PcsContext, tokens: readonly Token[]): void {
+  const path = filesOf(context).tokens;
+  const warning = existsSync(path) && backUpDamagedTokens(path, String(readBytes(path)), write);
+  if (warning) context.reports.warning(warning);
+  write(path, `${JSON.stringify(tokens, null, 2)}\n`);
+}
 
 function readTokens(context: PcsContext): Token[] {
   const { tokens } = filesOf(context);
