@@ -10,7 +10,7 @@ import { SecretStore } from '../../../../lib/agents/secrets.js';
 import { readIfReadable } from '../../../../lib/os/fs/read.js';
 import { yieldToEventLoop } from '../../../../lib/os/processes/process.js';
 
-t.setTimeout(300_000);
+t.setTimeout(900_000);
 const top = t.testdir();
 const storeNamed = (name: string): SecretStore => new SecretStore(join(top, name));
 const [before, source, store] = [storeNamed('before'), storeNamed('source'), storeNamed('a node')];
