@@ -22,8 +22,6 @@ export interface Apply {
 }
 
 const FLAGS = ['--plan', '--keep-operations'];
-/** An unknown `ID-clone` may start a file's name, or be the id of a new or deleted object. */
-const EXACT_SELECTOR = { ...SELECTOR, mayNameClone: false };
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
   usage: '<path> [<path> ...] [--plan] [--keep-operations] [--test <file>] [<selector> ...]',
@@ -40,7 +38,7 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
       else words.push(reader.any(FILE));
     }
     const options = [...FLAGS, '--test'].map((flag) => literal(flag));
-    for (const each of words.length === 0 ? [FILE] : [...options, FILE, EXACT_SELECTOR]) reader.expect(each);
+    for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
     if (words.length === 0) return reader.fail('Expected <file>');
     return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test };
   },

@@ -15,7 +15,7 @@ export const SAVE = command({
   name: 'save',
   previews: false,
   summary: 'Write the configuration, or a part of it, to a file',
-  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`. At the prompt, asks before it overwrites a file. `load` merges your edits of the file with later changes in the cluster.',
+  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`, but a clone needs its own id, not `ID-clone`. At the prompt, asks before it overwrites a file. `load` merges your edits of the file with later changes in the cluster.',
   examples: ['save cluster.crm', 'save xml type:primitive primitives.xml'],
   grammar: {
     usage: '[xml] [<selector> ...] <file>',
@@ -23,8 +23,6 @@ export const SAVE = command({
       const words = many(
         word({
           ...SELECTOR,
-          // The word may be the file's name.
-          mayNameClone: false,
           complete: (sources, partial) => [
             ...(SELECTOR.complete?.(sources, partial) ?? []),
             ...(FILE.complete?.(sources, partial) ?? []),

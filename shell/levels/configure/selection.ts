@@ -13,7 +13,6 @@ import type { Expectation } from '../../grammar/expectation.js';
 /** Selects the objects that a command works on. */
 export const SELECTOR: Expectation = {
   title: '<id>|type:<kind>|tag:<tag>|related:<id>|changed',
-  mayNameClone: true,
   complete: (sources, partial) => {
     if (partial.startsWith('type:')) return OBJECT_KINDS.map(({ name }) => ({ text: `type:${name}` }));
     if (partial.startsWith('tag:')) return sources.ids('tag').map((id) => ({ text: `tag:${id}` }));
@@ -23,7 +22,7 @@ export const SELECTOR: Expectation = {
   },
 };
 
-export const SELECTORS = many(word(SELECTOR));
+export const SELECTORS = many(word({ ...SELECTOR, mayNameClone: true }));
 
 /**
  * The objects that match any selector, or all objects if there is none. `and` intersects two selectors.

@@ -51,6 +51,7 @@ function filterBySelectors(
 
 const SHOWN: Expectation = {
   ...SELECTOR,
+  mayNameClone: true,
   complete: (sources, partial) => [
     ...(SELECTOR.complete?.(sources, partial) ?? []),
     { text: 'flat', about: 'one path and value on each line', rank: 'keyword' },
