@@ -57,7 +57,10 @@ export async function adviseIntervals(
 }
 
 /** The metadata of the agent of a resource, if this host has it. */
-export async function findMetadata(resource: Element, { env }: Session): Promise<AgentMetadata | undefined> {
+export async function findMetadata(
+  resource: Element,
+  { env }: Pick<Session, 'env'>,
+): Promise<AgentMetadata | undefined> {
   const { agent } = resourceView(resource);
   return agent && findAgent(agent, env);
 }

@@ -1,14 +1,10 @@
 /** Enters statements into a configuration as `apply` does, but goes on after an error. */
 
 import { CibError, errorsIn } from '../../cib/result/error.js';
-import { resourceView } from '../../cib/view/view.js';
-import type { Element } from '../../cib/xml/element.js';
-import { findAgent } from '../../lib/agents/read.js';
-import { agentOf } from '../../lib/editing/checks.js';
 import { updateThrough } from '../../lib/editing/edits.js';
 import { idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objects.js';
 import { Workspace } from '../../lib/editing/workspace.js';
-import { adviseIntervals } from '../agents/complete.js';
+import { adviseIntervals, findMetadata } from '../agents/complete.js';
 import { Entries, type Entry, type Source } from './entries.js';
 import { StandIns } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
@@ -40,11 +36,8 @@ export async function load(
   const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
   const [workspace, standIns, errors] = [new Workspace(base), new StandIns(), [...entries.errors]];
-  const metadataOf = async (resource: Element) => {
-    const agent = agentOf(resourceView(resource));
-    return agent && findAgent(agent, env);
-  };
-  for (const { element } of drafts) await adviseIntervals(element, metadataOf, workspace);
+  for (const { element } of drafts)
+    await adviseIntervals(element, (resource) => findMetadata(resource, { env }), workspace);
   const isUnusable = (entry: Entry): boolean => entry.isBroken || skipped.has(keyOf(entry));
   const isStated = (id: string): boolean => entries.of(id).some((entry) => entry.kind && !isUnusable(entry));
   const isKept = (id: string): boolean => entries.of(id).some(isUnusable);
