@@ -72,6 +72,7 @@ t.test('an uncaught exception fails its file, which --failed runs again', async 
 
 t.test('--failed repeats a failed check of commands, with the files that count for it', async (t) => {
   t.equal(npmTest('--all', { UNTESTED: 'crm new' }).status, 1);
+  t.match(npmTest('--all --failed --shard 1/2').output, 'skip every command', 'a skip keeps the failure');
   const { status, ran } = npmTest('--all --failed', { UNTESTED: 'crm new' });
   t.strictSame([status, ran], [1, ['integration/middle', 'simulator/seeded', 'shell/both']]);
   t.equal(npmTest('--all --failed').status, 0);

@@ -1,5 +1,5 @@
 /** Prints the progress of a test run, its failures, and the totals. */
-import { saveVerdict } from './results.mjs';
+import { lastVerdict, saveVerdict } from './results.mjs';
 import { withSourceLines } from './source-lines.mjs';
 
 const MAX_SLOWEST = 5;
@@ -38,7 +38,8 @@ export class Report {
     this.#results.push(result);
     const { name, failed, problem, output } = result;
     const verdict = verdictOf(result);
-    saveVerdict(result.id, verdict);
+    // A skip does not refute a failure that this run was to repeat.
+    if (verdict !== 'skip' || lastVerdict(result.id) !== 'FAIL') saveVerdict(result.id, verdict);
     console.log(`[${this.#results.length}/${this.#total}] ${verdict} ${name} (${duration(result)})`);
     if (failed > 0) console.log([withSourceLines(failuresIn(output)), problem].filter(Boolean).join('\n'));
   }
