@@ -17,6 +17,15 @@ const env = { ...process.env, METRONOME_LAB: LAB, PATH: `${at('dist', 'bin')}:${
 for (const name of ['CIB_file', 'CIB_shadow', 'CIB_user', 'PCMK_cib_socket', 'METRONOME_DIR']) delete env[name];
 const crm = (args, options = {}) => spawnSync(at('dist', 'bin', 'crm'), args, { env, stdio: 'inherit', ...options });
 
+/** Only a new lab gets the example, so one that failed to load it must not be kept. */
+function crmOrDiscardLab(args, options) {
+  const { status } = crm(args, options);
+  if (status === 0) return;
+  console.error('Could not start the services of examples/lab.crm; deleting the new lab');
+  crm(['lab', 'down', '--delete'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  process.exit(status ?? 1);
+}
+
 const isNew = !existsSync(at('.lab', 'lab.json'));
 step('Starting three nodes', () => {
   const { status } = crm(['lab', 'up', ...(isNew ? [String(NODES)] : [])], { stdio: ['ignore', 'ignore', 'inherit'] });
@@ -41,8 +50,8 @@ if (isNew) {
     'commit',
   ];
   step('Starting the example services', () => {
-    crm(['-w', 'configure'], { input: `${script.join('\n')}\n`, stdio: ['pipe', 'inherit', 'inherit'] });
-    crm(['-w', 'configure', 'delete', 'first-primary'], { stdio: ['ignore', 'ignore', 'inherit'] });
+    crmOrDiscardLab(['-w', 'configure'], { input: `${script.join('\n')}\n`, stdio: ['pipe', 'inherit', 'inherit'] });
+    crmOrDiscardLab(['-w', 'configure', 'delete', 'first-primary'], { stdio: ['ignore', 'ignore', 'inherit'] });
   });
 }
 
