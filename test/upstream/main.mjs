@@ -4,9 +4,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { at, bootstrap, root } from '../../build/bootstrap.mjs';
+import { at, root } from '../../build/bootstrap.mjs';
 import { buildExecutablesQuickly } from '../../build/compile.mjs';
-import { buildJs } from '../../build/typescript.mjs';
 import { judge } from './judge.mjs';
 import { archive, missingRequirements, SUITES } from './suites.mjs';
 
@@ -84,8 +83,6 @@ if (errors.length > 0) {
   process.exit(2);
 }
 
-bootstrap();
-buildJs();
 await buildExecutablesQuickly();
 // unshare ignores these signals, so the exit handler must end the sandbox.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
