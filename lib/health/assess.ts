@@ -2,7 +2,7 @@
 
 import type { Trial } from '../../cib/document/trial.js';
 import type { Element } from '../../cib/xml/element.js';
-import { checkAgents, checkDrill } from './checks/agents.js';
+import { checkAgents, checkAlertAgents, checkDrill } from './checks/agents.js';
 import { checkNames, checkVersions } from './checks/consistency.js';
 import { checkFailover } from './checks/failover.js';
 import { checkFencing } from './checks/fencing.js';
@@ -10,7 +10,7 @@ import { checkLinks } from './checks/links.js';
 import { checkOperations } from './checks/operations.js';
 import { checkOrderings } from './checks/orderings.js';
 import { checkPermissions } from './checks/permissions.js';
-import { checkQuorum } from './checks/quorum.js';
+import { checkCorosyncOnly, checkQuorum } from './checks/quorum.js';
 import { checkSessions } from './checks/sessions.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
@@ -31,8 +31,10 @@ const CHECKS = [
   checkOperations,
   checkFencing,
   checkQuorum,
+  checkCorosyncOnly,
   checkLinks,
   checkAgents,
+  checkAlertAgents,
   checkSessions,
   checkDrill,
   checkVersions,

@@ -15,6 +15,7 @@ import { hasNeverRun } from '../prediction/engine/predict.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
 import type { HealthFinding, Severity } from './codes.js';
+import { checkBoot } from './collect/boot.js';
 import { askPcsd } from './collect/remote.js';
 import type { BasicFacts, NodeFacts } from './facts.js';
 
@@ -36,7 +37,7 @@ export async function basicChecks(
   const results = await onEach(nodes, async (node) => {
     const reported = facts.find((each) => each.node === node)?.basic;
     const needsFix = fix && reported?.checks.some(({ check }) => check === 'enabled');
-    if (reported && !needsFix) return reported;
+    if (reported && !needsFix) return withBootCheck(context, node, reported);
     return node === context.host ? basicFacts(context, undefined, node, fix) : peerFacts(context, node, fix);
   });
   const checks = results.flatMap((result): readonly HealthFinding[] => {
@@ -48,6 +49,13 @@ export async function basicChecks(
     results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])),
   );
   return [...checks, ...compareDigests(digests, configurationFile(context.env))];
+}
+
+/** Makes the check that an older release leaves out, if ssh reaches the node. */
+async function withBootCheck(context: SetupContext, node: string, facts: BasicFacts): Promise<BasicFacts> {
+  if (facts.coversBoot) return facts;
+  const found = await checkBoot(await context.runner(), node, node).catch(ignoreCibError);
+  return { ...facts, checks: [...facts.checks, ...(found ?? [])] };
 }
 
 /** ssh comes first, because pcsd knows nothing of disks and memory unless the cluster runs there. */
@@ -108,6 +116,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     if (fix) await services.enable(host, service);
     checks.push(bootFinding(node, fix));
   }
+  checks.push(...(await checkBoot(runner, host, node)));
   const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
   const full = stdout.split('\n').flatMap((line) => {
     const [, used, mountPoint] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
@@ -123,7 +132,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
   const overwritten = isBesidePacemaker() && (await redirectionWarning(runner, host, '/usr/sbin'));
   if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
-  return { checks, digest: digestOf(await runner.read(host, configurationFile(context.env))) };
+  return { checks, coversBoot: true, digest: digestOf(await runner.read(host, configurationFile(context.env))) };
 }
 
 function compareDigests(digests: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {

@@ -38,6 +38,8 @@ export const CODES = {
   'drill-failed': ['takeover', 'error'],
   'mount-point-missing': ['takeover', 'warning'],
   'node-offline': ['takeover', 'warning'],
+  'corosync-only': ['takeover', 'error'],
+  'node-unhealthy': ['takeover', 'warning'],
   'node-standby': ['takeover', 'warning'],
   'leftover-constraint': ['takeover', 'warning'],
   'fail-count': ['takeover', 'warning'],

@@ -10,6 +10,8 @@ import type { HealthFinding } from './codes.js';
 
 export interface BasicFacts {
   readonly checks: readonly HealthFinding[];
+  /** `checks` covers a boot with only Corosync. Absent on release 0.5.0 or older. */
+  readonly coversBoot?: boolean | undefined;
   /** Digest of corosync.conf, if the node has one. */
   readonly digest?: string | undefined;
 }
@@ -122,6 +124,8 @@ export interface NodeFacts {
   readonly durations?: readonly RecordedDuration[] | undefined;
   readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
   readonly agents?: readonly AgentFacts[] | undefined;
+  /** Paths. Absent on a remote node, and on release 0.5.0 or older. */
+  readonly missingAlertAgents?: readonly string[] | undefined;
   readonly sessions?: readonly ResourceSession[] | undefined;
   /** Absent on a remote node, and on release 0.3.0 or older. */
   readonly versions?: StackVersions | undefined;
@@ -145,6 +149,7 @@ const NODE_FACTS = record({
   basic: optional(
     record({
       checks: records({ check: isText, state: oneOf('ok', 'warning', 'error'), text: isText }),
+      coversBoot: optional(isFlag),
       digest: optional(isText),
     }),
   ),
@@ -184,6 +189,7 @@ const NODE_FACTS = record({
     }),
   ),
   agents: optional(records({ agent: isText, state: isText, digest: optional(isText) })),
+  missingAlertAgents: optional(listOf(isText)),
   sessions: optional(records({ resource: isText, scope: isText })),
   versions: optional(record({ manager: optional(isText), corosync: optional(isText) })),
   names: optional(records({ name: isText, addresses: listOf(isText) })),

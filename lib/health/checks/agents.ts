@@ -9,6 +9,7 @@ import { unitName } from '../../agents/list.js';
 import { crm, onNode } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { finding, type HealthFinding } from '../codes.js';
+import { recipientsOf } from '../collect/alerts.js';
 import { agentSpec, configuredId, hostsOf, type Survey } from '../survey.js';
 
 const OCF_NOT_INSTALLED = '5';
@@ -41,6 +42,16 @@ export function* checkAgents({ cluster, facts }: Survey): Iterable<HealthFinding
         const text = `the agent of ${resource} reported "not installed"; install its software, then probe again`;
         yield finding('software-missing', text, { node, resource, fix: refresh });
       }
+    }
+  }
+}
+
+export function* checkAlertAgents({ cluster, facts }: Survey): Iterable<HealthFinding> {
+  for (const { id, path } of recipientsOf(cluster)) {
+    for (const { node, missingAlertAgents } of facts.values()) {
+      if (!missingAlertAgents?.includes(path)) continue;
+      const text = `cannot send alert ${id}: ${path} is missing, or the user hacluster cannot execute it`;
+      yield finding('agent-missing', text, { node, inspect: onNode(node, 'namei', '-l', '--', path) });
     }
   }
 }

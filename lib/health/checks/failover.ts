@@ -69,12 +69,13 @@ function* explainOutages(
       if (recoveredWithout(others).length === recovered.length) causes = others;
     }
     const names = causes.map(({ name }) => name).join(' and ');
+    const fixes = causes.map((each) => each.finding.fix);
     yield finding(
       'recovery-blocked',
       `if this node fails, recovery of ${recovered.join(', ')} is blocked by ${names}`,
       {
         node,
-        fix: causes.map((each) => each.finding.fix).join(' && '),
+        fix: fixes.includes(undefined) ? undefined : fixes.join(' && '),
       },
     );
   }

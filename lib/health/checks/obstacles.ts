@@ -4,7 +4,7 @@ import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluster/model/relations.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { resourceView, transientAttributes } from '../../../cib/view/view.js';
@@ -25,6 +25,7 @@ export const obstaclesIn = (cluster: Cluster): Obstacle[] => [
   ...constraints(cluster),
   ...failCounts(cluster),
   ...nodeModes(cluster),
+  ...nodeHealth(cluster),
   ...unmanaged(cluster),
 ];
 
@@ -97,6 +98,25 @@ function* nodeModes(cluster: Cluster): Iterable<Obstacle> {
         }),
         name: `${attribute} mode of ${node.name}`,
         matches: (element) => element.get('name') === attribute && isOfNode(element, node),
+      };
+    }
+  }
+}
+
+/** These have no fix: the health agent would set its attribute again. */
+function* nodeHealth(cluster: Cluster): Iterable<Obstacle> {
+  const { healthStrategy, healthScores } = cluster.options;
+  for (const node of healthStrategy === 'none' ? [] : hostsOf(cluster)) {
+    for (const [name, value] of node.attributes) {
+      const score = name.startsWith('#health') ? (parseScore(value, healthScores) ?? 0) : 0;
+      if (score >= 0) continue;
+      const effect = score <= -INFINITY_SCORE ? 'it cannot take over' : `its score is lowered by ${-score}`;
+      yield {
+        finding: finding('node-unhealthy', `its health attribute ${name} is ${value}, so ${effect}`, {
+          node: node.name,
+        }),
+        name: `${name}=${value} of ${node.name}`,
+        matches: (element) => element.get('name') === name && isOfNode(element, node),
       };
     }
   }

@@ -1,5 +1,6 @@
-/** Checks that quorum survives the loss of any one node. */
+/** Checks that all nodes take part, and that quorum survives the loss of any one node. */
 
+import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -9,6 +10,20 @@ import { hostsOf, type Survey } from '../survey.js';
 export function offlineButRunning(node: string | undefined): HealthFinding {
   const text = 'is offline although its cluster services run: check the network between the nodes, and its log';
   return finding('node-offline', text, { node, inspect: crm('corosync', 'status', 'ring') });
+}
+
+/** With fencing, the scheduler waits for the probes of such a node, which has no controller to run them. */
+export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding> {
+  for (const { id, name: node, unclean, pending } of membersOf(cluster)) {
+    const state = cluster.cib.child('status')?.child('node_state', id);
+    if (unclean || !isMember(state) || isControllerOnline(state)) continue;
+    const effect = pending ? ', which blocks the start of every resource that it has not probed, on all nodes' : '';
+    const remedy = `run \`${crm('cluster', 'start', node)}\`, or stop its Corosync with \`${crm('cluster', 'stop', node)}\``;
+    yield finding('corosync-only', `runs Corosync without the cluster${effect}: ${remedy}`, {
+      node,
+      inspect: onNode(node, 'systemctl', 'status', 'pacemaker'),
+    });
+  }
 }
 
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {

@@ -33,6 +33,7 @@ import { type DeviceRehearsal, fencingTargets, membersOf } from '../../protectio
 import { basicFacts } from '../basic.js';
 import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts, SbdMonitoring } from '../facts.js';
 import { agentSpec } from '../survey.js';
+import { missingAlertAgents } from './alerts.js';
 import { durationsIn } from './events.js';
 import { resolveNames, scriptDigest, stackVersions } from './installation.js';
 import { disconnectedLinks, membershipFacts } from './membership.js';
@@ -84,7 +85,8 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
   // The nodes of a lab on loopback have no host names.
   const hostNames = isLab(context.env) ? [] : membersOf(cluster).map(({ name }) => name);
   const names = await attempt(gaps, 'node names', resolveNames(await context.runner(), hostNames));
-  return { ...timing, sbd, agents, sessions, basic, rehearsal, versions, names, gaps };
+  const alerts = await attempt(gaps, 'alert agents', missingAlertAgents(cluster, context.env));
+  return { ...timing, sbd, agents, missingAlertAgents: alerts, sessions, basic, rehearsal, versions, names, gaps };
 }
 
 async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {

@@ -20,6 +20,9 @@ export interface Variation extends Partial<Situation> {
   /** Elements of the status section. */
   readonly notices?: string;
   readonly acls?: string;
+  readonly alerts?: string;
+  /** The membership attributes in the `node_state` of n2. */
+  readonly stateOfN2?: string;
 }
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -58,6 +61,8 @@ export function cibFor({
   probe,
   notices = '',
   acls,
+  alerts,
+  stateOfN2,
   ...rest
 }: Variation): string {
   const options = { 'fencing-enabled': 'true', ...rest.options };
@@ -67,6 +72,8 @@ export function cibFor({
   return xml
     .replace('</status>', `${notices}$&`)
     .replace('</configuration>', acls ? `<acls>${acls}</acls>$&` : '$&')
+    .replace('</configuration>', alerts ? `<alerts>${alerts}</alerts>$&` : '$&')
+    .replace(/<node_state id="2"[^>]*/, stateOfN2 ? `<node_state id="2" uname="n2" ${stateOfN2}` : '$&')
     .replace('<tags></tags>', topology ? `<fencing-topology>${topology}</fencing-topology>` : '')
     .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
 }
@@ -150,8 +157,29 @@ const dummy = (digest?: string): Partial<NodeFacts> => ({
 });
 const resolves = (name: string, ...addresses: string[]): Partial<NodeFacts> => ({ names: [{ name, addresses }] });
 
+const health = (strategy: string, colour: string): Variation => ({
+  options: { 'node-health-strategy': strategy },
+  transient: { n2: { '#health_disk': colour } },
+});
+
+const missingAlert = (enabled: string): Variation => ({
+  alerts: `<alert id="pager" path="/page">${meta('pager', { enabled })}</alert>`,
+  onN2: { missingAlertAgents: ['/page'] },
+});
+
+const COROSYNC_ONLY = 'in_ccm="true" crmd="offline" join="down" expected="down"';
+
 export const HEALTHY: Readonly<Record<string, Variation>> = {
   'three nodes': {},
+  'a node that is joining': {
+    stateOfN2: 'in_ccm="true" crmd="online" join="pending" expected="down"',
+    resources: '',
+    active: {},
+  },
+  'red health without a strategy': health('none', 'red'),
+  'yellow health that the strategy tolerates': health('migrate-on-red', 'yellow'),
+  'a disabled alert without its agent': missingAlert('false'),
+  'an alert on nodes of an older release': { ...missingAlert('true'), onN2: {} },
   'two nodes with a random delay': PAIR,
   'two nodes with a delay for one': { ...PAIR, devices: device({ pcmk_delay_base: 'n1:5s' }) },
   'two nodes with a priority delay': {
@@ -286,6 +314,10 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
+  'a node that runs only Corosync': [{ stateOfN2: COROSYNC_ONLY, resources: '', active: {} }, 'corosync-only'],
+  'red health': [health('migrate-on-red', 'red'), 'node-unhealthy'],
+  'an unhealthy spare node': [{ ...PAIR, ...health('only-green', 'yellow') }, 'node-unhealthy', 'recovery-blocked'],
+  'an alert without its agent': [missingAlert('true'), 'agent-missing'],
   'an unconfirmed commit': [{ trial: { revision: '0.2.0', user: 'root', deadline: 0 } }, 'commit-unconfirmed'],
   'a denial with an invalid XPath': [
     { acls: '<acl_role id="r"><acl_permission id="p" kind="deny" xpath="//primitive[@id=]]"/></acl_role>' },

@@ -11,7 +11,7 @@ export interface FakeNode {
   readonly files: Map<string, Buffer>;
   readonly modes: Map<string, number>;
   /** Services by name: whether they run and whether they are enabled; others are not installed. */
-  readonly services: Map<string, { active: boolean; enabled: boolean }>;
+  readonly services: Map<string, { active: boolean; enabled: boolean; text?: string }>;
   /** It does not answer. */
   down: boolean;
   /** Changes whenever Corosync starts, and sbd with it. */
@@ -61,8 +61,8 @@ export function fakeCluster(
       if (
         !(
           QUERIES.includes(argv[0] ?? '') ||
-          /^(show|--query)$/.test(argv[1] ?? '') ||
-          /^(swap-lock|sbd-settings|dump)$/.test(argv[3] ?? '')
+          /^(show|cat|--query)$/.test(argv[1] ?? '') ||
+          /^(swap-lock|sbd-settings|sbd-watchdog|dump)$/.test(argv[3] ?? '')
         )
       )
         log.push(`${node.name}: ${argv.join(' ')}`);
@@ -167,6 +167,7 @@ function systemd([name, verb = '', ...args]: readonly string[], { services }: Fa
     return { stdout: `LoadState=loaded\nActiveState=${active}\nSubState=${sub}\nUnitFileState=${enabled}\n` };
   }
   if (!service) return { status: 5, stderr: `Unit ${args.at(-1)} not found.\n` };
+  if (verb === 'cat') return { stdout: service.text ?? '' };
   if (verb === 'status') return { status: service.active ? 0 : 3 };
   if (verb === 'start' || verb === 'stop') service.active = verb === 'start';
   if (verb === 'enable' || verb === 'disable') service.enabled = verb === 'enable';

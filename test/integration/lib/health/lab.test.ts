@@ -65,6 +65,16 @@ t.test('a lab of two nodes', async (t) => {
   await breakAndFix('crm corosync set quorum.two_node 0; crm corosync reload', 'quorum-at-risk');
   await breakAndFix('crm resource param power set pcmk_status_action reboot', 'fencing-action-unsafe', 'not-checked');
 
+  await run('crm configure alert quiet /bin/true; crm configure alert pager /absent/pager');
+  const alerts = (await expect('a missing alert agent', ['agent-missing'])).filter(
+    ({ code }) => code === 'agent-missing',
+  );
+  t.same(
+    alerts.map(({ node, text }) => `${node} ${text.split(':')[0]}`),
+    ['node1 cannot send alert pager', 'node2 cannot send alert pager'],
+  );
+  await run('crm configure delete quiet pager');
+
   await run('crm resource param power set pcmk_host_map "node1:spare;node2:unknown"');
   const findings = await expect('wrong plugs', ['fencing-device-failed', 'fencing-impossible', 'fencing-target-off']);
   t.match(

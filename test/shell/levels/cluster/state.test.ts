@@ -1,4 +1,5 @@
 import t from 'tap';
+import { basicChecks } from '../../../../lib/health/basic.js';
 import { nodes } from './nodes.js';
 
 t.test('status', async (t) => {
@@ -61,6 +62,37 @@ t.test('health', async (t) => {
   t.match((await step('cluster health')).said, /^ERROR {3}beta: cannot be reached/m);
   t.notMatch((await step('cluster health --local')).said, /beta|gamma/);
   t.match(await step('cluster health hawk2'), { ok: false, said: /is not checked here/ });
+});
+
+t.test('health warns of a node that would boot with only Corosync', async (t) => {
+  const GUARD = '[Service]\nExecCondition=/bin/guard\n';
+  const BOTH = ['corosync', 'pacemaker'];
+  const CASES: readonly [enabled: string[], pacemaker: string, corosync: string, cause?: string][] = [
+    [BOTH, '', 'ConditionKernelCommandLine=!nocluster'],
+    [[], GUARD, ''],
+    [['pacemaker'], '', ''],
+    [['corosync'], '', '', 'corosync is enabled'],
+    [['corosync-qdevice'], '', '', 'corosync-qdevice is enabled'],
+    [BOTH, GUARD, '', 'ExecCondition=/bin/guard'],
+    [['pacemaker'], GUARD, '', 'ExecCondition=/bin/guard'],
+    [BOTH, GUARD, ' ExecCondition = \\\n /bin/guard'],
+    [BOTH, GUARD, `${GUARD}ExecCondition=`, 'ExecCondition=/bin/guard'],
+    [BOTH, '#ConditionHost=a\nConditionHost=b\nConditionPathExists=', ''],
+    [BOTH, 'AssertPathExists=/a\nConditionHost=', 'AssertPathExists=/b', 'AssertPathExists=/a'],
+  ];
+  const directory = t.testdir();
+  const { step, node, session } = nodes(directory, { env: { CIB_file: '', METRONOME_DIR: directory } });
+  for (const [enabled, pacemaker, corosync, cause] of CASES) {
+    for (const [name, text] of Object.entries({ pacemaker, corosync, 'corosync-qdevice': '' }))
+      node('beta').services.set(name, { active: true, enabled: enabled.includes(name), text });
+    const warning = /^WARNING beta: .*Corosync without.*/m.exec((await step('cluster health')).said)?.[0];
+    t.match(warning ?? 'no warning', cause ?? 'no warning', `${enabled} ${pacemaker}`);
+  }
+  const ofOlderRelease = () =>
+    basicChecks(session, ['beta'], [{ node: 'beta', basic: { checks: [] }, gaps: [] }], false);
+  t.match(await ofOlderRelease(), [{ check: 'boot', state: 'warning' }]);
+  node('beta').down = true;
+  t.same(await ofOlderRelease(), [], 'it may answer only through pcsd');
 });
 
 t.test('crash_test needs confirmation and a running cluster', async (t) => {
