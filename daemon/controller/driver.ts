@@ -5,6 +5,7 @@ import { selfFences, watchdogNodes } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { withRootAttribute } from '../../cib/xml/root-attribute.js';
 import type { Attributes } from '../../lib/clients/attributes/attributes.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
@@ -490,7 +491,7 @@ export class ControllerDriver implements Service {
 
   /** The scheduler applies `no-quorum-policy=fence` only if the partition has had quorum before. */
   private markLostQuorum(cib: string): string {
-    return this.hadQuorum && !this.controller.isQuorate() ? cib.replace('<cib ', '<cib no-quorum-panic="1" ') : cib;
+    return withRootAttribute(cib, 'no-quorum-panic', this.hadQuorum && !this.controller.isQuorate() ? 1 : undefined);
   }
 
   private async fence(effect: Extract<ControllerEffect, { kind: 'fence' }>): Promise<void> {

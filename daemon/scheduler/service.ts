@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { parsePlain } from '../../cib/xml/plain.js';
+import { withRootAttribute } from '../../cib/xml/root-attribute.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { SchedulingReply, SchedulingRequest } from '../../lib/clients/scheduler/scheduler.js';
 import type { Service } from '../../lib/ipc/service.js';
@@ -68,10 +69,7 @@ export class SchedulerService implements Service {
 
 /** `crm_simulate` evaluates a saved input's rules and timeouts at this time. */
 const withExecutionDate = (cib: string, now: number): string =>
-  cib.replace(
-    /(?<=<cib)\s[^>]*/,
-    (attributes) => ` execution-date="${Math.floor(now / 1000)}"${attributes.replace(/\sexecution-date="[^"]*"/, '')}`,
-  );
+  withRootAttribute(cib, 'execution-date', Math.floor(now / 1000));
 
 /** The scheduler reads the newest schema only. */
 async function upgraded(root: Element): Promise<Element> {

@@ -21,8 +21,11 @@ export async function readInput(source: InputSource, context: Context): Promise<
 
 async function read(source: InputSource, context: Context): Promise<Element> {
   if (source.kind === 'live') {
-    const { output } = await (await context.cib()).call({ operation: 'query' });
+    const client = await context.cib();
+    const { output } = await client.call({ operation: 'query' });
     if (!output) throw new CibError('bad_input', undefined);
+    // A cluster that was restored from a scheduler input keeps that input's date.
+    if (client.backend === 'live') output.unset('execution-date');
     return output;
   }
   try {
