@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { alertsFor } from '../../lib/agents/alerts/alert.js';
-import { type Recipient, readRecipients } from '../../lib/agents/alerts/recipients.js';
+import { readRecipients } from '../../lib/agents/alerts/recipients.js';
 import { guarded } from '../../lib/clients/cib/guard.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { connectExecutor } from '../../lib/clients/executor/live.js';
@@ -28,13 +28,14 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, systemClock), systemClock);
     let overwritten = (_by: string) => {};
-    let recipients: readonly Recipient[] = [];
+    let alertsSection: Element | undefined;
     const readAlerts = (alerts: Element | undefined) => {
-      recipients = readRecipients(alerts, new Date(systemClock.now()));
+      alertsSection = alerts;
     };
     const executor = reconnecting(() => connectExecutor(env, NAME), systemClock);
     const runAlerts = async (change: AttributeAlert) => {
-      for (const run of alertsFor({ kind: 'attribute', ...change }, recipients, new Date(systemClock.now()))) {
+      const now = new Date(systemClock.now());
+      for (const run of alertsFor({ kind: 'attribute', ...change }, readRecipients(alertsSection, now), now)) {
         const send = async () => (await executor()).alert(run);
         // If the executor exits during the request, retry once on a new connection.
         await send().catch((error: unknown) => {

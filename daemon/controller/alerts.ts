@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import { type AlertEvent, alertsFor } from '../../lib/agents/alerts/alert.js';
-import { type Recipient, readRecipients } from '../../lib/agents/alerts/recipients.js';
+import { readRecipients } from '../../lib/agents/alerts/recipients.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import type { ActionResult, Executor } from '../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
@@ -19,7 +20,8 @@ interface AlertHost {
 
 /** Runs the alert agents of the CIB's `alerts` section. The controller on every node does this. */
 export class AlertSender {
-  private recipients: readonly Recipient[] = [];
+  /** Evaluated for each event, because its rules can depend on the date. */
+  private section: Element | undefined;
   /** The requests that the executor has not accepted yet. */
   private readonly requests = new Set<Promise<void>>();
   private members: readonly Member[];
@@ -29,14 +31,14 @@ export class AlertSender {
   }
 
   async readConfiguration(): Promise<void> {
-    const { cib, clock, log } = this.host;
+    const { cib, log } = this.host;
     try {
       const { output } = await cib.call({ operation: 'query', section: 'alerts' });
-      this.recipients = readRecipients(output, new Date(clock.now()));
+      this.section = output;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       // The section is optional.
-      this.recipients = [];
+      this.section = undefined;
       if (error.code !== 'ENXIO') log('warning', `Could not read alerts: ${error.message}`);
     }
   }
@@ -62,6 +64,11 @@ export class AlertSender {
     this.raise({ kind: 'resource', node: result.request.node ?? this.host.membership.self.name, result, expected });
   }
 
+  /** An injected failure belongs to no transition, so its expected result is success. */
+  failureSynthesized(result: ActionResult, node: string): void {
+    this.raise({ kind: 'resource', node, result, expected: readKey(result.request.userData)?.expected ?? 0 });
+  }
+
   nodeFenced(action: FencingAction): void {
     if (action.state !== 'pending') this.raise({ kind: 'fencing', action });
   }
@@ -73,7 +80,8 @@ export class AlertSender {
 
   private raise(event: AlertEvent): void {
     const { clock, executor, log } = this.host;
-    for (const alert of alertsFor(event, this.recipients, new Date(clock.now()))) {
+    const now = new Date(clock.now());
+    for (const alert of alertsFor(event, readRecipients(this.section, now), now)) {
       const request = executor
         .alert(alert)
         .catch((error: Error) => log('error', `Could not execute alert ${alert.id}: ${error.message}`))

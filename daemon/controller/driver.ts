@@ -362,6 +362,9 @@ export class ControllerDriver implements Service {
       case 'remote-alert':
         this.alerts.remoteChanged(effect.node, effect.state);
         return;
+      case 'failure-alert':
+        this.alerts.failureSynthesized(effect.result, effect.node);
+        return;
       case 'mark-fenced':
         host.fencedMark?.set(effect.isFenced);
         return;

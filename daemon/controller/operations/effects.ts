@@ -71,6 +71,8 @@ export type OperationEffect =
   | MigrationObsolete
   /** Report a result to the DC that leaves no history entry. */
   | { readonly kind: 'answer'; readonly answer: Answer }
+  /** Run the resource alerts for a failure that the executor has not reported. */
+  | { readonly kind: 'failure-alert'; readonly result: ActionResult; readonly node: string }
   | LogEffect;
 
 /** The result of an action that has no history entry. */

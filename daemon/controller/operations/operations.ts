@@ -69,7 +69,7 @@ export class NodeOperations {
         break;
       case 'refused':
         if (!this.unreported.delete(event.action.userData))
-          this.end(this.synthesize(event.action, 'notConnected', event.reason));
+          this.endAsFailed(event.action, 'notConnected', event.reason);
         break;
       case 'withdrawn':
         this.withdraw(event.action, event.reason);
@@ -129,7 +129,7 @@ export class NodeOperations {
   private abandon(): void {
     const unstarted = this.metadata.dropWaiting().map(({ action, key }) => this.requestOf(action, key));
     for (const request of [...this.pending.values(), ...unstarted])
-      this.end(this.synthesize(request, 'notConnected', REMOTE_CONNECTION_LOST));
+      this.endAsFailed(request, 'notConnected', REMOTE_CONNECTION_LOST);
     for (const request of this.cancelling.values()) this.forgetOperation(request);
   }
 
@@ -245,6 +245,12 @@ export class NodeOperations {
     return { request, call, status, exitStatus: Exit.error, exitReason, output: '', ...times };
   }
 
+  private endAsFailed(request: ResourceAction, status: ActionResult['status'], reason: string): void {
+    const result = this.synthesize(request, status, reason);
+    this.end(result);
+    this.effects.push({ kind: 'failure-alert', result, node: this.node.name });
+  }
+
   private end(reported: ActionResult): void {
     const { request, exitStatus } = reported;
     const { resource, action, interval, userData } = request;
@@ -297,7 +303,7 @@ export class NodeOperations {
   private fail(resource: string, agent: AgentReference, reason: string): void {
     const times = { interval: 0, timeout: 0, startDelay: 0 };
     const request = { resource, agent, action: 'asyncmon', ...times, parameters: {}, userData: '' };
-    this.end(this.synthesize(request, 'done', reason));
+    this.endAsFailed(request, 'done', reason);
   }
 
   /**

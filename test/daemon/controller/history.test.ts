@@ -3,6 +3,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import { meta, pairs } from '../../harness/cib.js';
+import { EPOCH_MS } from '../../simulator/host.js';
 import { device, monitor, Scene, service } from './scene.js';
 
 const MIGRATING = device() + service('a', meta('a', { 'allow-migrate': 'true' }));
@@ -146,4 +147,48 @@ t.test('no instance is promoted while another is still being probed', async (t) 
     'Result of demote',
     'execution of promote',
   ]);
+});
+
+async function sceneWithAlert(inside: (now: number) => string = () => ''): Promise<Scene> {
+  const scene = await Scene.of();
+  const input = parseXml(`<alert id="mail" path="/mail">${inside(EPOCH_MS + scene.timeline.now)}</alert>`);
+  await scene.cib.perform({ operation: 'modify', section: 'alerts', input, options: { canCreate: true } }, 'cibadmin');
+  await scene.pass();
+  return scene;
+}
+
+const alertedResults = ({ reality }: Scene): string[] =>
+  reality.alerts
+    .filter((alert) => alert['CRM_alert_rsc'] === 'a')
+    .map((alert) => ['node', 'task', 'rc', 'target_rc'].map((name) => alert[`CRM_alert_${name}`]).join(' '));
+
+t.test('an injected failure raises one alert', async (t) => {
+  const scene = await sceneWithAlert();
+  const agent = { standard: 'ocf', provider: 'pacemaker', type: 'Dummy' };
+  void scene.running.get(1)?.driver?.request({ kind: 'fail', resource: 'a', agent });
+  await scene.pass();
+  t.same(alertedResults(scene).slice(0, 2), ['node1 asyncmon 1 0', 'node1 stop 0 0']);
+});
+
+t.test('a date rule mutes an alert only until it expires', async (t) => {
+  const scene = await sceneWithAlert(
+    (now) => `<meta_attributes id="muted">
+      <rule id="rule"><date_expression id="until" operation="lt" end="${new Date(now + 60_000).toISOString().slice(0, 19)}Z"/></rule>
+      <nvpair id="off" name="enabled" value="false"/></meta_attributes>`,
+  );
+  await moveTo(scene, 'node2');
+  await scene.pass(60);
+  t.same(alertedResults(scene), []);
+  await moveTo(scene, 'node3');
+  await scene.pass();
+  t.same(alertedResults(scene).slice(0, 2), ['node2 stop 0 0', 'node3 start 0 0']);
+});
+
+t.test('a restored scheduler input does not keep resources running without quorum', async (t) => {
+  const scene = await Scene.of();
+  const input = parseXml('<cib no-quorum-panic="1" execution-date="7"/>');
+  await scene.cib.perform({ operation: 'modify', input }, 'cibadmin');
+  for (const node of [2, 3]) scene.crash(node);
+  t.notMatch(await scene.pass(60), 'Could not calculate');
+  t.same(scene.reality.places('a'), []);
 });

@@ -113,7 +113,7 @@ t.test('a lost connection fails the running actions, and completes the cancellat
   node.run('monitor', 0, MONITOR);
   t.same(node.order('cancel', { ...MONITOR, operation: 'monitor' }), ['cancel']);
   node.order('notify');
-  t.same(node.step({ kind: 'disconnected' }), ['answer 0', 'erase a_monitor_1000']);
+  t.same(node.step({ kind: 'disconnected' }), ['answer 0', 'failure-alert', 'erase a_monitor_1000']);
 });
 
 t.test('after a lost result, a probe is recorded only if it finds an unknown resource', async (t) => {
