@@ -1,4 +1,5 @@
 /** Checks the `restarted` and `not restarted` expectations. */
+import { groupOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { hostOf, type Instance } from '../../cib/cluster/placement/instances.js';
 import { nodesOf, promotedOf, serviceOf } from '../../cib/cluster/placement/services.js';
@@ -84,17 +85,22 @@ function interrupts(
 }
 
 /**
- * Finds the old primitive of a renamed resource. The cluster sees a rename as the start of a new resource and the stop
- * of a deleted resource with the same agent.
+ * Finds the deleted primitive that a new one replaces. A new member of a running group replaces a member of that group.
+ * Otherwise only the agent shows a rename; so too for an orphan, whose group is unknown.
  */
 function predecessorOf(outcome: Outcome, service: string): Primitive | undefined {
   const [instance] = outcome.placement.get(service) ?? [];
   if (!instance || outcome.before.get(service)?.length) return undefined;
+  const group = groupOf(instance.primitive)?.xml.id;
+  const isMember = (primitive: Primitive): boolean => group !== undefined && groupOf(primitive)?.xml.id === group;
+  const hasGroupRun = [...outcome.before.values()].flat().some(({ primitive }) => isMember(primitive));
   return operationsOf(outcome).find(
     ({ primitive, task }) =>
       task === 'stop' &&
       !outcome.placement.has(serviceOf(primitive) ?? service) &&
-      agentSpec(primitive) === agentSpec(instance.primitive),
+      (hasGroupRun && !primitive.removed
+        ? isMember(primitive)
+        : agentSpec(primitive) === agentSpec(instance.primitive)),
   )?.primitive;
 }
 

@@ -250,6 +250,20 @@ t.test('verdicts that depend on the course of a recovery', async (t) => {
   await check(t, renamed, 'expect a not restarted; expect g not restarted', 'it replaces b');
 });
 
+t.test('a new member replaces only a deleted member of its own group', async (t) => {
+  const CASES = [
+    [['primitive c ocf:heartbeat:Dummy', 'group g a c', service('other')], 'it replaces b'],
+    [[service('b'), service('c'), 'group g a b c'], '1 passed'],
+  ] as const;
+  const directory = t.testdir({ 'g.test': 'scenario quiet\nexpect g not restarted\n' });
+  for (const [statements, verdict] of CASES) {
+    const kept = [POWER, service('a'), 'rsc_defaults resource-stickiness=100'];
+    const { step } = await running([...kept, service('b'), 'group g a b', service('other')]);
+    writeFileSync(`${directory}/new.crm`, [...kept, ...statements].join('\n'));
+    t.match((await step(`configure apply ${directory}/new.crm --plan --test ${directory}/g.test`)).said, verdict);
+  }
+});
+
 t.test('what agents do', async (t) => {
   const flag = 'primitive flag ocf:pacemaker:attribute params name=ready';
   const guarded = await running([
