@@ -18,6 +18,8 @@ export interface SbdReport extends NodeSbd {
   readonly headers: readonly Header[];
   /** The node's pcsd reports no headers, and `running` is taken from the file. */
   readonly isPartial?: boolean;
+  /** Neither the kernel nor a header gave the watchdog timeout of `running`. Release 0.5.0 does not report this. */
+  readonly isWatchdogAssumed?: boolean;
 }
 
 const HOST_NAME_FILE = '/proc/sys/kernel/hostname';
@@ -29,6 +31,10 @@ const STARTED_FILE = '/run/sbd-started.json';
  * environment, because its unit reads the same file.
  */
 const FORMER_SETTINGS = `[ "$1" -nt ${PID_FILE} ] && tr '\\0' '\\n' < /proc/$(pidof -s pacemakerd)/environ | grep ^SBD_`;
+/** Prints the timeout of the watchdog that sbd has open, if the kernel has `CONFIG_WATCHDOG_SYSFS`. `$1` is the root. */
+export const KERNEL_TIMEOUT = `read pid < "$1${PID_FILE}"
+name=$(readlink "$1/proc/$pid/fd/"* | sed -n 's|^/dev/watchdog$|watchdog0|p; s|^/dev/watchdog|watchdog|p')
+cat "$1/sys/class/watchdog/$name/timeout"`;
 const SYSTEMD_START_SECONDS = 90;
 
 const firstHeader = (disks: readonly string[], headers: readonly SbdDisk[]): SbdDisk | undefined =>
@@ -96,7 +102,22 @@ async function inspect(
   const configured = enabled ? setupIn(text, headers) : undefined;
   const started = running ? (saved ? completed(saved, headers) : setupIn(former, headers)) : undefined;
   const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
-  return { report: { text, headers, configured, running: started, ...(hostName && { hostName }) }, saved };
+  const report = { text, headers, configured, running: started, ...(hostName && { hostName }) };
+  return { report: await withKernelTimeout(host, report, saved), saved };
+}
+
+/** The header that sbd took its timeout from may have been lost or rewritten since. */
+async function withKernelTimeout(
+  host: NodeAccess,
+  report: SbdReport,
+  saved: SavedSetup | undefined,
+): Promise<SbdReport> {
+  const { running, headers } = report;
+  if (!running?.disks.length) return report;
+  const seconds = Number(await host.run('sh', '-c', KERNEL_TIMEOUT, 'sbd-watchdog', '/'));
+  if (seconds > 0) return { ...report, running: { ...running, watchdog: Math.max(seconds, running.watchdog) } };
+  const isKnown = (saved && !saved.lacksHeader) || firstHeader(running.disks, headers);
+  return isKnown ? report : { ...report, isWatchdogAssumed: true };
 }
 
 /** In seconds. With `SBD_DELAY_START=yes`, sbd waits for msgwait, or without disks for twice the watchdog timeout. */

@@ -108,6 +108,18 @@ function checkLoopTimeout(engine: HostEngine, { loop, watchdog }: Timeouts): voi
   refuseUnlessForced(engine, problem, 'choose a shorter one');
 }
 
+/** A new header makes fencing succeed again, so its `msgwait` must suit the daemons that still read that path. */
+function checkWatchdogKnown(engine: HostEngine, plans: readonly NodePlan[], devices: readonly string[]): void {
+  const readable = plans.flatMap(({ before }) => before.headers.map(({ path }) => path));
+  const unknown = plans.filter(({ before: { isWatchdogAssumed, running } }) => {
+    const reads = (disk: string): boolean => running?.disks.includes(disk) === true;
+    return isWatchdogAssumed && devices.some(reads) && !readable.some(reads);
+  });
+  if (unknown.length === 0) return;
+  const problem = `Cannot check msgwait, because neither a disk nor the kernel reports the watchdog timeout of the running sbd on ${unknown.map(({ node }) => node).join(', ')}`;
+  refuseUnlessForced(engine, problem, 'stop the cluster first, or add the disk under a new path');
+}
+
 /** Runs the checks and changes nothing. */
 export async function sbdSteps(
   engine: HostEngine,
@@ -121,6 +133,7 @@ export async function sbdSteps(
   if (!local) return [];
   for (const plan of plans) checkKeptDisks(engine, plan);
   if (change.disks) checkLoopTimeout(engine, change.disks.timeouts);
+  if (change.disks && !restart) checkWatchdogKnown(engine, plans, change.disks.devices);
   const disks = diskSteps(engine, plans, local, change, restart !== undefined);
   const [first, last]: [Step[], Step[]] = options.cibStep
     ? [[options.cibStep], []]

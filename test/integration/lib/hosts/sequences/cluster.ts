@@ -64,6 +64,8 @@ export class Cluster {
   readonly storage = new SharedDisks();
   readonly transcript: string[] = [];
   outage: Outage | undefined;
+  /** Whether the kernels report their watchdogs' timeouts. */
+  hasWatchdogSysfs = false;
   /** What commands have made worse during an outage. */
   private readonly harm: string[] = [];
   /** The far side of a split keeps the CIB from before it. */
@@ -75,10 +77,13 @@ export class Cluster {
     const { votes, disks, watchdog } = start;
     const members = FIVE_NAMES.slice(start.isLocalMember ? 0 : 1).slice(0, votes.length);
     const layout = { members, hosts: FIVE_NAMES, text: configuration(members, start), hasSbd: true };
-    const program: Program = (argv, node, input) =>
-      argv[0] === 'cibadmin' && !hasCib(node)
+    const program: Program = (argv, node, input) => {
+      if (argv[3] === 'sbd-watchdog' && this.hasWatchdogSysfs)
+        return { stdout: `${this.daemons.get(node)?.watchdog}\n` };
+      return argv[0] === 'cibadmin' && !hasCib(node)
         ? { status: 102, stderr: 'Connection refused\n' }
         : this.storage.program(argv, node, input);
+    };
     this.site = new PcsdSite(directory, layout, { cib: cib(start), program });
     const { session } = this.site.shell;
     const connect = session.cib.bind(session);

@@ -262,6 +262,33 @@ t.test('the new header of a replaced disk does not hide the running watchdog tim
   const cluster = clusterWith(['/dev/a']);
   cluster.storage.disks.delete('/dev/a');
   const line = `${SETUP} device=/dev/a watchdog-timeout=5 msgwait-timeout=10`;
-  await run(cluster, line, line);
+  await run(cluster, `${line} --force`, line);
   t.equal(cluster.storage.disks.get('/dev/a')?.timeouts[3], 70);
+});
+
+/** sbd runs with 35 s from a header that is lost, and its file says 5 s. */
+async function clusterWithBlankDisk(hasWatchdogSysfs: boolean): Promise<Cluster> {
+  const cluster = clusterWith(['/dev/a']);
+  cluster.hasWatchdogSysfs = hasWatchdogSysfs;
+  await run(cluster, `${ENABLE} device=/dev/a SBD_WATCHDOG_TIMEOUT=5`, 'crm cluster restart --all');
+  cluster.storage.disks.delete('/dev/a');
+  return cluster;
+}
+
+t.test('without the first header, msgwait follows the timeout that the kernel reports', async (t) => {
+  for (const isRewritten of [false, true]) {
+    const cluster = await clusterWithBlankDisk(true);
+    if (isRewritten) cluster.storage.create('/dev/a', [5, 2, 1, 70]);
+    t.ok(await cluster.run(`${SETUP} device=/dev/a`));
+    t.equal(cluster.storage.disks.get('/dev/a')?.timeouts[3], 70);
+  }
+});
+
+t.test('a running sbd whose timeout is unknown gets no new header', async (t) => {
+  const cluster = await clusterWithBlankDisk(false);
+  t.notOk(await cluster.run(`${SETUP} device=/dev/a`));
+  t.match(cluster.transcript.at(-1), 'Cannot check msgwait');
+  t.notOk(cluster.storage.disks.has('/dev/a'));
+  for (const line of ['crm sbd device add /dev/b', 'crm cluster stop --all', `${SETUP} device=/dev/a`])
+    t.ok(await cluster.run(line), line);
 });
