@@ -27,7 +27,9 @@ import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
 import type { DocumentState, Entry, Job } from './ordering.js';
 import { provenanceOf, type Rank, rankAfter } from './rank.js';
+import type { Received } from './replication/events.js';
 import type { ReplicaDocument } from './replication/message.js';
+import { adoptStatus } from './running-status.js';
 import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
 
@@ -132,10 +134,13 @@ export class LiveDocument {
   }
 
   /** Replace the document with the cluster's. The difference is journalled like any other change. */
-  install({ text, configurationTerm, lineage = NO_LINEAGE }: ReplicaDocument, term: number, now: number): Performed {
+  install({ document, running }: Received, term: number, now: number): Performed {
+    const { text, configurationTerm, lineage = NO_LINEAGE } = document;
+    const winner = parseXml(text);
+    if (running !== undefined) adoptStatus(winner, parseXml(running));
     const editor = new Editor(this.cib);
     const from = this.cib.version;
-    editor.become(this.cib.root, ownStrings(parseXml(text)));
+    editor.become(this.cib.root, ownStrings(winner));
     this.validation.reset();
     this.term = term;
     this.isNewerEdit = false;
@@ -160,6 +165,7 @@ export class LiveDocument {
       configurationTerm,
       quorateEpoch,
       hasTrial: pending !== undefined,
+      hasTickets: this.cib.root.child('status')?.child('tickets') !== undefined,
       provenance: {
         ...provenanceOf(this.cib.root, this.rank, quorateEpoch),
         hasFinalTrial: pending !== undefined && pending.version.epoch <= quorateEpoch,

@@ -18,10 +18,11 @@ import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
-import { EDITS_SINCE, editRequest } from './late-edit.js';
+import { EDITS_SINCE, LateEdit, loadEditMerge } from './late-edit.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, STANDALONE } from './ordering.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
+import { restoreStatusRequest } from './running-status.js';
 import { storageNotices } from './storage-notices.js';
 import { Writer, type WriterOptions } from './writer.js';
 
@@ -65,8 +66,8 @@ export class Driver {
   private readonly postponed: Job[] = [];
   /** The journal entries since the unconfirmed change, loaded for the next rollback attempt. */
   private trialJournal: readonly JournalEntry[] | undefined;
-  /** Applies the edit of this node's file, which has just lost a round. */
-  private edit: Request | undefined;
+  /** The edit of this node's file, which has just lost a round. */
+  private edit: LateEdit | undefined;
   /** The file that was rejected at the start, until this node's name is known for its notice. */
   private rejected: Element | undefined;
   private onIdle: (() => void) | undefined;
@@ -95,6 +96,7 @@ export class Driver {
     await files.makeDirectory(directory);
     const recovered = await recover(files, directory, boot, log, settings.replicated);
     const { root, sequence, digest, unsaved, terms } = recovered;
+    if (terms.isNewerEdit) await loadEditMerge();
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(host, document, sequence, pending);
@@ -184,13 +186,19 @@ export class Driver {
     const { edit, ordering, host } = this;
     if (!edit || ordering.protocol < EDITS_SINCE) return;
     this.edit = undefined;
+    const origin = { ...EDIT_ORIGIN, node: ordering.peers?.self ?? '' };
     this.attach(OWN_CLIENT, {
       done: () => host.log('notice', "Applied the edit of this node's cib.xml to the cluster's configuration"),
-      failed: (_, { message }) => host.log('warning', `Could not apply the edit of this node's cib.xml: ${message}`),
+      failed: (_, { code, message }) => {
+        const retry = code === 'ENXIO' && !this.onIdle ? edit.retry(this.document, host.log) : undefined;
+        const reason = code === 'ENXIO' ? "the cluster's configuration has changed" : message;
+        if (retry) this.submit(OWN_CLIENT, 0, { ...retry, origin });
+        else host.log('warning', `Could not apply the edit of this node's cib.xml: ${reason}`);
+      },
       event() {},
       flush() {},
     });
-    this.submit(OWN_CLIENT, 0, { ...edit, origin: { ...EDIT_ORIGIN, node: ordering.peers?.self ?? '' } });
+    this.submit(OWN_CLIENT, 0, { ...edit.request, origin });
   }
 
   /** Publishes notices in the status section. Runs at every tick, because a merge or cluster restart erases them. */
@@ -371,9 +379,11 @@ export class Driver {
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
         const notice = this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
-        this.edit = notice === undefined ? undefined : editRequest(this.document, entry.document, notice);
+        this.edit = notice === undefined ? undefined : LateEdit.of(this.document, entry.document, notice);
         this.examineLosses();
-        report(this.document.install(entry.document, entry.term, this.host.now()));
+        // This precedes the local controller's new join, without which the DC calculates no transition.
+        if (entry.restoresStatus) this.submit(NO_CLIENT, 0, restoreStatusRequest(this.document.element));
+        report(this.document.install(entry, entry.term, this.host.now()));
         this.submitEdit();
         return;
       }

@@ -1,6 +1,7 @@
 import type { Request, Version } from '../../cib/operations/request.js';
 import type { Semantics } from '../../cib/xpath/select.js';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
+import type { Received } from './replication/events.js';
 import type { Provenance, ReplicaDocument } from './replication/message.js';
 
 export const TICK_MS = 1000;
@@ -43,12 +44,7 @@ export type Entry =
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Replace the local CIB with the cluster's. */
-  | {
-      readonly kind: 'install';
-      readonly document: ReplicaDocument;
-      readonly sequence: number;
-      readonly term: number;
-    }
+  | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)
   /** A member of the round has seen the pending trial confirmed. */
   | { readonly kind: 'confirmed' }
   /** Report the document's current version and digest. */
@@ -78,6 +74,7 @@ export interface DocumentState {
   readonly quorateEpoch: number;
   /** A change awaits confirmation. */
   readonly hasTrial: boolean;
+  readonly hasTickets: boolean;
   readonly provenance: Provenance;
 }
 

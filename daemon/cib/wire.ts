@@ -83,6 +83,8 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
           hasTrial: maybe('boolean'),
           provenance: maybe({ history: 'string', isEmpty: 'boolean', isEdited: 'boolean', hasFinalTrial: 'boolean' }),
           establishedTerm: 'number',
+          hadQuorum: maybe('boolean'),
+          hasTickets: maybe('boolean'),
           companions: 'number',
         },
       },

@@ -3,6 +3,7 @@ import { diskDigest } from '../../cib/digest/digest.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
+import { loadEditMerge } from '../../daemon/cib/late-edit.js';
 import { peek } from '../../lib/store/recovery.js';
 import { Disk } from '../daemon/cib/disk.js';
 
@@ -29,10 +30,15 @@ function addResource(cib: Element, id: string): Element {
   return cib;
 }
 
+export const editWithTool = (disk: Disk, id: string): Promise<Disk> =>
+  changeWithTool(disk, (cib) => addResource(cib, id));
+
 /** As with `CIB_file`: the tool reads the journal too, raises the epoch, keeps a backup and signs the file. */
-export async function editWithTool(disk: Disk, id: string): Promise<Disk> {
+async function changeWithTool(disk: Disk, change: (cib: Element) => Element): Promise<Disk> {
+  // The daemon loads this when it starts on an edit, and virtual time does not wait for an import.
+  await loadEditMerge();
   const files = disk.files({ turn: async () => {}, failure: () => undefined });
-  const cib = addResource((await peek(files, DIRECTORY)) ?? parseXml(cibFileOf(disk)), id);
+  const cib = change((await peek(files, DIRECTORY)) ?? parseXml(cibFileOf(disk)));
   cib.child('status')?.remove();
   cib.set('epoch', `${Number(cib.get('epoch')) + 1}`).set('num_updates', '0');
   const edited = copyOf(disk);
@@ -58,3 +64,22 @@ export function restoreFile(disk: Disk, text: string, keepsJournal: boolean): Di
   restored.put(FILE, text);
   return restored;
 }
+
+function addOptions(cib: Element, id: string): Element {
+  cib.child('configuration')!.child('crm_config')!.append(new Element('cluster_property_set', { id }));
+  return cib;
+}
+
+const raise = (cib: Element, name: string): Element => cib.set(name, `${Number(cib.get(name)) + 1}`);
+
+/** @param live the running cluster's CIB @param id of the option set that the edit adds */
+export type OfflineEdit = (disk: Disk, live: string, id: string) => Promise<Disk>;
+
+export const plainEdit: OfflineEdit = (disk, _, id) => changeWithTool(disk, (cib) => addOptions(cib, id));
+
+/** The edits whose file beats the configuration of a running cluster. */
+export const WINNING_EDITS: Readonly<Record<string, OfflineEdit>> = {
+  'a higher admin_epoch': (disk, _, id) => changeWithTool(disk, (cib) => raise(addOptions(cib, id), 'admin_epoch')),
+  'an edited copy in a wiped directory': async (_, live, id) =>
+    restoreFile(new Disk(), serializePretty(raise(addOptions(parseXml(live), id), 'epoch')), false),
+};

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import type { Request } from '../../cib/operations/request.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { Disk } from '../daemon/cib/disk.js';
-import { cibFileOf, copyOf, editByHand, editWithTool, restoreFile, without } from './cib-files.js';
+import { cibFileOf, copyOf, editByHand, editWithTool, restoreFile, WINNING_EDITS, without } from './cib-files.js';
 import { Host } from './host.js';
 import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
@@ -80,6 +80,25 @@ export class OperatorStory {
     for (const id of IDS) await this.start(id);
     await this.add(1, 'resource');
     for (let count = 0; count < EPISODES; count++) await this.check(await this.playEpisode());
+    await this.startWinningFile();
+  }
+
+  /** Crashes interrupt the round in which the file wins. */
+  private async startWinningFile(): Promise<void> {
+    const { random } = this;
+    const [id, other, witness] = random.shuffle(IDS) as [number, number, number];
+    const [name, edit] = random.pick(Object.entries(WINNING_EDITS));
+    await this.stop(id, true);
+    await this.grantTicket();
+    if (random.chance(0.3)) await this.stop(other, true);
+    this.note(`${name} on ${id}`);
+    this.disks.set(id, await edit(this.disks.get(id)!, await this.query(witness), 'winner'));
+    for (let left = random.pick([0, 1, 4]); left > 0; left--) await this.startAndCrash(id);
+    await this.start(id);
+    const text = await this.query(witness);
+    assert.equal(await this.query(id), text, 'all hold the same CIB');
+    assert.ok(text.includes('"winner"'), 'a file with a higher version wins');
+    assert.ok(text.includes(TICKET), 'a file that wins does not replace the status of a running cluster');
   }
 
   private note(text: string): void {

@@ -22,6 +22,29 @@ export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): strin
   return best(finalists, (a, b) => compareHistories(a, b) || within(a, b))[0];
 }
 
+/**
+ * Chooses the running partition whose status outlives its configuration. The winner's own status may be empty or stale,
+ * and would then revoke tickets and get nodes fenced.
+ * @returns undefined if the winner keeps its status
+ */
+export function chooseStatus(winner: ReplicaState, states: readonly ReplicaState[]): ReplicaState | undefined {
+  if (winner.hadQuorum) return undefined;
+  // A member that has missed a change of the configuration may have missed the revocation of a ticket too.
+  const current = states.filter((state) => state.hadQuorum || !states.some((other) => isAhead(other, state)));
+  const [latest] = current.sort((a, b) => compareStatus(b, a));
+  return latest && compareStatus(latest, winner) > 0 ? latest : undefined;
+}
+
+const isAhead = (one: ReplicaState, other: ReplicaState): boolean =>
+  (!allHave([one, other], 'provenance') || one.provenance?.history === other.provenance?.history) &&
+  (one.configurationTerm - other.configurationTerm || (one.quorateEpoch ?? 0) - (other.quorateEpoch ?? 0)) > 0;
+
+/** A partition that has never had quorum can still run resources, with `no-quorum-policy=ignore`. */
+const compareStatus: Order = (one, other) =>
+  Number(one.hadQuorum === true) - Number(other.hadQuorum === true) ||
+  one.establishedTerm - other.establishedTerm ||
+  (one.establishedTerm === 0 ? Number(one.hasTickets === true) - Number(other.hasTickets === true) : 0);
+
 /** Whether a member has seen the end of the trial that is still pending in the winning CIB. */
 export function isTrialOver(winner: ReplicaState, states: readonly ReplicaState[]): boolean {
   if (!winner.provenance?.hasFinalTrial || !allHave(states, 'provenance')) return false;
@@ -57,7 +80,7 @@ const compareHistories: Order = (a, b) =>
  * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
  *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
  * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
- * 4. An edit of a stopped node's file. It must not beat a running cluster: its empty status would get nodes fenced.
+ * 4. An edit of a stopped node's file. It loses to a running cluster, and is then submitted as a change.
  * 5. Provisional changes, made without quorum.
  * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
  * 7. The status that more nodes have shared, then the one with more updates.

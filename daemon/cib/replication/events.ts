@@ -8,8 +8,17 @@ export interface Change<Update> extends Conditions {
   readonly from: GroupMember;
 }
 
+/** The CIB that has won a round. */
+export interface Received {
+  readonly document: ReplicaDocument;
+  /** The text of the running partition's CIB, whose status replaces that of `document`. */
+  readonly running?: string;
+  /** This replica must submit its former status as a change. */
+  readonly restoresStatus?: boolean;
+}
+
 /** The part of a replica's report that comes from its CIB. */
-export type Description = Omit<ReplicaState, 'companions' | 'establishedTerm' | 'term'>;
+export type Description = Omit<ReplicaState, 'companions' | 'establishedTerm' | 'hadQuorum' | 'term'>;
 
 export type ReplicationEvent<Update> =
   /** A local client requests a change. */
@@ -47,12 +56,7 @@ export type ReplicationEffect<Update> =
   | { readonly kind: 'confirmed' }
   | { readonly kind: 'capture'; readonly sequence: number }
   /** Replace the local CIB. The replaced version stays in the history. */
-  | {
-      readonly kind: 'install';
-      readonly document: ReplicaDocument;
-      readonly sequence: number;
-      readonly term: number;
-    }
+  | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)
   /** Record the start of a term in the journal. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Other replicas may have performed this local change. Its result will not be known here. */

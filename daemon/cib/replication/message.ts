@@ -33,6 +33,10 @@ export interface ReplicaState {
   readonly provenance?: Provenance;
   /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
   readonly establishedTerm: number;
+  /** Its partition had quorum until this round. Release 0.5.0 and earlier do not send this, and cannot combine CIBs. */
+  readonly hadQuorum?: boolean;
+  /** The status has a `tickets` section. Sent along with `hadQuorum`. */
+  readonly hasTickets?: boolean;
   /** The number of members that last shared this CIB; 0 after a start. */
   readonly companions: number;
 }

@@ -28,6 +28,8 @@ export class Replication<Update> {
   private presence: Presence = { quorate: false, nodes: [] };
   /** The last term that allowed changes while this replica was synchronised; 0 if none has since it started. */
   private establishedTerm = 0;
+  /** The number of members in that term; 0 once this replica has lost quorum, or is left with fewer members. */
+  private quorateMembers = 0;
   /** The changes up to this sequence number have been reported as committed or doubtful. */
   private answered = 0;
   /** Local changes that wait until this replica is synchronised. */
@@ -56,7 +58,10 @@ export class Replication<Update> {
   step(event: ReplicationEvent<Update>): readonly ReplicationEffect<Update>[] {
     this.effects = [];
     this.handleEvent(event);
-    if (this.isSynchronised && this.term.allowsChanges) this.establishedTerm = this.term.number;
+    if (this.isSynchronised && this.term.allowsChanges) {
+      this.establishedTerm = this.term.number;
+      this.quorateMembers = this.members.active.length;
+    }
     invariant(!this.isExcluded || this.round.state.name === 'comparing', 'an excluded replica waits for a round');
     invariant(this.round.winner || this.term.state.name === 'unannounced', 'no term is in force during a round');
     return this.effects;
@@ -178,7 +183,7 @@ export class Replication<Update> {
         this.term.receive(message);
         return;
       case 'document':
-        if (!this.isSynchronised && message.sequence === winner.sequence) this.install(message.document, winner);
+        this.receiveDocument(message.document, message.sequence, from);
         return;
       case 'installed':
         this.round.installed(memberKey(from), message.sequence);
@@ -225,7 +230,7 @@ export class Replication<Update> {
         // Until this replica's own report is delivered, the cluster layer may be the cause of the delay.
         return this.isReporting || this.isExcluded ? [] : active.filter((key) => !state.reports.has(key));
       case 'receiving':
-        return [...state.winner.holders].slice(0, 1);
+        return this.round.awaitedSenders;
       case 'synchronised':
         return this.term.hasQuorum === this.presence.quorate ? [] : active.slice(0, 1);
     }
@@ -234,6 +239,8 @@ export class Replication<Update> {
   private changeMembers(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
     const isInDoubt = this.merges.change(this.members.all, joined);
     if (isInDoubt && this.round.state.name === 'comparing') this.reportUncertain(this.returned.splice(0));
+    // A node that was paused sees the others leave and return in one change.
+    if (members.length - joined.length < this.quorateMembers) this.quorateMembers = 0;
     this.members.change(members, joined);
     // An excluded member's disk is still required, so that acknowledged changes remain just as durable.
     this.disks.attendance.setDaemons(members.map(({ node }) => node));
@@ -244,6 +251,7 @@ export class Replication<Update> {
     this.members.exclude(silent);
     if (silent.includes(memberKey(this.self))) {
       this.endTerm();
+      this.quorateMembers = 0;
       this.round.exclude();
       this.send({ kind: 'responsive' });
     }
@@ -283,7 +291,8 @@ export class Replication<Update> {
   private sendDescription(description: Description): void {
     const purpose = this.descriptions.shift();
     const { round, term, establishedTerm } = this;
-    const state = { ...description, companions: round.companions, term: term.number, establishedTerm };
+    const hadQuorum = this.quorateMembers > 0;
+    const state = { ...description, companions: round.companions, term: term.number, establishedTerm, hadQuorum };
     if (typeof purpose === 'number') this.send({ kind: 'digest', sequence: purpose, digest: description.digest });
     else this.send({ kind: 'state', state });
   }
@@ -293,22 +302,24 @@ export class Replication<Update> {
     const { active } = this.members;
     const result = this.isExcluded ? undefined : this.round.choose(active);
     if (!result) return;
-    const { sequence, holders } = result.winner;
-    const [sender] = holders;
+    const { sequence, holders, sender, statusSender } = result.winner;
+    const self = memberKey(this.self);
     this.merges.finishRound();
     this.disks.reset();
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
-    else if (result.isConfirmed) this.effects.push({ kind: 'confirmed' });
-    if (sender === memberKey(this.self) && holders.size < active.length)
+    if (result.isConfirmed && (this.isSynchronised || sender === self)) this.effects.push({ kind: 'confirmed' });
+    if ((sender === self || statusSender === self) && holders.size < active.length)
       this.effects.push({ kind: 'capture', sequence });
     this.submit();
   }
 
-  private install(document: ReplicaDocument, { sequence }: Winner): void {
+  private receiveDocument(document: ReplicaDocument, sequence: number, from: GroupMember): void {
+    const received = this.round.receive(memberKey(from), sequence, document);
+    if (!received) return;
     const backlog = this.round.install();
     this.sequence = sequence;
-    this.effects.push({ kind: 'install', document, sequence, term: this.term.number });
+    this.effects.push({ kind: 'install', ...received, sequence, term: this.term.number });
     this.send({ kind: 'installed', sequence });
     for (const change of backlog) this.perform(change);
     this.submit();
@@ -336,6 +347,7 @@ export class Replication<Update> {
 
   private handleAnnouncement({ quorate, nodes }: Presence): void {
     if (!quorate && this.term.state.name !== 'inquorate') this.reportDoubtful();
+    if (!quorate) this.quorateMembers = 0;
     this.term.announce(quorate);
     this.disks.attendance.setNodes(nodes);
     this.commit();

@@ -1,15 +1,21 @@
 import { type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
-import { chooseDocument, isTrialOver } from './choose.js';
-import type { Change } from './events.js';
-import type { ReplicaState } from './message.js';
+import { chooseDocument, chooseStatus, isTrialOver } from './choose.js';
+import type { Change, Received } from './events.js';
+import type { ReplicaDocument, ReplicaState } from './message.js';
 
 /** The result of a round, which is the same on all members. */
 export interface Winner {
   /** The winning CIB gets this sequence number. Messages with lower numbers refer to earlier CIBs. */
   readonly sequence: number;
-  /** The members known to hold the winning CIB. The first holder sends it to the members that lack it. */
+  /** The members known to hold the winning CIB. If it combines two CIBs, no member holds it at first. */
   readonly holders: Set<MemberKey>;
+  /** The member that sends its CIB to those that lack it. */
+  readonly sender: MemberKey;
+  /** The member that sends its CIB too, because its status replaces the sender's. */
+  readonly statusSender: MemberKey | undefined;
+  /** Instead, if an older release cannot combine CIBs: the member that writes its status back afterwards. */
+  readonly statusRestorer: MemberKey | undefined;
 }
 
 interface Choice {
@@ -35,6 +41,8 @@ export class Round<Update> {
   state: RoundState<Update> = { name: 'starting' };
   /** How many members have shared this replica's CIB. It breaks ties in the next round. */
   companions = 0;
+  /** The CIBs that have arrived in this round, by sender, until all have. */
+  private readonly documents = new Map<MemberKey, ReplicaDocument>();
 
   constructor(private readonly self: MemberKey) {}
 
@@ -46,6 +54,7 @@ export class Round<Update> {
   begin(): Update[] {
     const backlog = this.state.name === 'receiving' ? this.state.backlog : [];
     this.state = { name: 'comparing', reports: new Map() };
+    this.documents.clear();
     return backlog.filter(({ from }) => memberKey(from) === this.self).map(({ update }) => update);
   }
 
@@ -81,13 +90,34 @@ export class Round<Update> {
     if (state.name !== 'comparing' || !members.every((key) => state.reports.has(key))) return undefined;
     const reports = new Map(members.map((key) => [key, state.reports.get(key)!]));
     const chosen = reports.get(chooseDocument(reports))!;
-    const holders = new Set(members.filter((key) => isSame(reports.get(key)!, chosen)));
     const all = [...reports.values()];
     // Skip one number: a replica that installs the CIB uses it for the new term's journal entry.
-    const winner = { sequence: Math.max(...all.map(({ sequence }) => sequence)) + 2, holders };
-    this.state = holders.has(this.self) ? { name: 'synchronised', winner } : { name: 'receiving', winner, backlog: [] };
+    const winner = { sequence: Math.max(...all.map(({ sequence }) => sequence)) + 2, ...rolesOf(reports, chosen) };
+    this.state = winner.holders.has(this.self)
+      ? { name: 'synchronised', winner }
+      : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
     return { winner, lastTerm: Math.max(...all.map(({ term }) => term)), isConfirmed: isTrialOver(chosen, all) };
+  }
+
+  /** The members whose CIB this replica waits for. */
+  get awaitedSenders(): MemberKey[] {
+    if (this.state.name !== 'receiving') return [];
+    const { sender, statusSender } = this.state.winner;
+    return [sender, ...(statusSender ? [statusSender] : [])].filter((key) => !this.documents.has(key));
+  }
+
+  /** @returns the winning CIB, once all its parts have arrived */
+  receive(from: MemberKey, sequence: number, part: ReplicaDocument): Received | undefined {
+    const { state, documents } = this;
+    if (state.name !== 'receiving' || sequence !== state.winner.sequence) return undefined;
+    const { sender, statusSender, statusRestorer } = state.winner;
+    if (!statusSender) return { document: part, restoresStatus: statusRestorer === this.self };
+    documents.set(from, part);
+    const [document, running] = [documents.get(sender), documents.get(statusSender)];
+    if (!document || !running) return undefined;
+    documents.clear();
+    return { document, running: running.text };
   }
 
   /** The winning CIB has arrived. @returns the changes to perform on it */
@@ -108,6 +138,23 @@ export class Round<Update> {
   private countCompanions(): void {
     if (this.state.name === 'synchronised') this.companions = this.state.winner.holders.size;
   }
+}
+
+function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaState): Omit<Winner, 'sequence'> {
+  const members = [...reports.keys()];
+  const holdersOf = (state: ReplicaState) => members.filter((key) => isSame(reports.get(key)!, state));
+  const canCombine = (key: MemberKey) => reports.get(key)?.hadQuorum !== undefined;
+  const holders = holdersOf(chosen);
+  const running = chooseStatus(chosen, [...reports.values()]);
+  const keeper = running && !isSame(running, chosen) ? holdersOf(running).find(canCombine) : undefined;
+  const statusSender = members.every(canCombine) ? keeper : undefined;
+  return {
+    holders: new Set(statusSender ? [] : holders),
+    sender: holders[0] as MemberKey,
+    statusSender,
+    // An older release does not report whether it had quorum, so only a daemon that has just started is overruled.
+    statusRestorer: !statusSender && chosen.establishedTerm === 0 ? keeper : undefined,
+  };
 }
 
 /** Identical CIBs from different terms count as different, because the next round compares their terms. */

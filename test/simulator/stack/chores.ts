@@ -6,6 +6,7 @@ import type { Member } from '../../../lib/clients/membership/membership.js';
 import { meta } from '../../harness/cib.js';
 import { CONNECTION, REMOTE } from './configuration.js';
 import type { Machine } from './machine.js';
+import { editStoppedNode } from './offline-edits.js';
 import {
   clusterOption,
   merge,
@@ -130,11 +131,12 @@ export async function commitDuringLoss(run: Run): Promise<void> {
 
 /** Those that the cluster's features allow. */
 export function choresOf({ site }: Run): ((run: Run) => Promise<void>)[] {
-  const { instances, hasExtra, remote, options, fencing, oldNodes } = site.configuration;
+  const { instances, hasExtra, remote, options, fencing, oldNodes, lossPolicy } = site.configuration;
   const hasOnePerNode = instances?.['globally-unique'] === 'true' && instances['clone-node-max'] === 1;
   return [
     ...(site.nodelist.length > 2 ? [commitDuringLoss] : []),
     ...(fencing === 'power' && oldNodes.length === 0 ? [fenceRunningNode] : []),
+    ...(lossPolicy && oldNodes.length === 0 ? [editStoppedNode] : []),
     ...(hasOnePerNode ? [makeAnonymous] : []),
     ...(hasExtra ? [moveByHand, renameResource] : []),
     ...(remote ? [rebootRemoteInMaintenance] : []),

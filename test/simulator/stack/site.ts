@@ -82,7 +82,7 @@ export class Site {
   private readonly powered = new Set<string>();
   /** By node, the boot that was last fenced from the shared disk. */
   private readonly revokedBoots = new Map<string, number>();
-  private readonly disks = new Map<number, Disk>();
+  readonly disks = new Map<number, Disk>();
   readonly diskFaults = new DiskFaults(this);
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
   private readonly hasMetPeer = new Set<number>();

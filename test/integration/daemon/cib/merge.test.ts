@@ -9,7 +9,7 @@ import { loadMerge } from '../../../../daemon/cib/rollback.js';
 import { writingState } from '../../../../lib/clients/cib/guard.js';
 import { Disk } from '../../../daemon/cib/disk.js';
 import { freshDisk, START } from '../../../daemon/cib/simulation.js';
-import { cibFileOf, editByHand, editWithTool, restoreFile } from '../../../simulator/cib-files.js';
+import { cibFileOf, editByHand, editWithTool, restoreFile, WINNING_EDITS } from '../../../simulator/cib-files.js';
 import { Host } from '../../../simulator/host.js';
 import { FakeMembership } from '../../../simulator/membership.js';
 import { Random } from '../../../simulator/random.js';
@@ -34,6 +34,8 @@ class Replicas {
   readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
   private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
   private pid = 0;
+  /** The nodes whose reports are those of release 0.5.0. */
+  readonly oldNodes = new Set<number>();
   /** What a node makes of a message. */
   tamper = (_id: number, data: Buffer): Buffer => data;
 
@@ -45,12 +47,24 @@ class Replicas {
       const connection = this.membership.connect(id, pid);
       const joinGroup = connection.join.bind(connection);
       connection.join = (group, listener) =>
-        joinGroup(group, { ...listener, received: (data, from) => listener.received(this.tamper(id, data), from) });
+        joinGroup(group, {
+          ...listener,
+          received: (data, from) => listener.received(this.tamper(id, this.asSentBy(from.node, data)), from),
+        });
       const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, () => {});
       await this.timeline.play(SETTLE_MS);
       this.running.set(id, { host, cib: await starting });
     }
     return this;
+  }
+
+  private asSentBy(node: number, data: Buffer): Buffer {
+    return this.oldNodes.has(node) ? Buffer.from(String(data).replace(/,"(?:hadQuorum|hasTickets)":\w+/g, '')) : data;
+  }
+
+  async setTicket(id: number, isGranted: boolean): Promise<void> {
+    const input = parseXml(`<status><tickets><ticket_state id="site" granted="${isGranted}"/></tickets></status>`);
+    await this.ask(id, { operation: 'modify', section: 'status', input });
   }
 
   async crash(...ids: number[]): Promise<void> {
@@ -455,4 +469,55 @@ t.test('an edit that does not match the signature is listed as dropped', async (
   await cluster.start(3);
   t.notMatch(await cluster.ask(1, { operation: 'query' }), 'id="edited"');
   t.match(await cluster.notices(1), [{ scope: 'configuration', node: 'node3', revision: /\.1$/ }]);
+});
+
+for (const [name, edit] of Object.entries(WINNING_EDITS)) {
+  const startEdited = async (cluster: Replicas): Promise<string> => {
+    await cluster.setTicket(1, true);
+    cluster.disks.set(3, await edit(cluster.disks.get(3)!, await cluster.ask(1, { operation: 'query' }), 'set-file'));
+    await cluster.start(3);
+    return cluster.ask(3, { operation: 'query' });
+  };
+
+  for (const oldNodes of [[], [1], [3], [1, 3]])
+    t.test(`${name} keeps the running status, with old nodes [${oldNodes}]`, async (t) => {
+      const cluster = new Replicas();
+      for (const id of oldNodes) cluster.oldNodes.add(id);
+      await cluster.start(1, 2, 3);
+      await cluster.add(1, 'before');
+      await cluster.crash(3);
+      const text = await startEdited(cluster);
+      t.match(text, /set-file.*granted="true"/s);
+      for (const id of [1, 2]) t.equal(await cluster.ask(id, { operation: 'query' }), text);
+    });
+
+  t.test(`${name} keeps the tickets of a node that has never had quorum`, async (t) => {
+    const cluster = await new Replicas().start(1, 2, 3);
+    await cluster.add(1, 'before');
+    await cluster.crash(...IDS);
+    t.match(await startEdited(await cluster.start(1)), /set-file.*granted="true"/s);
+  });
+}
+
+t.test('an admin_epoch forced in isolation brings back no revoked ticket', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.setTicket(1, true);
+  await cluster.isolate(3);
+  await cluster.setTicket(1, false);
+  await cluster.ask(3, { operation: 'modify', input: parseXml('<cib admin_epoch="1"/>'), ...FORCE });
+  await cluster.heal();
+  t.match(await cluster.ask(3, { operation: 'query' }), /admin_epoch="1".*granted="false"/s);
+});
+
+t.test('nor does a node that has missed a change, although only it has kept running', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'before');
+  await cluster.setTicket(1, true);
+  await cluster.isolate(3);
+  await cluster.setTicket(1, false);
+  await cluster.add(1, 'missed');
+  await cluster.crash(1, 2);
+  await cluster.heal();
+  await cluster.start(1);
+  t.notMatch(await cluster.ask(3, { operation: 'query' }), 'granted="true"');
 });
