@@ -14,6 +14,7 @@ import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
 import { forced } from '../clients/cib/forced.js';
+import { createPair } from './create.js';
 import { overridesIn } from './overrides.js';
 import {
   type AttributeLocation,
@@ -46,8 +47,10 @@ export async function updateAttribute(
 ): Promise<void> {
   const { name = '', value } = pair;
   const kind = setElement(place);
-  const matches = await findElements(client, attributesPath(place, pair));
+  const path = attributesPath(place, pair);
+  // Read the owner first. A pair that appears meanwhile is then a match, not a reason to choose another id.
   const owner = await ownerFor(client, place, pair);
+  const matches = await findElements(client, path);
   const found = withoutRuleBased(owner, matches);
   const isIncrement = value.startsWith(`${name}+`) || value.startsWith('value+');
   if (owner && !isIncrement && isAssigned(owner, place, name, found))
@@ -59,10 +62,13 @@ export async function updateAttribute(
   const chosen = owner && setForModify(owner, kind, name, defaultSetId(place));
   const input = found[0]
     ? nvpair({ ...pair, id: found[0].id }, pair.value)
-    : newAttribute(place, pair, chosen, owner ? [owner] : await findReadable(client, attributesPath(place, {})));
+    : newAttribute(place, pair, chosen, owner ? [owner] : await otherPairs(client, place, name));
   try {
-    const section = sectionOf(place);
-    await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });
+    const options = { scoreUpdate: true, ...optionsFor(place) };
+    const request = { operation: 'modify', section: sectionOf(place), input, options } as const;
+    if (found[0]) await client.call(request);
+    else if (!(await createPair(client, request, path, matches.length)))
+      return updateAttribute(client, place, pair, log);
   } catch (error) {
     if (error instanceof CibError) {
       // For an existing attribute, the message names the set only if the user did.
@@ -80,6 +86,9 @@ export async function updateAttribute(
   const changed = (hasOtherDefinitions && (await readOwner(client, place))) || owner.cloneShallow();
   for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
 }
+
+const otherPairs = async (client: CibClient, place: AttributeLocation, name: string): Promise<Element[]> =>
+  (await findReadable(client, attributesPath(place, {}))).filter((pair) => pair.get('name') !== name);
 
 /** As in Pacemaker, the user has to choose among several pairs of a cluster option. */
 const isAssigned = (owner: Element, place: AttributeLocation, name: string, found: readonly Element[]): boolean =>

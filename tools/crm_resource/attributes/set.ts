@@ -11,12 +11,13 @@ import {
   withoutRuleBased,
 } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
+import { createPair } from '../../../lib/attributes/create.js';
 import { warnOfInvalidValue } from '../../../lib/command/option-values.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
 import { assignTo, changeElement, configured, findConfigured, unnamedOwner } from './element.js';
 import { changeAttribute } from './holds.js';
-import { search } from './search.js';
+import { pairsPath, search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 /** An attribute that was set, and where. */
@@ -123,7 +124,11 @@ async function planWrite(setting: Setting, target: Resource): Promise<() => Prom
   const found = owner ? withoutRuleBased(owner, matches) : matches;
   if (found.length > 1) throw new CibError('ENOTUNIQ');
   const { input, done } = plan(setting, target, found[0]);
-  return () => client.call({ operation: 'modify', section: 'resources', input }).then(() => done);
+  const request = { operation: 'modify', section: 'resources', input } as const;
+  if (found[0]) return () => client.call(request).then(() => done);
+  const path = pairsPath(withoutInstance(target.id), attribute);
+  return async () =>
+    (await createPair(client, request, path, matches.length)) ? done : (await planWrite(setting, target))();
 }
 
 /** The resources to update. @throws CibError `ENOTUNIQ` if a parameter has the name of an existing meta-attribute */
