@@ -1230,7 +1230,7 @@ export const BREAKS: readonly Break[] = [
     from: 'compareStatus(latest, winner) > 0',
     to: 'false',
     violation: /has revoked the ticket/,
-    seed: 9991,
+    seed: 89,
   },
   {
     name: 'CIB: an offline edit is dropped if another change overtakes it',
@@ -1240,7 +1240,6 @@ export const BREAKS: readonly Break[] = [
     from: 'edit.retry(this.document, host.log)',
     to: 'undefined',
     violation: /the edit on \w+ has no effect/,
-    seed: 9992,
   },
   {
     name: 'CIB: terms are compared after a majority has lost them',

@@ -5,6 +5,7 @@ import { noticesIn, resolveRequest, unresolvedChanges } from '../../../../cib/do
 import { failedRollbacksIn } from '../../../../cib/document/trial.js';
 import type { Request } from '../../../../cib/operations/request.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
+import { loadEngine } from '../../../../cib/xpath/select.js';
 import { loadMerge } from '../../../../daemon/cib/rollback.js';
 import { writingState } from '../../../../lib/clients/cib/guard.js';
 import { Disk } from '../../../daemon/cib/disk.js';
@@ -482,6 +483,7 @@ for (const [name, edit] of Object.entries(WINNING_EDITS)) {
   for (const oldNodes of [[], [1], [3], [1, 3]])
     t.test(`${name} keeps the running status, with old nodes [${oldNodes}]`, async (t) => {
       const cluster = new Replicas();
+      await loadEngine();
       for (const id of oldNodes) cluster.oldNodes.add(id);
       await cluster.start(1, 2, 3);
       await cluster.add(1, 'before');
