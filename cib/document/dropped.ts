@@ -22,6 +22,15 @@ export interface DroppedChange {
 
 export const droppedChangeId = (revision: string, time: number): string => `dropped-${revision}-${time}`;
 
+type Named = Pick<DroppedChange, 'revision'> & Partial<Pick<DroppedChange, 'node' | 'scope'>>;
+
+/** A configuration is named `REVISION@NODE`, because the cluster usually has a revision of that number too. */
+export const nameOf = ({ revision, node, scope }: Named): string => (scope ? `${revision}@${node}` : revision);
+
+export const isNamed = (change: Named, name: string): boolean => name === change.revision || name === nameOf(change);
+
+export const isDroppedName = (text: string): boolean => /^\d+\.\d+\.\d+@/.test(text);
+
 export const noticesIn = (cib: Element): Element[] => noticesNamed(cib, DROPPED_CHANGE);
 
 export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] {
@@ -46,7 +55,7 @@ export const resolveRequest = (ids: readonly string[], resolved: 'redone' | 'res
 
 export const droppedText = ({ revision, command, user, node, time, scope }: DroppedChange): string =>
   scope
-    ? `${revision}: the configuration of ${node} (replaced ${time})`
+    ? `${nameOf({ revision, node, scope })}: the configuration of ${node} (replaced ${time})`
     : `${revision}: ${command} (${user} on ${node}, ${time})`;
 
 /** The subcommand of `crm cib` that brings it back. */

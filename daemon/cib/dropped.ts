@@ -1,5 +1,5 @@
 /** The changes and whole configurations that this node lost in merges. */
-import { DROPPED_CHANGE, type DroppedChange, droppedChangeId } from '../../cib/document/dropped.js';
+import { DROPPED_CHANGE, type DroppedChange, droppedChangeId, nameOf } from '../../cib/document/dropped.js';
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
@@ -120,7 +120,8 @@ const changeOf = (entry: JournalEntry): DroppedChange => ({
 
 function droppedMessage(entry: JournalEntry): string {
   const { revision, command, user, node, scope } = changeOf(entry);
-  if (scope) return `Merge dropped this node's configuration ${revision}; to get it back: crm cib restore ${revision}`;
+  if (scope)
+    return `Merge dropped this node's configuration ${revision}; to get it back: crm cib restore ${nameOf({ revision, node, scope })}`;
   return `Merge dropped configuration change ${revision}: ${command} (${user} on ${node})`;
 }
 

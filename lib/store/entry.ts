@@ -51,6 +51,8 @@ export interface JournalEntry {
   readonly lineage?: Lineage;
   /** The journal lacks configuration changes after this one, and resumes at this version. It is set when reading. */
   readonly resumesAt?: Version;
+  /** The members changed after this entry. It is set when reading, by releases after 0.5.0. */
+  readonly endsTerm?: boolean;
   /** Instead of a patch, a whole CIB without status that a merge has dropped. */
   readonly configuration?: string;
 }

@@ -135,6 +135,7 @@ export async function readHistory(
   /** The version before the next entry, and before the gap that follows the next entry to be found. */
   let next: Version | undefined;
   let resumesAt: Version | undefined;
+  let endsTerm = false;
   for (const name of names) {
     const data = await files.read(`${directory}/${name}`).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT') throw error;
@@ -144,6 +145,7 @@ export async function readHistory(
     const { header, changes } = decodeSegment(data);
     for (const change of [...changes].reverse()) {
       if (range.last !== undefined && found.length >= range.last) return found.reverse();
+      endsTerm ||= change.kind === RECORD.term && change.sequence <= limit;
       if (change.kind !== RECORD.change || change.sequence > limit) continue;
       const entry = decodeEntry(change.payload);
       if (!entry) continue;
@@ -152,7 +154,8 @@ export async function readHistory(
         resumesAt ??= { ...next, numUpdates: 0 };
       next = entry.from;
       if (range.configuration && entry.undo === undefined) continue;
-      found.push(resumesAt ? { ...entry, resumesAt } : entry);
+      found.push({ ...entry, ...(resumesAt && { resumesAt }), ...(endsTerm && { endsTerm }) });
+      endsTerm = false;
       resumesAt = undefined;
     }
     if (header) limit = Math.min(limit, header.after);

@@ -17,11 +17,12 @@ export function History({ view }: { readonly view: ClusterView }) {
   if (!changes) return <p class="soft">Loading the history …</p>;
   return (
     <ol class="cards history">
-      {changes.map(({ revision: at, time, user, command, comment, node, ids, objects = ids, canUndo }) => (
+      {changes.map(({ revision: at, time, user, command, comment, node, ids, objects = ids, gap, canUndo }) => (
         <li key={at}>
           <div>
             <code>{command}</code>
             {comment !== undefined && <p>{comment}</p>}
+            {gap !== undefined && <p class="problem">Gap: {gap}</p>}
             <p class="soft">
               <b>Revision {at}</b> · {new Date(time).toLocaleString()} · {user}
               {node !== undefined && ` on ${node}`}

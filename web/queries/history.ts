@@ -1,6 +1,7 @@
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import {
   changedIds,
+  gapNotes,
   type PastChange as JournalChange,
   pastChanges,
   readJournal,
@@ -20,6 +21,8 @@ export interface PastChange {
   /** Summaries such as `created primitive web`. Absent if the old CIB cannot be rebuilt, or if pcsd is older. */
   readonly objects?: readonly string[];
   readonly comment?: string;
+  /** Describes the changes next to this one that the node's history lacks. */
+  readonly gap?: string;
   readonly canUndo: boolean;
 }
 
@@ -28,7 +31,9 @@ const MAX_IDS = 6;
 
 /** The latest changes, newest first. */
 export async function historyOf(client: LiveClient): Promise<PastChange[]> {
-  return [...pastChanges(await readJournal(client, { last: MAX_CHANGES, configuration: true }))].map(pastChange);
+  const journal = await readJournal(client, { last: MAX_CHANGES, configuration: true });
+  const gaps = gapNotes(journal.entries);
+  return [...pastChanges(journal)].map((change) => pastChange(change, gaps.get(change.entry)));
 }
 
 const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;
@@ -38,7 +43,7 @@ function objectTexts(objects: NonNullable<JournalChange['objects']>): string[] {
   return objects.length > MAX_IDS ? [...texts, `and ${objects.length - MAX_IDS} more`] : texts;
 }
 
-function pastChange({ entry, objects }: JournalChange): PastChange {
+function pastChange({ entry, objects }: JournalChange, gap: string | undefined): PastChange {
   const { to, time, user, client, command, comment, node, undo } = entry;
   return {
     revision: revisionOf(to),
@@ -49,6 +54,7 @@ function pastChange({ entry, objects }: JournalChange): PastChange {
     ids: [...changedIds(entry)].slice(0, MAX_IDS),
     ...(objects && { objects: objectTexts(objects) }),
     ...(comment !== undefined && { comment }),
+    ...(gap !== undefined && { gap }),
     canUndo: undo !== undefined,
   };
 }

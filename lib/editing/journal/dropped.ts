@@ -3,6 +3,9 @@ import {
   DROPPED_CHANGE,
   type DroppedChange,
   droppedChangeId,
+  isDroppedName,
+  isNamed,
+  nameOf,
   resolveRequest,
   unresolvedChanges,
 } from '../../../cib/document/dropped.js';
@@ -12,12 +15,13 @@ import {
   type FailedRollback,
   unresolvedFailures,
 } from '../../../cib/document/trial.js';
-import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { CibError, ignoreCode, tryOrUndefined } from '../../../cib/result/error.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { type CibClient, type JournalEntry, liveSource } from '../../clients/cib/client.js';
 import { findReadable } from '../../clients/cib/find.js';
-import { revisionOf } from './past.js';
+import { clusterEntries, type Gap, gapsIn } from './gaps.js';
+import { configurationAt, type Journal, revisionOf } from './past.js';
 
 const notices = (client: CibClient, name: string): Promise<Element[]> => findReadable(client, `/cib/status/${name}`);
 
@@ -44,15 +48,51 @@ export interface DroppedConfiguration {
   markRestored(): Promise<unknown>;
 }
 
-/** The whole configuration with this revision that a merge has dropped, if the status announces one. */
+/**
+ * The dropped configuration with this name, `REVISION@NODE`, if the status announces one. The revision alone is enough
+ * unless the cluster has had another configuration with that number.
+ * @throws CibError `ENOTUNIQ` if it is not enough, `ENXIO` if this node does not have the configuration
+ */
 export async function droppedConfiguration(
   client: CibClient,
-  revision: string,
+  journal: Journal,
+  name: string,
 ): Promise<DroppedConfiguration | undefined> {
-  const announced = (await droppedChanges(client)).filter((notice) => notice.scope && notice.revision === revision);
-  if (announced.length === 0) return undefined;
+  const announced = (await droppedChanges(client)).filter((notice) => notice.scope && isNamed(notice, name));
+  if (announced.length === 0) {
+    if (isDroppedName(name))
+      throw new CibError('ENXIO', `No dropped configuration is named '${name}'; see 'crm status'`);
+    return undefined;
+  }
+  if (isDroppedName(name) || !isClusterRevision(journal, name)) return storedConfiguration(client, announced);
+  const dropped = await storedConfiguration(client, announced).catch(ignoreCode('ENXIO'));
+  const [past, kept] = [tryOrUndefined(() => configurationAt(journal, name)), dropped?.cib].map((cib) =>
+    cib?.child('configuration'),
+  );
+  if (past && kept && equal(past, kept)) return dropped;
+  const choices = `${name.replace(/\.\d+$/, '')} for the cluster's revision, or ${announced.map(nameOf).join(' or ')}`;
+  throw new CibError('ENOTUNIQ', `revision ${name} is ambiguous: write ${choices} for the dropped configuration`);
+}
+
+/** Whether a change of the cluster has led to this revision, or may have while this node was away. */
+function isClusterRevision({ entries }: Journal, revision: string): boolean {
+  const [adminEpoch, epoch = 0, numUpdates] = revision.split('.').map(Number);
+  const covers = ({ shared, sync: { to } }: Gap): boolean =>
+    to.adminEpoch === adminEpoch && to.epoch >= epoch && (shared?.to.epoch ?? 0) < epoch;
+  return (
+    numUpdates === 0 &&
+    (clusterEntries(entries).some(({ to }) => revisionOf(to) === revision) || gapsIn(entries).some(covers))
+  );
+}
+
+async function storedConfiguration(
+  client: CibClient,
+  announced: readonly DroppedChange[],
+): Promise<DroppedConfiguration> {
   const { id, configuration = '' } = await storedEntry(client, announced);
-  return { cib: parseXml(configuration), markRestored: () => client.call(resolveRequest([id], 'restored')) };
+  const cib = parseXml(configuration);
+  cib.append(new Element('status'));
+  return { cib, markRestored: () => client.call(resolveRequest([id], 'restored')) };
 }
 
 /** The failed rollbacks that have not been dismissed. */
@@ -65,7 +105,7 @@ export async function dismissNotices(
   revision: string,
 ): Promise<{ dropped: number; failed: number }> {
   const idsOf = (found: readonly { id: string; revision: string }[]): string[] =>
-    found.filter((each) => revision === 'all' || each.revision === revision).map(({ id }) => id);
+    found.filter((each) => revision === 'all' || isNamed(each, revision)).map(({ id }) => id);
   const [dropped, failed] = [idsOf(await droppedChanges(client)), idsOf(await failedRollbacks(client))];
   if (dropped.length + failed.length === 0 && revision !== 'all') {
     throw new CibError('ENXIO', `No dropped change or failed rollback has revision '${revision}'; see 'crm status'`);

@@ -9,6 +9,7 @@ import { type CibClient, type HistoryRange, type JournalEntry, liveSource } from
 import { queryCib } from '../../clients/cib/find.js';
 import { configuredSecrets } from '../../command/crm-conf.js';
 import { maskedEntry } from '../secrets/objects.js';
+import { clusterEntries, gapNotes, interruptionText } from './gaps.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
 
@@ -32,13 +33,13 @@ export async function changesSince(client: CibClient, since: string): Promise<re
  */
 export function configurationAt({ cib: current, entries }: Journal, revision: string): Element {
   const cib = current.clone();
-  const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
+  const at = indexOf(entries, revision);
   const first = entries[0];
   const before = first !== undefined && revisionOf(first.from) === revision;
   const now = revisionIn(cib);
   if (at < 0 && !before && now !== revision) throw notInHistory(revision, entries);
   const gap = now === revision ? undefined : entries.slice(Math.max(at, 0)).find(({ resumesAt }) => resumesAt);
-  if (gap) throw new CibError('ENXIO', `cannot rebuild revision ${revision}: ${gapText(gap)}`);
+  if (gap) throw new CibError('ENXIO', `cannot rebuild revision ${revision}: ${interruptionText(gap)}`);
   rewind(cib, now === revision ? [] : entries.slice(at + 1));
   return atRevision(cib, revision);
 }
@@ -49,19 +50,17 @@ export function renamesSince(journal: Journal, revision: string): Renames {
 }
 
 export const entriesAfter = ({ entries }: Journal, revision: string): JournalEntry[] =>
-  entries.slice(entries.findIndex(({ to }) => revisionOf(to) === revision) + 1);
+  entries.slice(indexOf(entries, revision) + 1);
 
-/** Describes the gap after an entry that has `resumesAt`. */
-export const gapText = ({ to, resumesAt = to }: JournalEntry): string =>
-  `this node's history lacks the changes between ${revisionOf(to)} and ${revisionOf(resumesAt)}, ` +
-  'because its disk failed or its CIB file was edited; another node may have them';
+/** The change that led to a revision. The cluster's takes precedence over a dropped one with the same number. */
+export const entryOf = (entries: readonly JournalEntry[], revision: string): JournalEntry | undefined =>
+  [...clusterEntries(entries), ...entries].find(({ to }) => revisionOf(to) === revision);
+
+const indexOf = (entries: readonly JournalEntry[], revision: string): number =>
+  entries.indexOf(entryOf(entries, revision) as JournalEntry);
 
 /** The details of an error about a missing revision. */
-export const lastGap = (entries: readonly JournalEntry[]): string[] =>
-  entries
-    .filter(({ resumesAt }) => resumesAt)
-    .slice(-1)
-    .map(gapText);
+export const lastGap = (entries: readonly JournalEntry[]): string[] => [...gapNotes(entries).values()].slice(-1);
 
 export const notInHistory = (revision: string, entries: readonly JournalEntry[]): CibError =>
   new CibError('ENXIO', `revision ${revision} not found in the history`, {}, lastGap(entries));

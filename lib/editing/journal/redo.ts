@@ -1,4 +1,4 @@
-import { resolveRequest } from '../../../cib/document/dropped.js';
+import { isNamed, nameOf, resolveRequest } from '../../../cib/document/dropped.js';
 import { withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
@@ -10,8 +10,8 @@ import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { droppedChanges, storedEntry } from './dropped.js';
-import { type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
-import { isStatusChange } from './undo.js';
+import { isStatusChange } from './gaps.js';
+import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
 
 /**
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
@@ -19,10 +19,13 @@ import { isStatusChange } from './undo.js';
  */
 export async function redoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
   const journal = await readJournal(client);
-  const announced = (await droppedChanges(client)).filter((change) => change.revision === revision);
+  const announced = (await droppedChanges(client)).filter((change) => isNamed(change, revision));
   const notices = announced.filter(({ scope }) => !scope);
-  if (notices.length === 0 && announced.length > 0)
-    throw new CibError('EINVAL', `${revision} is a whole dropped configuration: run 'crm cib restore ${revision}'`);
+  if (notices.length === 0 && announced[0] && !entryOf(journal.entries, revision))
+    throw new CibError(
+      'EINVAL',
+      `${revision} is a whole dropped configuration: run 'crm cib restore ${nameOf(announced[0])}'`,
+    );
   if (notices.length === 0) {
     const entry = journal.entries.find(({ to }) => revisionOf(to) === revision);
     if (!entry) throw notInHistory(revision, journal.entries);

@@ -1,7 +1,7 @@
 /** Finds the revision that a user means. */
 import type { JournalEntry } from '../../clients/cib/client.js';
+import { clusterEntries, isStatusChange } from './gaps.js';
 import { type Journal, notInHistory, revisionIn, revisionOf } from './past.js';
-import { isStatusChange } from './undo.js';
 
 /** `admin_epoch.epoch.num_updates`, of which only the epoch is required. */
 const REVISION = /^(?:(\d+)\.)?(\d+)(?:\.\d+)?$/;
@@ -17,11 +17,13 @@ export function knownRevision({ cib, entries }: Journal, text: string): string {
   const [first] = entries;
   const known = [
     ...(first ? [revisionOf(first.from)] : []),
-    ...entries.map(({ to }) => revisionOf(to)),
+    ...clusterEntries(entries).map(({ to }) => revisionOf(to)),
     revisionIn(cib),
   ];
   const [, adminEpoch = cib.get('admin_epoch') ?? '0', epoch] = REVISION.exec(text) ?? [];
-  const found = known.includes(text) ? text : known.find((each) => each.startsWith(`${adminEpoch}.${epoch}.`));
+  const among = (revisions: readonly string[]): string | undefined =>
+    revisions.includes(text) ? text : revisions.find((each) => each.startsWith(`${adminEpoch}.${epoch}.`));
+  const found = among(known) ?? among(entries.map(({ to }) => revisionOf(to)));
   if (found === undefined) throw notInHistory(text, entries);
   return found;
 }

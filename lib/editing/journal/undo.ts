@@ -8,7 +8,8 @@ import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
 import type { Edits } from '../workspace/merge.js';
 import { Conflicting } from '../workspace/merge-conflict.js';
 import { writeChange } from '../workspace/write.js';
-import { type Journal, lastGap, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
+import { isStatusChange } from './gaps.js';
+import { entryOf, type Journal, lastGap, notInHistory, readJournal, versionsAround } from './past.js';
 
 /**
  * The edits that revert the configuration change that led to a revision.
@@ -27,15 +28,12 @@ export function undoEdits(journal: Journal, revision: string): Edits {
 
 /** @throws CibError unless the journal can revert the change that led to a revision */
 export function undoable({ entries }: Journal, revision: string): JournalEntry {
-  const entry = entries.find(({ to }) => revisionOf(to) === revision);
+  const entry = entryOf(entries, revision);
   if (!entry) throw notInHistory(revision, entries);
   if (entry.undo === undefined)
     throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`, {}, lastGap(entries));
   return entry;
 }
-
-export const isStatusChange = ({ from, to }: JournalEntry): boolean =>
-  from.adminEpoch === to.adminEpoch && from.epoch === to.epoch;
 
 /**
  * Revert the change that led to a revision; later ones stay.

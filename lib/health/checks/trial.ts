@@ -1,6 +1,6 @@
 /** A `commit confirm` that awaits confirmation, rollbacks that failed, and changes that merges dropped. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { droppedText, noticesIn, remedyOf, unresolvedChanges } from '../../../cib/document/dropped.js';
+import { droppedText, nameOf, noticesIn, remedyOf, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { failedRollbacksIn, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
 import { crm } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -12,6 +12,6 @@ export function* checkTrials({ cib, run }: Cluster, trial: Trial | undefined): I
   }
   for (const change of unresolvedChanges(noticesIn(cib))) {
     const text = `a merge dropped ${droppedText(change)}; restore it on that node, or dismiss it`;
-    yield finding('change-dropped', text, { inspect: `${crm('cib', remedyOf(change), change.revision)} --dry-run` });
+    yield finding('change-dropped', text, { inspect: `${crm('cib', remedyOf(change), nameOf(change))} --dry-run` });
   }
 }

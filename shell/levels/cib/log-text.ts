@@ -34,7 +34,12 @@ export function logText(changes: readonly LoggedChange[], { isOnTerminal, consol
     const summary = [objects, shadowText(change)].filter(Boolean).join('  ');
     if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
     const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
-    return [rows[at], ...[commentText(change), summary, ...diff].filter(Boolean).map((line) => `    ${line}`)];
+    return [
+      rows[at],
+      ...[change.gap && '(gap in the history)', commentText(change), summary, ...diff]
+        .filter(Boolean)
+        .map((line) => `    ${line}`),
+    ];
   });
   return [...headings, ...lines].map((line) => `${line}\n`).join('');
 }

@@ -5,7 +5,7 @@ import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import {
   failedRollbacks,
-  gapText,
+  gapNotes,
   type PastChange,
   pastChanges,
   readJournal,
@@ -47,6 +47,8 @@ export interface LoggedChange {
   readonly objects?: readonly LoggedObject[];
   /** In one object's history: the removed and added lines. */
   readonly lines?: readonly string[];
+  /** Describes the changes next to this one that the node's history lacks. */
+  readonly gap?: string;
   /** The deadline of a pending `commit confirm`: ISO 8601, UTC. */
   readonly deadline?: string;
   /** Why the rollback failed. Present until the failure is dismissed. */
@@ -129,11 +131,17 @@ const SELECTION: Grammar<Selection> = {
 async function selectChanges(session: Session, client: CibClient, { id, count }: Selection): Promise<LoggedChange[]> {
   const range = { configuration: true, ...(id === undefined && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
-  for (const entry of journal.entries) if (entry.resumesAt) session.say('warning', gapText(entry));
+  const gaps = gapNotes(journal.entries);
+  for (const note of gaps.values()) session.say('warning', note);
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {
-    changes.unshift({ ...toLoggedChange(change), ...(id !== undefined && { lines: await linesOf(change, session) }) });
+    const gap = gaps.get(change.entry);
+    changes.unshift({
+      ...toLoggedChange(change),
+      ...(gap && { gap }),
+      ...(id !== undefined && { lines: await linesOf(change, session) }),
+    });
     if (changes.length === count) break;
   }
   if (id !== undefined && !isConfigured && changes.length === 0) {
@@ -184,6 +192,7 @@ export const LOG = command({
         ),
       ),
       lines: maybe(list('line', text(), "In one object's history: removed (-) and added (+) lines")),
+      gap: maybe(text("The changes next to this one that the node's history lacks")),
       deadline: maybe(text('When this unconfirmed commit is rolled back: ISO 8601, UTC')),
       rollbackFailure: maybe(text('Why the rollback of this commit failed')),
     }),

@@ -4,6 +4,7 @@ import {
   configurationAt,
   droppedConfiguration,
   entriesAfter,
+  entryOf,
   type Journal,
   readJournal,
   renamesSince,
@@ -37,7 +38,7 @@ export const RESTORE = command({
   name: 'restore',
   later: true,
   summary: 'Go back to the configuration of an earlier revision or time',
-  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nIf \`status\` lists a dropped configuration with that revision, restores that one. Run it on the node that \`status\` names.`,
+  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nA name such as 0.12.0@node3 stands for a dropped configuration that \`status\` lists; run the command on that node. 0.12.0 alone also does, unless the cluster has had that revision too: then write 0.12 for the cluster's.`,
   examples: ['restore 0.12.0', 'restore "1 hour ago"', 'restore 0.12.0 --dry-run'],
   grammar: GRAMMAR,
   waits: true,
@@ -46,7 +47,7 @@ export const RESTORE = command({
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);
     const journal = await readJournal(client);
-    const dropped = await droppedConfiguration(client, when);
+    const dropped = await droppedConfiguration(client, journal, when);
     const revision = dropped ? when : await revisionFor(session, journal, when);
     const { cib, kept } = dropped
       ? restored(journal.cib, await inSchemaOf(journal.cib, dropped.cib), [], () => false)
@@ -55,7 +56,7 @@ export const RESTORE = command({
     if (kept.length > 0)
       session.say('warning', `not restored, because the cluster or an agent maintains it: ${kept.join(', ')}`);
     if (changes.length > 0 && !session.previews) {
-      const made = dropped ? undefined : journal.entries.find(({ to }) => revisionOf(to) === revision);
+      const made = dropped ? undefined : entryOf(journal.entries, revision);
       const date = made ? ` of ${utcText(made.time)} UTC` : '';
       session.narrate(
         `Restoring ${dropped ? 'the dropped ' : ''}revision ${revision}${date} makes these changes:\n${planText(changes, session.console.paint)}`,

@@ -2,6 +2,10 @@
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import {
   changeAsOf,
+  entryOf,
+  gapAt,
+  gapsIn,
+  gapText,
   isRevision,
   type Journal,
   knownRevision,
@@ -30,14 +34,22 @@ export const REVISION: Expectation = { title: '<revision>', find: ({ session }) 
 export const REVISION_OR_TIME: Expectation = { ...REVISION, title: '<revision>|<time>' };
 
 export const TIME_HELP =
-  'A time, such as "1 hour ago", 14:30 or "2026-08-23 14:30 UTC", stands for the revision that was current then.';
+  'A time, such as "1 hour ago", 14:30 or "2026-08-23 14:30 UTC", stands for the revision that was current then. A node refuses a time at which it may have missed changes.';
 
 /** `cib log` prints whole seconds. */
 const REST_OF_SECOND_MS = 999;
 
+function numberedRevision(session: Session, journal: Journal, text: string): string {
+  const revision = knownRevision(journal, text);
+  const entry = entryOf(journal.entries, revision);
+  const gap = entry && gapsIn(journal.entries).find(({ abandoned }) => abandoned.includes(entry));
+  if (gap) session.say('warning', `${revision} is this node's revision, not the cluster's: ${gapText(gap)}`);
+  return revision;
+}
+
 /** The revision with this number, or the one that was current at this time. @throws CibError if there is none */
 export async function revisionFor(session: Session, journal: Journal, text: string): Promise<string> {
-  if (isRevision(text)) return knownRevision(journal, text);
+  if (isRevision(text)) return numberedRevision(session, journal, text);
   const { parseMoment } = await import('../../../lib/history/moment.js');
   const timeOf = (moment: string) => tryOrUndefined(() => parseMoment(moment, session.now()) + REST_OF_SECOND_MS);
   // Here `10m` is an age in minutes, as everywhere in the configuration, and `2h` is no time of day.
@@ -51,8 +63,17 @@ export async function revisionFor(session: Session, journal: Journal, text: stri
     const example = `"${utcText(time)} UTC" for local time, or "${text} UTC" as in \`cib log\``;
     throw new CibError('EINVAL', `the revision at ${text} depends on the time zone: write ${example}`);
   }
+  // The second in which a change was made names that change.
+  const gap = gapAt(journal.entries, time);
+  if (gap && change && time - REST_OF_SECOND_MS > (gap.shared?.time ?? 0))
+    throw new CibError('ENXIO', `cannot find the revision at ${utcText(time)} UTC: ${gapText(gap)}`);
   if (change) return revisionOf(change.to);
   const [first] = journal.entries;
   const start = first ? `; it begins at ${utcText(first.time)} UTC, with revision ${revisionOf(first.to)}` : '';
-  throw new CibError('ENXIO', `the history does not reach back to ${utcText(time)} UTC${start}`);
+  throw new CibError(
+    'ENXIO',
+    `the history does not reach back to ${utcText(time)} UTC${start}`,
+    {},
+    gap ? [gapText(gap)] : [],
+  );
 }

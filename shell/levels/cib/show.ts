@@ -1,10 +1,11 @@
+import { isDroppedName } from '../../../cib/document/dropped.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
-import { configurationAt, readJournal } from '../../../lib/editing/journal.js';
+import { configurationAt, droppedConfiguration, readJournal } from '../../../lib/editing/journal.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import { list, text } from '../../answer/shape.js';
 import { type Grammar, optional, sequence, word } from '../../grammar/argument.js';
@@ -50,7 +51,10 @@ export const SHOW = command({
 });
 
 async function cibAtRevision(session: Session, text: string): Promise<Element> {
-  const journal = await readJournal(await journalOf(session));
+  const client = await journalOf(session);
+  const journal = await readJournal(client);
+  const dropped = isDroppedName(text) ? await droppedConfiguration(client, journal, text) : undefined;
+  if (dropped) return dropped.cib;
   return configurationAt(journal, await revisionFor(session, journal, text));
 }
 

@@ -10,13 +10,13 @@ import { latestChanges, REVISION } from './revision.js';
 
 /**
  * Preview an undo.
- * @returns the number of changes reverted, since one revision in Pacemaker's archive can combine several
+ * @returns the number of changes reverted, since a sync, or a revision in Pacemaker's archive, can combine several
  */
 async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
-  const { readJournal, undoable, undoEdits } = await import('../../../lib/editing/journal.js');
+  const { changeCount, readJournal, undoable, undoEdits } = await import('../../../lib/editing/journal.js');
   const { planOf, planText } = await import('../../plan/plan.js');
   const journal = await readJournal(await journalOf(session));
-  const count = undoable(journal, revision).revisions ?? 1;
+  const count = changeCount(journal.entries, undoable(journal, revision));
   if (count === 1 && !isShown) return count;
   if (count > 1) {
     const reason = "this node's history has them as one, and records only the last author";
@@ -62,7 +62,7 @@ export const UNDO = command({
   name: 'undo',
   previews: true,
   summary: 'Revert one configuration change',
-  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
+  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   grammar: {
     usage: `[${REVISION_AND_OPTIONS.usage}]`,

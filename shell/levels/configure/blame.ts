@@ -1,5 +1,5 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { type Blamed, blame, readJournal } from '../../../lib/editing/journal.js';
+import { type Blamed, blame, gapsIn, gapText, readJournal, revisionOf } from '../../../lib/editing/journal.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
@@ -27,6 +27,8 @@ export const BLAME = command({
     const masked = (part: Blamed): Blamed =>
       part.value === undefined ? part : { ...part, value: maskedValue(part.name ?? '', part.value, secret) };
     const parts = blame(found.element, journal).filter((part) => !value || part.id === value.element.id);
+    for (const gap of gapsIn(journal.entries))
+      if (parts.some(({ by }) => by?.revision === revisionOf(gap.sync.to))) session.say('warning', gapText(gap));
     return { value: parts.map(masked) };
   },
   output: list(

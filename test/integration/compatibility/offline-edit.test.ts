@@ -45,8 +45,8 @@ t.test('a dropped configuration is announced until it is restored', async (t) =>
   await eventually('the notice', async () => (await droppedChanges(client)).length === 1);
   await crm('-F configure delete byhand');
   await crm('-F configure primitive later Dummy');
-  t.match(await crm('status'), /0\.9\.0: the configuration of node3.*crm cib restore REVISION/s);
-  t.match(await crm('cib redo 0.9.0'), "run 'crm cib restore 0.9.0'");
+  t.match(await crm('status'), /0\.9\.0@node3: the configuration of node3.*crm cib restore REVISION/s);
+  t.match(await crm('cib redo 0.9.0'), "run 'crm cib restore 0.9.0@node3'");
   t.match(await crm('cib restore 0.9.0 force --dry-run'), /\+ primitive byhand .*passwd="\*+"/s);
   t.equal((await droppedChanges(client)).length, 1);
   await crm('cib restore 0.9.0 force');
