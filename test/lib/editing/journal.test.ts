@@ -173,7 +173,11 @@ t.test('dismissing a revision resolves its notices, and no others', async (t) =>
       await client.call(updateNotices([new Element(name, { id: `${name}-${revision}`, revision })]));
   const open = async () =>
     [...(await droppedChanges(client)), ...(await failedRollbacks(client))].map(({ revision }) => revision);
-  t.equal(await droppedConfiguration(client, '0.8.0'), undefined, 'a single change is no configuration');
+  t.equal(
+    await droppedConfiguration(client, await readJournal(client), '0.8.0'),
+    undefined,
+    'a single change is no configuration',
+  );
   t.same([await dismissNotices(client, '0.8.0'), await open()], [{ dropped: 1, failed: 1 }, ['0.9.0', '0.9.0']]);
   t.same([await dismissNotices(client, 'all'), await open()], [{ dropped: 1, failed: 1 }, []]);
 });
