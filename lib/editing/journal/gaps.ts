@@ -107,6 +107,10 @@ export function clusterEntries(entries: readonly JournalEntry[]): JournalEntry[]
 export function changeCount(entries: readonly JournalEntry[], entry: JournalEntry): number {
   const gap = gapsIn(entries).find(({ sync }) => sync === entry);
   if (!gap) return entry.revisions ?? 1;
+  const own = entries.slice(0, entries.indexOf(entry)).findLast(({ lineage }) => lineage)?.lineage;
+  const marked = own && entry.lineage ? countMissing(entry.lineage, own) + countMissing(own, entry.lineage) : 0;
+  if (marked > 0 && Number.isFinite(marked)) return marked;
+  // Without marks this is an upper bound, since a transaction raises the epoch several times.
   const common = (gap.shared?.to ?? entry.from).epoch;
   return Math.max(1, entry.to.epoch - common + (entry.from.epoch - common));
 }

@@ -57,6 +57,8 @@ t.test('a dropped configuration is announced until it is restored', async (t) =>
 t.test('the history marks a gap, and is not rewound across it', async (t) => {
   const { directory, crm } = copyOfFixture(t);
   const first = await DaemonProcess.start(directory);
+  // A commit that races with the notice is retried, and can then raise the epoch by two.
+  await eventually('the notice', async () => (await crm('status')).includes('0.9.0@node3'));
   await crm('-F configure primitive before Dummy');
   await first.kill('SIGTERM');
   const file = join(directory, 'cib/cib.xml');
