@@ -14,6 +14,7 @@ import { servicesOf } from '../patching/services.js';
 /** The warnings that count as errors here. */
 const BLOCKING: ReadonlySet<HealthCode | undefined> = new Set<HealthCode>([
   'node-offline',
+  'node-unhealthy',
   'resource-down',
   'fail-count',
   'fencing-device-failed',
