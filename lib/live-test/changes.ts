@@ -2,6 +2,7 @@
  * The changes that a live test has made, and must take back. Each is saved before it is made, so that the next run can
  * take it back after a kill. The file is root's: a record in the CIB would let other users choose what root writes.
  */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
 import { revertChange } from '../../cib/merge/revert.js';
 import { CibError } from '../../cib/result/error.js';
@@ -10,16 +11,21 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { retrying } from '../clients/cib/retry.js';
 import { NODE_PATHS } from '../clients/node/access.js';
+import { changesSince, revisionIn } from '../editing/journal.js';
 import { commit, readCurrent, writeOver } from '../editing/workspace.js';
-import type { Setup } from '../hosts/setup.js';
 import { isText, listOf, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
+import { isUp } from '../patching/nodes.js';
+import type { LiveContext } from './context.js';
 import { type Crash, clearCrash } from './crash.js';
+import { fence } from './nodes.js';
+import { readCluster } from './wait.js';
 
 const FILE = `${NODE_PATHS.records}/live-test.json`;
+const COMMENT = 'live test: ';
 const MODE = 0o600;
 
-export interface Edit {
+interface Edit {
   readonly text: string;
   /** The configuration around the edit, as XML. */
   readonly before: string;
@@ -29,60 +35,116 @@ export interface Edit {
 interface Saved {
   readonly edits: readonly Edit[];
   readonly crashes: readonly Crash[];
+  /** The nodes that it has switched off. */
+  readonly off: readonly string[];
 }
 
 const isSaved = record({
   edits: listOf(record({ text: isText, before: isText, after: isText })),
   crashes: listOf(record({ resource: isText, node: isText, failCount: Number.isInteger })),
+  off: listOf(isText),
 });
+
+/** The ids of the pairs and location constraints that differ. */
+function changedSettings(before: Element, after: Element): string[] {
+  const settingsIn = (cib: Element): Map<string, string> =>
+    new Map(
+      [...cib.walk()]
+        .filter(({ name }) => name === 'nvpair' || name === 'rsc_location')
+        .map((each) => [each.id ?? '', serialize(each)]),
+    );
+  const [old, now] = [settingsIn(before), settingsIn(after)];
+  return [...new Set([...old.keys(), ...now.keys()])].filter((id) => old.get(id) !== now.get(id));
+}
 
 export class OwnChanges {
   /** @param node keeps the file */
   constructor(
-    private readonly setup: Setup,
+    private readonly live: LiveContext,
     readonly node: string,
-    private saved: Saved = { edits: [], crashes: [] },
+    private saved: Saved = { edits: [], crashes: [], off: [] },
   ) {}
 
   /** The changes of an earlier run on a node. @throws CibError `EINVAL` if its file is damaged */
-  static async leftOn(setup: Setup, node: string): Promise<OwnChanges> {
-    const text = (await setup.runner.read(node, FILE))?.toString();
-    if (text === undefined) return new OwnChanges(setup, node);
+  static async leftOn(live: LiveContext, node: string): Promise<OwnChanges> {
+    const text = (await live.setup.runner.read(node, FILE))?.toString();
+    if (text === undefined) return new OwnChanges(live, node);
     const saved = tryParseJson(text);
-    if (isSaved(saved)) return new OwnChanges(setup, node, saved as Saved);
+    if (isSaved(saved)) return new OwnChanges(live, node, saved as Saved);
     throw new CibError('EINVAL', `${node}: ${FILE} is damaged`, {}, [
       "Undo the changes of the last live test, which 'crm cib log' lists, and delete the file",
     ]);
   }
 
   get texts(): string[] {
-    const { edits, crashes } = this.saved;
+    const { edits, crashes, off } = this.saved;
     return [
       ...edits.map(({ text }) => text),
       ...crashes.map(({ resource, node }) => `fail monitor of ${resource} on ${node}`),
+      ...off.map((node) => `fail ${node}`),
     ];
   }
 
-  /** @param base the CIB from which `configuration` was made @returns undefined if nothing differs */
-  async edit(text: string, base: Element, configuration: Element): Promise<Edit | undefined> {
+  /** @param base the CIB from which `configuration` was made */
+  async edit(text: string, base: Element, configuration: Element): Promise<void> {
     const cib = base.cloneShallow();
     cib.append(configuration.clone());
-    if (isSameConfiguration(base, cib)) return undefined;
+    if (isSameConfiguration(base, cib)) return;
     const edit = { text, before: serialize(configurationOf(base)), after: serialize(cib) };
     await this.save({ edits: [...this.saved.edits, edit] });
-    await commit(await this.setup.context.cib(), { base, cib }, { note: { comment: `live test: ${text}` } });
-    return edit;
+    await commit(await this.live.setup.context.cib(), { base, cib }, { note: { comment: `${COMMENT}${text}` } });
   }
 
   willCrash(crash: Crash): Promise<void> {
     return this.save({ crashes: [...this.saved.crashes, crash] });
   }
 
-  /** Reverts edits in one commit. As in the rollback of a trial, other people's later changes stay. */
-  async revert(edits: readonly Edit[]): Promise<void> {
+  get off(): readonly string[] {
+    return this.saved.off;
+  }
+
+  async switchOff(node: string, cluster: Cluster): Promise<void> {
+    await this.save({ off: [...this.off, node] });
+    await fence(this.live, cluster, node, 'test', 'off');
+  }
+
+  /** Leaves out the nodes that the test has not switched off. */
+  async switchOn(nodes: readonly string[]): Promise<void> {
+    for (const node of nodes.filter((each) => this.off.includes(each))) {
+      const cluster = await readCluster(this.live.setup);
+      await fence(this.live, cluster, node, 'test', 'on').catch((error) => {
+        // A broken device may not have switched it off either.
+        if (cluster.nodes.some((each) => each.name === node && !isUp(each))) throw error;
+      });
+      await this.save({ off: this.off.filter((each) => each !== node) });
+    }
+  }
+
+  /**
+   * Gives up the edits whose settings someone has written since: an equal value is then theirs.
+   * @returns their texts
+   */
+  async dropOverwritten(): Promise<string[]> {
+    const client = await this.live.setup.context.cib();
+    const dropped: Edit[] = [];
+    for (const edit of this.saved.edits) {
+      const before = parseXml(edit.before);
+      const ids = changedSettings(before, parseXml(edit.after));
+      const later = (await changesSince(client, revisionIn(before))).filter(
+        ({ comment }) => !comment?.startsWith(COMMENT),
+      );
+      if (later.some(({ patch }) => ids.some((id) => patch.includes(` id="${id}"`)))) dropped.push(edit);
+    }
+    if (dropped.length > 0) await this.save({ edits: this.saved.edits.filter((each) => !dropped.includes(each)) });
+    return dropped.map(({ text }) => text);
+  }
+
+  /** Reverts the edits in one commit. As in the rollback of a trial, other people's later changes stay. */
+  private async revert(): Promise<void> {
+    const { edits } = this.saved;
     if (edits.length === 0) return;
-    const client = await this.setup.context.cib();
-    const note = { comment: `live test: take back ${edits.map(({ text }) => text).join('; ')}`.slice(0, 200) };
+    const client = await this.live.setup.context.cib();
+    const note = { comment: `${COMMENT}take back ${edits.map(({ text }) => text).join('; ')}`.slice(0, 200) };
     await retrying(
       () => readCurrent(client),
       async (current) => {
@@ -93,19 +155,19 @@ export class OwnChanges {
         return () => writeOver(client, current, { cib, renames: [] }, { note });
       },
     );
-    await this.save({ edits: this.saved.edits.filter((each) => !edits.includes(each)) });
+    await this.save({ edits: [] });
   }
 
   async takeBack(): Promise<void> {
-    await this.revert(this.saved.edits);
+    await this.revert().finally(() => this.switchOn(this.off));
     for (const crash of this.saved.crashes) {
-      await clearCrash(this.setup, crash);
+      await clearCrash(this.live.setup, crash);
       await this.save({ crashes: this.saved.crashes.slice(1) });
     }
   }
 
   private async save(change: Partial<Saved>): Promise<void> {
     this.saved = { ...this.saved, ...change };
-    await this.setup.runner.write(this.node, FILE, `${JSON.stringify(this.saved)}\n`, MODE);
+    await this.live.setup.runner.write(this.node, FILE, `${JSON.stringify(this.saved)}\n`, MODE);
   }
 }

@@ -16,10 +16,10 @@ import {
   referenceText,
   type ScenarioEvent,
 } from '../scenarios/scenario.js';
-import type { Edit, OwnChanges } from './changes.js';
+import type { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import { crashInstance, crashOf } from './crash.js';
-import { awaitLoss, awaitReturn, fence } from './nodes.js';
+import { awaitLoss, awaitReturn, canSwitchOn, fence } from './nodes.js';
 import type { Observer } from './observer.js';
 import type { Absence } from './return.js';
 
@@ -31,8 +31,8 @@ export interface Access {
 }
 
 export class Performer {
-  /** The fenced nodes that have not returned, each with the standby that keeps it out of service. */
-  readonly away = new Map<string, Edit | undefined>();
+  /** The fenced nodes whose return has not been awaited. */
+  readonly away = new Set<string>();
   readonly absences: Absence[] = [];
 
   constructor(
@@ -50,13 +50,11 @@ export class Performer {
     if (event.kind === 'fail-node') return this.fail(nodes.filter((node) => !this.away.has(node)));
     if (event.kind === 'crash') return this.crash(event.resource, nodes);
     if (event.kind === 'return') {
-      const holds = nodes.flatMap((node) => this.away.get(node) ?? []);
+      await this.access.changes.switchOn(nodes);
       await this.awaitNodes(nodes, true);
       if (this.absences[0]) throw new StepFailure(this.absences[0].text);
-      return this.access.changes.revert(holds);
+      return;
     }
-    // The scenario's own standby outlasts the return.
-    if (event.kind === 'node-mode') for (const node of nodes) if (this.away.has(node)) this.away.set(node, undefined);
     await this.edit(
       event as OperatorEvent,
       given,
@@ -64,41 +62,34 @@ export class Performer {
     );
   }
 
-  private async edit(event: OperatorEvent, names: readonly string[], text: string): Promise<Edit | undefined> {
+  private async edit(event: OperatorEvent, names: readonly string[], text: string): Promise<void> {
     const { setup } = this.access.live;
     const { cib, cluster } = await currentState(await setup.context.cib(), setup.context.now());
     const nodes = cluster.nodes.filter(({ name }) => names.includes(name));
-    const edit = await this.access.changes.edit(text, cib, configurationAfter(cluster, event, nodes, cib));
+    await this.access.changes.edit(text, cib, configurationAfter(cluster, event, nodes, cib));
     // A transient `off` would override the permanent value.
     for (const node of event.kind === 'node-mode' ? names : [])
-      if (!this.away.has(node) && attributeOf(cib, node, 'standby', 'reboot') !== undefined)
+      if (attributeOf(cib, node, 'standby', 'reboot') !== undefined)
         await runToolOrThrow(setup, 'crm_attribute', [
           `--node=${node}`,
           '--lifetime=reboot',
           '--name=standby',
           '--delete',
         ]);
-    return edit;
   }
 
   private async fail(nodes: readonly string[]): Promise<void> {
-    const { live, lock, ownNode } = this.access;
+    const { live, lock, changes, ownNode } = this.access;
     const { cluster } = this.observer;
     if (nodes.includes(ownNode)) throw new StepFailure(`unlike predicted, this would fence the local node ${ownNode}`);
+    const staysOff = await canSwitchOn(live, cluster);
     for (const node of nodes) {
       // The lock shows later whether the node has rebooted.
       await lock.take([addressOf(findNode(cluster, node) as Node)]);
-      await fence(live, cluster, node, 'test');
-      await this.keepAway(node);
+      await (staysOff ? changes.switchOff(node, cluster) : fence(live, cluster, node, 'test'));
+      this.away.add(node);
       await awaitLoss(live, cluster, node);
     }
-  }
-
-  /** In a scenario, a fenced node stays down until `return`. A real one boots at once, so it waits in standby. */
-  async keepAway(name: string): Promise<void> {
-    this.away.set(name, undefined);
-    const event: OperatorEvent = { kind: 'node-mode', node: { kind: 'name', name }, name: 'standby', value: 'on' };
-    this.away.set(name, await this.edit(event, [name], `standby of the fenced node ${name}`));
   }
 
   /** Waits for those of the nodes that are away, and adds to `absences`. @param mayStart see `awaitReturn` */

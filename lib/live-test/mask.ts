@@ -40,3 +40,7 @@ export const maskedResult = (result: LiveResult, mask: Mask): LiveResult => ({
   })),
   ...(result.timeline && { timeline: result.timeline.map((each) => ({ ...each, text: mask(each.text) })) }),
 });
+
+/** The program of a shell command. Its variables and arguments can hold a password in any form. */
+export const programOf = (command: string): string =>
+  /^\s*(?:\w+=(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\(`])*\s+)*([\w./-]+)(?:\s|$)/.exec(command)?.[1] ?? 'sh';

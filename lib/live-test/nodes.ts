@@ -1,10 +1,13 @@
 /** Fences a real node, and follows its return. */
+import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { FencingAction, FencingActionName } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
+import { hostFenceAgents } from '../fencing/agents.js';
 import { runToolOrThrow } from '../hosts/setup.js';
 import { ownName } from '../os/accounts.js';
 import { isStopped } from '../os/processes/services.js';
@@ -26,6 +29,24 @@ export async function fence(
   const result = await withClient(daemons.fencer(`${command}.${ownName()}`), (fencer) => fencer.fence(request));
   if (result.state === 'success') return result;
   throw new CibError('EIO', `the fencing action '${action}' of ${target} failed: ${result.reason ?? result.status}`);
+}
+
+const ACTION_PARAMETERS = ['action', 'pcmk_reboot_action', 'pcmk_off_action', 'pcmk_on_action'];
+
+/** Whether the cluster's reboot can be divided into `off` and a later `on`. SBD, for one, cannot switch a node on. */
+export async function canSwitchOn({ setup }: LiveContext, cluster: Cluster): Promise<boolean> {
+  const { options, enableUnfencing } = cluster;
+  if (options.fencingAction !== 'reboot' || options.haveWatchdog || enableUnfencing) return false;
+  const { describe } = hostFenceAgents(setup.context.env, () => {});
+  for (const device of primitivesOf(cluster).filter(({ fenceDevice }) => fenceDevice)) {
+    const { type } = device.agent;
+    const isRemapped = ACTION_PARAMETERS.some((name) => parameters(device, undefined).has(name));
+    // The plugins of cluster-glue do not declare their actions.
+    const traits = type.startsWith('fence_') && !isRemapped ? await describe(type) : undefined;
+    if (!['off', 'on'].every((action) => traits?.actions.includes(action) && !traits.onTarget.includes(action)))
+      return false;
+  }
+  return true;
 }
 
 /** @throws CibError if the host does not answer */
@@ -79,11 +100,17 @@ export async function awaitReturn(
 
 /** Waits until the status no longer shows a fenced node's old membership. The node may have joined again by then. */
 export function awaitLoss(live: LiveContext, before: Cluster, name: string): Promise<void> {
-  const { id } = findNode(before, name) as Node;
-  const joinTime = ({ cib }: Cluster): string | undefined => cib.child('status')?.child('node_state', id)?.get('crmd');
+  const { id, remote } = findNode(before, name) as Node;
+  // A remote node has no time of joining, but its history is erased too.
+  const membership = ({ cib, history }: Cluster): string | undefined => {
+    const [first] = history.get(name)?.values() ?? [];
+    return remote
+      ? first?.child('lrm_rsc_op')?.get('transition-key')
+      : cib.child('status')?.child('node_state', id)?.get('crmd');
+  };
   return waitFor(live, (cluster) => {
     const node = findNode(cluster, name);
-    const isStale = node && isUp(node) && !node.remote && joinTime(cluster) === joinTime(before);
+    const isStale = node && isUp(node) && membership(cluster) === membership(before);
     return isStale ? `the cluster has not noticed the loss of ${name}` : undefined;
   });
 }

@@ -2,9 +2,9 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { StandInRecord } from '../agents/stand-ins/model.js';
 import { Analysis } from '../history/incidents/analysis.js';
-import { type Fact, operationStart, type SavedInputs } from '../history/incidents/evidence.js';
+import { type Fact, ofKind, operationStart, type SavedInputs } from '../history/incidents/evidence.js';
 import { changeText } from '../history/incidents/format.js';
-import { timeText } from '../history/incidents/incident.js';
+import { type Interruption, timeText } from '../history/incidents/incident.js';
 import { eventText, isNoteworthy } from '../history/timeline/event-text.js';
 import { onlineMembers } from '../patching/nodes.js';
 import type { Downtime } from '../prediction/downtime.js';
@@ -122,9 +122,16 @@ export class Observer implements Scope {
       const measured = own.map((each) => ({
         resource: serviceOf(each.resource),
         change: changeText(each),
-        measured: each.downtime && { atLeast: each.downtime.atLeast, atMost: each.downtime.atMost },
+        measured: each.downtime && {
+          atLeast: Math.max(0, Math.round(1000 * each.downtime.atLeast - this.ownStopMs(each)) / 1000),
+          atMost: each.downtime.atMost,
+        },
       }));
-      const spared = event.predicted.filter(({ resource }) => !measured.some((each) => each.resource === resource));
+      const lasting = interruptions.filter(
+        ({ start, end }) => Date.parse(start) < event.since && !(Date.parse(end ?? '') < event.since),
+      );
+      const down = [...own, ...lasting].map(({ resource }) => serviceOf(resource));
+      const spared = event.predicted.filter(({ resource }) => !down.includes(resource));
       return [...measured, ...spared.map(({ resource }) => ({ resource }))].map((row): ServiceDowntime => {
         const predicted = event.predicted.find(({ resource }) => resource === row.resource);
         const isPartial = predicted && predicted.unrecorded.length > 0;
@@ -139,13 +146,21 @@ export class Observer implements Scope {
     });
   }
 
+  /** The service ended at some moment of the test's own stop, which includes a login. */
+  private ownStopMs({ resource, start }: Interruption): number {
+    const own = ofKind(this.unlogged, 'action').find(
+      (each) => each.resource === resource && timeText(operationStart(each)) === start,
+    );
+    return own?.took ?? 0;
+  }
+
   get timeline(): TimelineEntry[] {
     return this.logged
       .filter((fact) => isNoteworthy(fact) && !HIDDEN_KINDS.has(fact.kind))
       .map((fact) => ({
         time: timeText(fact.at),
         source: 'cluster',
-        text: `${'target' in fact ? '' : `${fact.node}: `}${eventText(fact)}`,
+        text: `${'target' in fact ? '' : `${fact.node}: `}${eventText(fact)}${fact.kind === 'configuration' && fact.comment ? ` (${fact.comment})` : ''}`,
         failed: fact.kind === 'fenced' ? !fact.succeeded : fact.kind === 'action' && fact.failed,
       }));
   }

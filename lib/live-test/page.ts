@@ -75,12 +75,12 @@ ${timelineTable(timeline)}`;
 }
 
 function summaryRow(result: LiveResult, at: number): Markup {
-  const { skipped, failures } = result;
+  const { skipped, failures, warnings = [] } = result;
   const title = `${at + 1}. ${titleOf(result)}`;
   return row([
     skipped === undefined ? html`<a href="#scenario-${at + 1}">${title}</a>` : title,
     html`<b class="${stateOf(result)}">${stateOf(result)}</b>`,
-    skipped ?? failures[0]?.problem,
+    skipped ?? [...failures.map(({ problem }) => problem), ...warnings].map((text) => html`<div>${text}</div>`),
   ]);
 }
 
@@ -94,7 +94,7 @@ export function reportPage(record: LiveRecord): string {
     'Test file': record.file,
     'Configuration revision': record.revision,
     Versions: versions.map(({ node, text }) => html`<div>${node}: ${text}</div>`),
-    Probe: probe === undefined ? 'none' : html`<code>${probe}</code>`,
+    Probe: probe === undefined ? 'none' : html`<code>${probe}</code> (arguments omitted)`,
     'Health warnings': warnings.length > 0 ? warnings.map((text) => html`<div>${text}</div>`) : 'none',
   };
   return html`<!doctype html>
@@ -112,7 +112,7 @@ export function reportPage(record: LiveRecord): string {
 ${results.map(({ needsOperator }) => needsOperator && html`<p class="incomplete"><b>Needs an operator:</b> ${needsOperator}</p>`)}
 <table>${Object.entries(facts).map(([name, value]) => html`<tr><th>${name}</th><td>${value}</td></tr>\n`)}</table>
 <h2>Scenarios</h2>
-${table(['Scenario', 'Result', 'Reason'], results.map(summaryRow))}
+${table(['Scenario', 'Result', 'Remarks'], results.map(summaryRow))}
 ${results.map(scenarioSection)}
 <h2>Method</h2>
 <p>The scenarios ran on the real cluster. Predicted downtime comes from a simulation with the durations that the cluster

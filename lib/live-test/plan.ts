@@ -45,6 +45,8 @@ export interface Site {
   readonly timing: Timing;
   /** The node on which the test runs. */
   readonly ownNode: string;
+  /** The remote and guest nodes that it cannot log in to. */
+  readonly unreachable?: readonly string[];
 }
 
 const REVERSIBLE: ReadonlySet<ScenarioEvent['kind']> = new Set(['move', 'ban', 'clear', 'stop', 'start']);
@@ -65,7 +67,8 @@ export function planCases(cases: readonly Case[], site: Site): Plan[] {
   });
 }
 
-export function planCase({ scenario, node }: Case, { start, timing, ownNode }: Site): Plan {
+export function planCase({ scenario, node }: Case, site: Site): Plan {
+  const { start, timing } = site;
   const skip = (skipped: string): Plan => ({ scenario, node, skipped, forecasts: [] });
   const events = scenario.steps.filter((step) => 'event' in step);
   const unsupported = events.find(({ event }) => !isSupported(event));
@@ -78,7 +81,7 @@ export function planCase({ scenario, node }: Case, { start, timing, ownNode }: S
   for (const step of events) {
     const { current } = branch;
     const branches = advance(branch, step.event);
-    const obstacle = branches.map((each) => obstacleTo(step.event, each, ownNode)).find(Boolean);
+    const obstacle = branches.map((each) => obstacleTo(step.event, each, site)).find(Boolean);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
     branch = branches[0] as Branch;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
@@ -109,7 +112,11 @@ const deliberate = (timing: Timing): Timing => ({
   },
 });
 
-function obstacleTo(event: ScenarioEvent, { current, that }: Branch, ownNode: string): string | undefined {
+function obstacleTo(
+  event: ScenarioEvent,
+  { current, that }: Branch,
+  { ownNode, unreachable }: Site,
+): string | undefined {
   const { cluster, fenced, members, facts, twice } = current;
   const failed = event.kind === 'fail-node' ? that : [];
   if ([...failed, ...fenced].includes(ownNode))
@@ -121,7 +128,8 @@ function obstacleTo(event: ScenarioEvent, { current, that }: Branch, ownNode: st
   const [target] = event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : [];
   if (target && (bundleOf(target) || !servesClients(target)))
     return 'needs an agent that can be run by hand, which a bundle, a fence device or a remote connection lacks';
-  return undefined;
+  const closed = (target ? that : failed).find((name) => unreachable?.includes(name));
+  return closed && `needs root's SSH to ${closed}`;
 }
 
 /** The longest time between a crash and the start of the monitor that reports it. */

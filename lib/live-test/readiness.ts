@@ -1,4 +1,5 @@
 /** Decides whether the real cluster is fit for a deliberate failure. */
+import { failures } from '../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
@@ -6,10 +7,11 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { isSettled } from '../editing/live.js';
 import type { HealthCode, HealthFinding } from '../health/codes.js';
 import type { Setup } from '../hosts/setup.js';
-import { attributeOf } from '../patching/nodes.js';
+import { attributeOf, isUp } from '../patching/nodes.js';
 import { probeReplicas } from '../patching/replicas/probe.js';
 import { type ReadyCommands, replicatedServices, unready } from '../patching/replicas/readiness.js';
 import { servicesOf } from '../patching/services.js';
+import { recordedId } from '../scenarios/observed/resources.js';
 
 /** The warnings that count as errors here. */
 const BLOCKING: ReadonlySet<HealthCode | undefined> = new Set<HealthCode>([
@@ -26,23 +28,51 @@ export const isBlocking = ({ state, code }: HealthFinding): boolean => state ===
 
 export const findingText = ({ node, text }: HealthFinding): string => `${node ?? 'cluster'}: ${text}`;
 
-/** @param cluster a scheduled cluster @returns the obstacles that its status alone shows */
+/** What keeps the cluster from recovering as predicted. @param away the nodes that the test has fenced */
+export const recoveryObstacles = ({ nodes, options, quorate }: Cluster, away: ReadonlySet<string>): string[] => [
+  ...(quorate ? [] : ['the cluster has no quorum']),
+  ...(options.maintenanceMode ? ['the cluster is in maintenance mode'] : []),
+  ...nodes.flatMap((node) => {
+    const { name, kind, maintenance } = node;
+    if (kind === 'cluster' && !isUp(node) && !away.has(name)) return `${name} is not online`;
+    return maintenance && kind !== 'guest' && !options.maintenanceMode ? `${name} is in maintenance mode` : [];
+  }),
+];
+
+/** @param cluster a scheduled cluster @returns the obstacles to a scenario that its status alone shows */
 export function statusProblems(cluster: Cluster): string[] {
-  const { nodes, options, quorate, cib } = cluster;
   const failed = primitivesOf(cluster)
     .flatMap(instancesWithin)
     .filter(({ state }) => state === 'failed');
   return [
-    ...(quorate ? [] : ['the cluster has no quorum']),
+    ...recoveryObstacles(cluster, new Set()),
     ...(isSettled(cluster) ? [] : ['the cluster is not idle']),
-    ...(options.maintenanceMode ? ['the cluster is in maintenance mode'] : []),
     ...failed.map(({ primitive, node }) => `${primitive.id} has failed on ${node}`),
-    ...nodes.flatMap(({ name, kind, maintenance }) => {
-      if (maintenance && kind !== 'guest' && !options.maintenanceMode) return `${name} is in maintenance mode`;
-      const isTransient = isTrue(attributeOf(cib, name, 'standby', 'reboot'));
-      return isTransient ? `${name} is in standby until its next restart, which the test could not restore` : [];
-    }),
+    ...cluster.nodes
+      .filter(({ name }) => isTrue(attributeOf(cluster.cib, name, 'standby', 'reboot')))
+      .map(({ name }) => `${name} is in standby until its next restart, which the test could not restore`),
   ];
+}
+
+function failCounts(cluster: Cluster): Map<string, { readonly count: number; readonly bans: boolean }> {
+  const entries = primitivesOf(cluster).flatMap((primitive) =>
+    cluster.nodes.map((node) => {
+      const [count, threshold] = [failures(primitive, node).failCount, primitive.migrationThreshold];
+      return [
+        `${recordedId(primitive)} failed on ${node.name}`,
+        { count, bans: threshold > 0 && count >= threshold },
+      ] as const;
+    }),
+  );
+  return new Map(entries);
+}
+
+/** The fail counts that have risen. `bans` if the node can no longer run the resource. */
+export function newFailures(before: Cluster, after: Cluster): { readonly text: string; readonly bans: boolean }[] {
+  const old = failCounts(before);
+  return [...failCounts(after)].flatMap(([text, { count, bans }]) =>
+    count > (old.get(text)?.count ?? 0) ? { text, bans } : [],
+  );
 }
 
 /** @returns why a switchover could lose data; undefined if all replicas are ready */

@@ -61,6 +61,7 @@ export interface LiveRecord {
   /** The configuration that was tested. */
   readonly revision: string;
   readonly versions: readonly { readonly node: string; readonly text: string }[];
+  /** The probe's program. */
   readonly probe: string | undefined;
   /** The warnings of the health check. */
   readonly warnings: readonly string[];

@@ -1,26 +1,29 @@
 /** `crm test --live`: checks, plans and confirms a run under the cluster lock, then runs its scenarios. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { SecretStore } from '../agents/secrets.js';
 import { withClient } from '../clients/with-client.js';
 import { revisionIn } from '../editing/journal.js';
 import { healthReport } from '../health/report.js';
+import { hostsOf } from '../health/survey.js';
 import { timedBaseline } from '../health/timed-baseline.js';
 import { runOperation, type Step } from '../hosts/driver.js';
+import { onEach } from '../hosts/fanout.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { ownName } from '../os/accounts.js';
 import { sudoerOf } from '../os/sudo.js';
-import { isUp, onlineMembers } from '../patching/nodes.js';
+import { addressOf, isUp, onlineMembers } from '../patching/nodes.js';
 import { readinessPlan, replicatedServices } from '../patching/replicas/readiness.js';
 import { scoreDelayMs } from '../patching/services.js';
-import { membersOf } from '../protection/protection.js';
 import { runScenarios } from '../scenarios/run.js';
 import type { Scenario, TestFile } from '../scenarios/scenario.js';
 import { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import type { Access } from './events.js';
-import { type Mask, maskedResult, maskOf } from './mask.js';
+import { type Mask, maskedResult, maskOf, programOf } from './mask.js';
+import { awaitReturn, canSwitchOn } from './nodes.js';
 import { interruptedBy, type Plan, planCase, planCases, planLines, type Site } from './plan.js';
 import { runProbe } from './probe.js';
 import { findingText, isBlocking, replicaProblem, statusProblems } from './readiness.js';
@@ -51,22 +54,31 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
   const name = cluster.options.text.get('cluster-name');
   if (!name) throw new CibError('EINVAL', "The cluster has no name to confirm: set the property 'cluster-name'");
   const ownNode = (await withClient(daemons.controller(), (controller) => controller.nodes())).self.name;
-  const changes = new OwnChanges(setup, ownNode);
+  const changes = new OwnChanges(live, ownNode);
   const plan = async (lock: ClusterLock): Promise<Step[]> => {
     await takeBackLeftovers(live, request, cluster, name);
     const current = await readCluster(setup);
+    await lock.take(onlineMembers(current));
     const mask = maskOf(current.cib, SecretStore.of(setup.context.env), request.secrets, request.probe);
     const warnings = await checkCluster(setup, current, request, mask);
-    const plans = predictAll(request.tests, await siteOf(setup, current, ownNode));
+    const plans = predictAll(request.tests, {
+      ...(await siteOf(setup, current, ownNode)),
+      unreachable: await unreachableNodes(setup, current),
+    });
     const replicas = readinessPlan(replicatedServices(current), request.ready);
-    request.show([...warnings.map((text) => `Warning: ${text}`), ...replicas, ...planLines(name, plans)]);
+    request.show([
+      ...warnings.map((text) => `Warning: ${text}`),
+      ...replicas,
+      ...planLines(name, plans),
+      ...(await powerLines(live, current, plans)),
+    ]);
     if (plans.some(({ skipped }) => skipped === undefined)) await request.confirm(name, 'run these scenarios');
     const { tests, probe } = request;
     const header = {
       cluster: name,
       file: tests.file,
       node: ownNode,
-      probe: probe && mask(probe),
+      probe: probe && mask(programOf(probe)),
       warnings,
       ...(await describeRun(setup, current)),
     };
@@ -95,15 +107,19 @@ async function takeBackLeftovers(
   name: string,
 ): Promise<void> {
   for (const node of onlineMembers(cluster)) {
-    const left = await OwnChanges.leftOn(live.setup, node);
+    const left = await OwnChanges.leftOn(live, node);
+    for (const text of await left.dropOverwritten())
+      live.setup.note(`Not taking back '${text}' of an earlier test: someone has changed that setting since`);
     if (left.texts.length === 0) continue;
     request.show([
       `An earlier test on ${node} was killed, and left these changes:`,
       ...left.texts.map((text) => `  ${text}`),
     ]);
     await request.confirm(name, 'take them back');
+    const off = left.off.filter((each) => cluster.nodes.some((known) => known.name === each && !isUp(known)));
     await left.takeBack();
     live.setup.note('The changes were taken back');
+    for (const each of off) await awaitReturn(live, cluster, each, false);
     await settle(live, () => []);
   }
 }
@@ -142,6 +158,24 @@ async function checkCluster(setup: Setup, cluster: Cluster, { probe, ready }: Ch
     .filter(({ state }) => state === 'warning')
     .map(findingText)
     .map(mask);
+}
+
+/** The lock and the health check have covered the cluster nodes. */
+async function unreachableNodes({ runner }: Setup, cluster: Cluster): Promise<string[]> {
+  const addresses = new Map(
+    hostsOf(cluster).flatMap((node) => (node.remote && isUp(node) ? [[node.name, addressOf(node)]] : [])),
+  );
+  const results = await onEach([...addresses.keys()], (node) => runner.run(addresses.get(node), ['true']));
+  return results.flatMap(({ ok, node }) => (ok ? [] : node));
+}
+
+async function powerLines(live: LiveContext, cluster: Cluster, plans: readonly Plan[]): Promise<string[]> {
+  if (!plans.some(({ forecasts }) => forecasts.some(({ outcome }) => outcome.fenced.length > 0))) return [];
+  return (await canSwitchOn(live, cluster))
+    ? ["'fail' switches a node off; 'return' or the end of the scenario switches it on"]
+    : [
+        `'fail' uses the fencing action ${cluster.options.fencingAction}, so the test does not control when the node returns`,
+      ];
 }
 
 const siteOf = async ({ context }: Setup, { cib }: Cluster, ownNode: string): Promise<Site> => ({
@@ -243,8 +277,7 @@ async function runCase(
       ignoreCode('ETIME'),
     );
     const cluster = await settle(live, () => []);
-    const offline = membersOf(cluster).flatMap((node) => (isUp(node) ? [] : `${node.name} is offline`));
-    refuse('the cluster is not healthy', [...offline, ...statusProblems(cluster)]);
+    refuse('the cluster is not healthy', statusProblems(cluster));
     const plan = planCase(planned, await siteOf(live.setup, cluster, ownNode));
     const added = [...new Set(interruptedBy(plan))].filter((service) => !approved.has(service));
     if (added.length > 0) return { skipped: `it would now also interrupt ${added.join(', ')}`, failures: [] };

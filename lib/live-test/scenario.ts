@@ -1,8 +1,10 @@
 /** Runs one scenario on the real cluster, and restores the cluster afterwards. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { CibError } from '../../cib/result/error.js';
 import { timeText } from '../history/incidents/incident.js';
+import { isUp } from '../patching/nodes.js';
 import type { ReadyCommands } from '../patching/replicas/readiness.js';
 import { baselineOf, missingInstances, outages, servicesOf } from '../patching/services.js';
 import { effectsOf } from '../prediction/engine/effects.js';
@@ -15,7 +17,7 @@ import { type Access, Performer } from './events.js';
 import { Observer } from './observer.js';
 import type { Forecast, Plan } from './plan.js';
 import { Probe, probeResult, probeTimeline } from './probe.js';
-import { replicaProblem } from './readiness.js';
+import { newFailures, recoveryObstacles, replicaProblem } from './readiness.js';
 import { type LiveResult, RESTORE, type TimelineEntry } from './result.js';
 import { nowOf, readCluster, settle, waitFor } from './wait.js';
 
@@ -29,7 +31,7 @@ export interface Checks {
   readonly ready: ReadyCommands;
 }
 
-export type Observed = Pick<LiveResult, 'failures' | 'needsOperator' | 'downtimes' | 'probe' | 'timeline'>;
+export type Observed = Pick<LiveResult, 'failures' | 'warnings' | 'needsOperator' | 'downtimes' | 'probe' | 'timeline'>;
 
 type Place = Pick<ScenarioStep, 'line' | 'text'>;
 
@@ -48,6 +50,7 @@ export async function runLive(access: Access, plan: Plan, checks: Checks): Promi
 
 class ScenarioRun {
   private readonly failures: FailedStep[] = [];
+  private readonly warnings: string[] = [];
   private readonly entries: TimelineEntry[] = [];
   private readonly performer: Performer;
   private readonly start: Cluster;
@@ -87,6 +90,8 @@ class ScenarioRun {
     this.requireLogs();
     if (forecast === plan.forecasts[0]) await this.awaitProbe();
     if (DISRUPTIVE.has(event.kind)) await this.awaitReplicas();
+    const obstacles = recoveryObstacles(await readCluster(access.live.setup), performer.away);
+    if (obstacles.length > 0) throw new StepFailure(`not run, because ${obstacles.join(', and ')}`);
     this.begin(forecast);
     await performer.perform(event, step.text);
     const predicted = baselineOf(servicesOf(forecast.outcome.cluster));
@@ -97,8 +102,12 @@ class ScenarioRun {
     );
     const { placement } = (plan.forecasts.at(-1) as Forecast).outcome;
     const expectsOutage = outagesIn(effectsOf({ ...forecast.outcome, before: placement })).length > 0;
-    // If a service is down against the prediction, the expectations say more than the probe.
-    if (!expectsOutage && outages(predicted, servicesOf(observer.cluster)).length === 0) await this.awaitProbe();
+    for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && isUp(each)))
+      this.warnings.push(`${node.name} had already rejoined when '${step.text}' was judged`);
+    const down = outages(predicted, servicesOf(observer.cluster));
+    if (down.length > 0)
+      this.fail(step, new ExplainedFailure(`${down.join(', ')}: down, which was not predicted`, down[0]));
+    else if (!expectsOutage) await this.awaitProbe();
     access.live.setup.interruption.check();
   }
 
@@ -118,17 +127,17 @@ class ScenarioRun {
     this.isObserved = true;
     this.requireLogs();
     const { activeTwice } = observer.facts;
-    const fenced = new Set(observer.latestRecords.flatMap((record) => (record.kind === 'fence' ? record.target : [])));
-    const unexpected = [...fenced].filter((node) => !outcome.fenced.includes(node) && !targets.includes(node));
-    const others = [...fenced].filter((node) => !performer.away.has(node));
-    if (unexpected.length > 0) throw new StepFailure(`${unexpected.join(', ')}: fenced, which was not predicted`);
+    const fenced = observer.latestRecords.flatMap((record) => (record.kind === 'fence' ? record.target : []));
+    for (const node of fenced) performer.away.add(node);
+    // The DC may also fence the test's target, if it notices the loss first.
+    const allowed = [...targets, ...outcome.fenced];
+    const count = (nodes: readonly string[], node: string): number => nodes.filter((each) => each === node).length;
+    const unexpected = [...new Set(fenced)].filter((node) => count(fenced, node) > count(allowed, node));
+    if (unexpected.length > 0) throw new StepFailure(`${unexpected.join(', ')}: fenced more often than predicted`);
     if (activeTwice.length > before.activeTwice.length)
       throw new StepFailure(`active twice: ${activeTwice.join(', ')}`);
-    for (const node of others) await performer.keepAway(node);
-    if (others.length > 0) await observer.update(await settle(access.live, missing));
   }
 
-  /** After a failure or Ctrl-C, the changes are taken back first, since they may be what keeps a service down. */
   async restore(): Promise<void> {
     const { observer, access, plan } = this;
     const { live, changes } = access;
@@ -148,9 +157,8 @@ class ScenarioRun {
   private async recover(forecast: Forecast): Promise<void> {
     const { observer, performer, access } = this;
     const { absences } = performer;
-    if (this.failures.length > 0) await access.changes.takeBack();
-    await performer.awaitNodes([...performer.away.keys()], false);
     await access.changes.takeBack();
+    await performer.awaitNodes([...performer.away], false);
     const fault = absences.find(({ isFailure }) => isFailure);
     if (fault) throw new StepFailure(fault.text);
     const baseline = baselineOf(servicesOf(this.start));
@@ -169,6 +177,10 @@ class ScenarioRun {
     const excused = absences.length > 0 ? outages(baseline, servicesOf(last)) : [];
     const lost = missing(observer.cluster).filter((service) => !excused.includes(service));
     if (lost.length > 0) throw new StepFailure(`${lost.join(', ')} did not recover: see 'crm resource why ${lost[0]}'`);
+    const raised = newFailures(this.start, observer.cluster);
+    for (const { text, bans } of raised) if (!bans) this.warnings.push(`${text}: see 'crm status', and clean it up`);
+    const banned = raised.flatMap(({ text, bans }) => (bans ? `${text}, and cannot run there until a cleanup` : []));
+    if (banned.length > 0) throw new StepFailure(banned.join('; '));
     if (this.failures.length > 0) return;
     await this.awaitReplicas();
     await this.awaitProbe();
@@ -204,7 +216,7 @@ class ScenarioRun {
   }
 
   /** Records the failure of a step. @returns whether it succeeded */
-  private async attempt({ line, text }: Place, action: () => Promise<unknown>): Promise<boolean> {
+  private async attempt(place: Place, action: () => Promise<unknown>): Promise<boolean> {
     try {
       await action();
       return true;
@@ -215,28 +227,31 @@ class ScenarioRun {
         this.isInterrupted = true;
         this.access.live.setup.interruption.beginCleanup();
       }
-      const problem = [error.message, ...(error instanceof CibError ? error.details : [])]
-        .join(' ')
-        .replace(/\s+/g, ' ');
-      const resource = error instanceof ExplainedFailure ? error.resource : undefined;
-      if (!this.failures.some((each) => each.problem === problem && text === RESTORE))
-        this.failures.push({
-          line,
-          statement: text,
-          problem,
-          ...(resource && { why: whyText(this.observer.cluster, resource) }),
-        });
-      this.log(`${text}: ${problem}`, true);
+      this.fail(place, error);
       return false;
     }
+  }
+
+  private fail({ line, text }: Place, error: Error): void {
+    const problem = [error.message, ...(error instanceof CibError ? error.details : [])].join(' ').replace(/\s+/g, ' ');
+    const resource = error instanceof ExplainedFailure && this.failures.length === 0 ? error.resource : undefined;
+    if (!this.failures.some((each) => each.problem === problem && text === RESTORE))
+      this.failures.push({
+        line,
+        statement: text,
+        problem,
+        ...(resource && { why: whyText(this.observer.cluster, resource) }),
+      });
+    this.log(`${text}: ${problem}`, true);
   }
 
   async result(): Promise<Observed> {
     const { observer, failures, entries, probe, performer } = this;
     const all = [...entries, ...observer.timeline, ...probeTimeline(probe?.samples ?? [])];
-    const unawaited = [...performer.away.keys()].map((node) => `${node} was fenced: check that it returns`);
+    const unawaited = [...performer.away].map((node) => `${node} was fenced: check that it returns`);
     return {
       failures,
+      ...(this.warnings.length > 0 && { warnings: this.warnings }),
       needsOperator: [...performer.absences.map(({ text }) => text), ...unawaited].join('; ') || undefined,
       downtimes: await observer.downtimes(),
       probe: probe && probeResult(probe.samples),

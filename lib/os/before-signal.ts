@@ -12,8 +12,11 @@ function ignoresHangup(): boolean {
   }
 }
 
+const ignore = (): void => {};
+
 /**
- * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once.
+ * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once, except a second SIGHUP:
+ * when a terminal closes, both the shell and the kernel send one.
  * @returns a function that removes the handlers
  */
 export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
@@ -21,10 +24,14 @@ export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
     for (const signal of SIGNALS) process.off(signal, onSignal);
   };
   const onSignal = (signal: NodeJS.Signals): void => {
+    if (signal === 'SIGHUP') process.on(signal, ignore);
     stopListening();
-    const isHandled = process.listenerCount(signal) > 0;
+    const isHandled = process.listeners(signal).some((listener) => listener !== ignore);
     const resume = (): void => {
-      if (!isHandled) process.kill(process.pid, signal);
+      process.off(signal, ignore);
+      if (isHandled) return;
+      while (process.listeners(signal).includes(ignore)) process.off(signal, ignore);
+      process.kill(process.pid, signal);
     };
     cleanUp()
       .catch((error: unknown) => writeAll(2, `${error instanceof Error ? error.message : error}\n`))

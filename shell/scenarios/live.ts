@@ -21,12 +21,17 @@ export interface LiveOptions {
   readonly ready: readonly string[];
 }
 
-/** @param onResult gets each result as soon as it is known @throws CibError if the run is refused */
+/**
+ * @param onResult gets each result as soon as it is known
+ * @param onEnd is also called after a signal, when this function does not return
+ * @throws CibError if the run is refused
+ */
 export async function runLiveTests(
   session: Session,
   tests: TestFile,
   options: LiveOptions,
   onResult: (result: LiveResult) => void,
+  onEnd: (results: readonly LiveResult[]) => void,
 ): Promise<{ results: readonly LiveResult[]; failed: boolean }> {
   const { probe, report, timeout } = options;
   await checkSession(session);
@@ -44,6 +49,7 @@ export async function runLiveTests(
     onEnd(record) {
       const isSaved = report === undefined || saveReport(session, report, record);
       outcome = { results: record.results, failed: record.verdict !== 'passed' || !isSaved };
+      onEnd(record.results);
     },
   });
   return outcome;

@@ -22,7 +22,8 @@ export async function detectionMs(
   if (onset.kind === 'started') {
     const last = lastEntryOf(evidence.facts, evidence.hosts.has(node) ? onset.node : node, start);
     // A node can be back before its fencing is confirmed.
-    const alive = last ?? pendingFencing(evidence.facts, node, start);
+    const request = onset.node === node ? pendingFencing(evidence.facts, node, start) : undefined;
+    const alive = request && !(last && last.at > request.at) ? request : last;
     return alive && start - alive.at;
   }
   if (onset.kind !== 'action') {

@@ -172,7 +172,7 @@ export const TEST = command({
         }),
       ),
       assumptions: list('assumption', text()),
-      warnings: maybe(list('warning', text(), 'Double runs that no expectation asks about')),
+      warnings: maybe(list('warning', text(), 'Double runs that no expectation asks about, and remarks of --live')),
       ...LIVE_FIELDS,
     }),
   ),
@@ -187,17 +187,19 @@ export const TEST = command({
       const onResult = (result: TestResult): void => {
         if (isText && !isTap) session.console.out(resultText(result, session.console.paint));
       };
+      const onEnd = (results: readonly TestResult[]): void => {
+        if (isText) session.console.out(isTap ? tapText(results) : summaryText(results));
+      };
       const { results, failed } = options.live
-        ? await (await import('../../scenarios/live.js')).runLiveTests(session, tests, options, onResult)
+        ? await (await import('../../scenarios/live.js')).runLiveTests(session, tests, options, onResult, onEnd)
         : await (await import('../../scenarios/lab.js')).runLabTests(
             session,
             tests,
             await stagedCib(session),
             onResult,
           );
-      if (!isText) return { failed, value: results };
-      session.console.out(isTap ? tapText(results) : summaryText(results));
-      return { failed };
+      if (options.lab) onEnd(results);
+      return isText ? { failed } : { failed, value: results };
     }
     const target = session.openWorkspace?.isChanged ? await session.cib() : undefined;
     const results = await runTests(session, await loadTests(session, file), await stagedCib(session), target);

@@ -1,7 +1,7 @@
 import { DOMParser } from '@xmldom/xmldom';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { maskOf } from '../../../lib/live-test/mask.js';
+import { maskOf, programOf } from '../../../lib/live-test/mask.js';
 import { reportPage } from '../../../lib/live-test/page.js';
 import { probeResult } from '../../../lib/live-test/probe.js';
 
@@ -74,4 +74,10 @@ t.test('the bounds of an outage that the probe saw contain its true length', asy
     ]).outages[0]?.atMost,
     undefined,
   );
+});
+
+t.test('only the program of a probe is reported', async (t) => {
+  for (const command of ['mysql -pS', 'A="x S y" B=\'x S y\' C=x\\ S mysql -e S', ' mysql'])
+    t.equal(programOf(command), 'mysql', command);
+  t.equal(programOf('A=$(echo S x) mysql'), 'sh');
 });

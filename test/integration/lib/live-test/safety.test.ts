@@ -42,7 +42,8 @@ t.test('a live test', async (t) => {
     const running = sh(`echo $$ > pid; exec ${TEST} --report r.html`);
     await eventually('the service starts', () => existsSync(path('starting')));
     await meanwhile();
-    process.kill(Number(read('pid')), signal);
+    if (signal === 'SIGHUP') await sh('while kill -HUP $(cat pid); do sleep 0.02; done');
+    else process.kill(Number(read('pid')), signal);
     const run = await running;
     rmSync(path('slow'));
     await sh('crm_resource --wait');
@@ -57,6 +58,23 @@ t.test('a live test', async (t) => {
     t.not(run.status, 0);
     t.equal(await configuration(), before);
     t.match(read('r.html'), 'Interrupted');
+  });
+
+  await t.test('survives the repeated SIGHUP of a closed terminal, and switches the node on', async (t) => {
+    write('f.test', 'scenario loss\nstandby node1\nfail node2\nexpect web started\n');
+    await interrupt('SIGHUP', async () => t.match((await sh('crm_mon -1')).output, 'OFFLINE: [ node2 ]'));
+    t.equal(await configuration(), before);
+    t.has(await sh('crm expect web started on node2 --timeout 120s; crm_resource --wait'), { status: 0 });
+    write('f.test', DRAIN);
+  });
+
+  await t.test("does not take an operator's later standby for that of a killed run", async (t) => {
+    await interrupt('SIGKILL', async () => {});
+    t.match(await sh(`crm node online node2; crm -w node standby node2; ${TEST} --probe false`), {
+      output: "Not taking back 'standby node2'",
+    });
+    t.match(await configuration(), 'name="standby" value="on"');
+    await sh('crm_attribute --node node2 --name standby --delete; crm_resource --wait');
   });
 
   await t.test("after a kill, the next run takes back its changes, and nobody else's", async (t) => {

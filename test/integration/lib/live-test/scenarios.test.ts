@@ -54,6 +54,11 @@ t.test('a live test', async (t) => {
     t.match(loss.downtimes[0], { resource: 'web', predicted: Number, measured: { atLeast: Number, atMost: Number } });
     t.ok(commands.probe.failed > 0, 'the probe sees the stopped service');
     t.equal(await configuration(), before);
+    t.notMatch(
+      read('r.html').split('<h2>')[0] + (await sh('crm cib log')).output,
+      'service-web',
+      "the probe's arguments",
+    );
     t.notMatch((await sh('crm_mon -1 --failcounts')).output, /fail-count|Failed Resource|OFFLINE/);
     t.match(read('r.html'), /Passed\..*4 passed, 0 failed, 1 skipped.*metronome.*node2 was fenced/s);
   });
@@ -67,12 +72,14 @@ t.test('a live test', async (t) => {
 
   await t.test('that fails against the prediction stops, and restores the service', async (t) => {
     write('broken-node3');
+    write('f.test', FILE.replace(/expect web started on node3\n.*/, 'expect no node fenced'));
     write('actions');
     const run = await sh('crm test --live --tap f.test --cluster lab --report r.html > out');
     t.equal(run.status, 1, run.output);
     const parser = new Parser({ strict: true });
     parser.end(read('out'));
     t.match(parser.results, { count: 5, fail: 1, skip: 4 }, read('out'));
+    t.match(read('out'), /web: down, which was not predicted.*web failed on node3, and cannot run there/s);
     t.equal(actions(), 'stop node2, stop node3, start node2');
     t.equal(await configuration(), before);
     t.match(read('r.html'), /Failed\..*&lt;b&gt;bad&lt;\/b&gt; login \*{6}/s);
