@@ -93,9 +93,16 @@ function witnessOf(earlier: readonly JournalEntry[], sync: JournalEntry): string
     .sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
+/** If the cluster has changed nothing, the journal is right until this node's own first change. */
+function startOf({ sync, shared, abandoned: [own], witness }: Gap): number {
+  if (!shared) return -Infinity;
+  const isUnchanged = witness === undefined && isSameEpoch(shared.to, sync.to) && isIncluded(shared, sync);
+  return own && isUnchanged ? own.time - 1 : shared.time;
+}
+
 /** @param time milliseconds since 1970 */
 export const gapAt = (entries: readonly JournalEntry[], time: number): Gap | undefined =>
-  gapsIn(entries).find(({ shared, sync }) => time > (shared?.time ?? -Infinity) && time < sync.time);
+  gapsIn(entries).find((gap) => time > startOf(gap) && time < gap.sync.time);
 
 /** The journal without the revisions that the cluster never had. */
 export function clusterEntries(entries: readonly JournalEntry[]): JournalEntry[] {
@@ -116,7 +123,7 @@ export function changeCount(entries: readonly JournalEntry[], entry: JournalEntr
 }
 
 export function gapText({ sync, shared, abandoned, witness = 'another node' }: Gap): string {
-  const span = `${versionText(shared?.to ?? sync.from)} and ${versionText(sync.to)}`;
+  const span = `${versionText(shared?.to ?? (abandoned[0] ?? sync).from)} and ${versionText(sync.to)}`;
   const own = abandoned[0] ? `, and its own changes from ${versionText(abandoned[0].to)} on were dropped` : '';
   return `this node's history lacks the changes between ${span}, because it was stopped or cut off${own}; try the command on ${witness}`;
 }

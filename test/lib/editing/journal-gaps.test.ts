@@ -143,6 +143,19 @@ t.test('a node that was cut off, and forced a change', async (t) => {
     t.match(await cluster.crm(3, `cib show ${when}`), /^ok(?!.*forced).*mail/s, when);
 });
 
+t.test('a node that was cut off, and has missed nothing', async (t) => {
+  const cluster = await Cluster.start(t.testdir());
+  const before = await cluster.pause();
+  cluster.membership.partition([3], [1, 2]);
+  await cluster.pause();
+  const during = await cluster.add(3, 'forced');
+  cluster.membership.heal();
+  await cluster.pause();
+  t.match(await cluster.crm(3, `cib show ${before}`), /^ok(?!.*forced).*first/s);
+  t.match(await cluster.crm(3, `cib show ${during}`), /^failed.*were dropped/s);
+  t.match(await cluster.crm(3, 'cib log 2'), /between 0\.2\.\d+ and 0\.2\./);
+});
+
 t.test('the running nodes have no gap when a file wins', async (t) => {
   const cluster = await Cluster.start(t.testdir());
   await cluster.stop(3);
