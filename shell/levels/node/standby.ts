@@ -62,7 +62,7 @@ async function editNodes(
   const mayChangeTransient = setsTransient || hasTransientStandby(current);
   const planned = client.backend === 'live' && mayChangeTransient ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
-  const early = await updatedFirst(client, transient, verb === 'online');
+  const early = await updatedFirst(client, transient);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
@@ -94,12 +94,8 @@ function editEach(cib: Element, names: readonly string[], edit: NodeEdit): Edite
  * dry run has passed. A standby that becomes permanent must last until the CIB has that. On Pacemaker, a dry run
  * does not check ACLs.
  */
-async function updatedFirst(
-  client: CibClient,
-  changes: readonly EditedNode[],
-  endsStandby: boolean,
-): Promise<EditedNode[]> {
-  const early = changes.filter(({ before, after }) => endsStandby || !isTrue(before) || after !== undefined);
+async function updatedFirst(client: CibClient, changes: readonly EditedNode[]): Promise<EditedNode[]> {
+  const early = changes.filter(({ before, after }) => !isTrue(before) || after !== undefined);
   return early.length > 0 && (await client.installedScheduler?.()) ? [] : early;
 }
 
@@ -168,9 +164,9 @@ export const ONLINE = command({
   waits: true,
   run: (words, session) =>
     editNodes(session, words, 'online', false, (cib, node, usedIds) => {
-      // A transient `off` would override a later permanent standby.
-      for (const pair of standbyPairs(stateOf(cib, node)?.child('transient_attributes'))) pair.remove();
-      if (settingsOf(node, 'instance_attributes').usual('standby') !== undefined)
-        setAttribute(node, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);
+      for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {
+        if (owner && settingsOf(owner, 'instance_attributes').usual('standby') !== undefined)
+          setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);
+      }
     }),
 });

@@ -25,7 +25,7 @@ t.test('the plan', async (t) => {
 
 t.test('a failure stops the run, and --abort returns the node', async (t) => {
   await sh('touch $T/fail-node2; crm -w node standby node2 reboot');
-  await sh('crm_standby -N node2 -l reboot -v off; crm_resource --wait');
+  await sh('crm -w node online node2');
   const output = /node2: \| patching\n.*Cannot patch node2: the command failed with exit status 1/s;
   t.match(await sh(PATCH), { status: 1, output });
   t.match((await sh(`${WEB_ON}; crm cluster patch --status`)).output, /^node1\n.*has stopped\n.*node2: in progress/);

@@ -38,7 +38,7 @@ t.test('standby honours its lifetime, and online ends it', async (t) => {
   t.same(others, [], 'one takes the place of the other');
   t.equal(pair?.parent?.parent?.name, 'transient_attributes');
   await run('node online alpha');
-  t.same(attribute(saved(), 'standby'), [], 'a transient off would override a later permanent standby');
+  t.equal(found(saved(), 'nvpair', { name: 'standby' })[0]?.get('value'), 'off');
 });
 
 t.test('node maintenance replaces resource maintenance if the user agrees', async (t) => {
