@@ -1,7 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { Cleaner, type HistoryDaemons } from '../../../tools/crm_resource/history/cleaner.js';
+import { Cleaner, failuresOn, type HistoryDaemons } from '../../../tools/crm_resource/history/cleaner.js';
 import type { Report } from '../../../tools/crm_resource/report.js';
 import { cibWith, pairs, primitive } from '../../harness/cib.js';
 
@@ -39,4 +39,21 @@ async function refreshed(hostState: string): Promise<string[]> {
 t.test('a refresh of everything leaves out a remote node whose host is lost', async (t) => {
   t.same(await refreshed('in_ccm="true" crmd="online" join="member"'), ['far', 'n1']);
   t.same(await refreshed('in_ccm="false" crmd="offline" join="down"'), ['n1']);
+});
+
+t.test('any instance of an anonymous clone selects its failures on a node', async (t) => {
+  const online = 'in_ccm="true" crmd="online" join="member" expected="member"';
+  const failed = started('web', WEB).replace('rc-code="0"', 'rc-code="1"').replace('0:0;', '0:1;');
+  const cib = cibWith({
+    nodes: '<node id="1" uname="n1"/><node id="2" uname="n2"/>',
+    resources: `<clone id="webs">${primitive('web')}</clone>`,
+    status: `<node_state id="1" uname="n1" ${online}>${started('web', WEB)}</node_state>
+      <node_state id="2" uname="n2" ${online}>${failed}</node_state>`,
+  });
+  const cluster = unpack(parseXml(cib), { now: Date.UTC(2026, 0), noCounts: true });
+  const all = { operation: undefined, interval: undefined };
+  const counts = cluster.resources[0]?.children.map((each) =>
+    cluster.nodes.map((node) => failuresOn(cluster, node, all, each).length).join(),
+  );
+  t.same(counts, ['0,1', '0,1']);
 });

@@ -26,6 +26,8 @@ export interface FailureFilter {
 /** Sends clean-up requests to the daemons, and reports their replies. */
 export class Cleaner {
   private readonly replies: Promise<unknown>[] = [];
+  /** Each instance of an anonymous clone would erase the same history again. */
+  private readonly cleaned = new Set<string>();
 
   constructor(
     private readonly daemons: HistoryDaemons,
@@ -36,7 +38,11 @@ export class Cleaner {
   /** Clean up a primitive on a node. With `failures`, its history is erased only if it has a matching failure. */
   async cleanResource(resource: Resource, node: Node, failures?: FailureFilter): Promise<void> {
     await this.clearFailCounts(node.name, historyName(resource), failures);
-    if (!failures || failuresOn(this.cluster, node, failures, resource).length > 0) this.eraseHistory(resource, node);
+    const key = `${historyName(resource)} ${node.name}`;
+    const hasFailed =
+      failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
+    if (!failures || hasFailed) this.eraseHistory(resource, node);
+    this.cleaned.add(key);
     this.report.note(`Cleaned up ${resource.id} on ${node.name}`);
   }
 
@@ -128,6 +134,7 @@ export function failuresOn(
       entry.get('uname')?.toLowerCase() === node.name.toLowerCase() &&
       (operation === undefined ||
         (entry.get('operation') === operation && Number(entry.get('interval') ?? 0) === (intervalOf(interval) ?? 0)));
-    return resource && matches && (!only || resource === only) ? [resource] : [];
+    // The instances of an anonymous clone share their history.
+    return resource && matches && (!only || historyName(resource) === historyName(only)) ? [resource] : [];
   });
 }
