@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import { fenceAgent } from '../lib/command/fence-agent.js';
 import { Lab } from '../lib/lab/lab.js';
-import { requestPower, type SwitchPower, servePower } from '../lib/lab/power.js';
+import { IS_OFF, requestPower, type SwitchPower, servePower } from '../lib/lab/power.js';
 
 const NO_OUTPUT = { value: { text: '' } };
 
@@ -17,24 +17,29 @@ export const fenceLab = fenceAgent({
     if (!directory) throw new CibError('ENXIO', 'METRONOME_LAB is not set');
     const lab = new Lab(directory, env);
     const act: SwitchPower = async (wanted, target) => {
-      if (wanted !== 'on') lab.kill(target);
-      if (wanted !== 'off') await lab.start(target);
+      if (wanted === 'status' && !lab.runs(target)) throw new CibError('EIO', IS_OFF);
+      if (wanted === 'off' || wanted === 'reboot') lab.kill(target);
+      if (wanted === 'on' || wanted === 'reboot') await lab.start(target);
     };
+    const request = (): Promise<void> =>
+      lab.seesAllNodes ? act(action, node) : requestPower(lab.layout, action, node);
     switch (action) {
       case 'list':
         return { value: { text: lab.nodes.map((name) => `${name},\n`).join('') } };
       case 'monitor':
         return NO_OUTPUT;
       case 'status': {
-        const isOn = lab.runs(node);
+        const isOn = await request().then(
+          () => true,
+          (error: Error) => (error.message === IS_OFF ? false : Promise.reject(error)),
+        );
         // Fence agents also report "off" with exit status 2.
         return { value: { text: `Status: ${isOn ? 'ON' : 'OFF'}\n` }, ...(isOn ? {} : { exit: 'INVALID_PARAM' }) };
       }
       case 'on':
       case 'off':
       case 'reboot':
-        if (lab.seesAllNodes) await act(action, node);
-        else await requestPower(lab.layout, action, node);
+        await request();
         return NO_OUTPUT;
       case 'serve':
         return servePower(lab.layout, act);

@@ -4,6 +4,9 @@ import { connectToDaemon } from '../clients/listener.js';
 import { listen } from '../os/net/sockets.js';
 import { CLIENT, type LabLayout } from './layout.js';
 
+/** The error of the action `status` for a node that is off. */
+export const IS_OFF = 'the node is off';
+
 /** @throws CibError if the action fails */
 export type SwitchPower = (action: string, node: string) => Promise<void>;
 
@@ -16,7 +19,7 @@ const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT
 export async function servePower(layout: LabLayout, act: SwitchPower): Promise<never> {
   await listen(socketOf(layout), 0o600, (connection) => {
     connection.onData(async (line) => {
-      const [action = '', node = ''] = line.toString().trim().split(' ');
+      const [action = '', node = ''] = line.toString().trim().split(/\s/);
       let problem = '';
       try {
         await act(action, node);
@@ -41,7 +44,8 @@ export async function requestPower(layout: LabLayout, action: string, node: stri
       },
       () => resolve(text),
     );
-    stream.write(Buffer.from(`${action} ${node}\n`));
+    // The server of an older release takes any other action for a reboot. After a tab, it finds no node.
+    stream.write(Buffer.from(`${action}${action === 'status' ? '\t' : ' '}${node}\n`));
   });
   if (answer !== '\n') throw new CibError('EIO', answer.trim() || "lost the connection to the lab's power switch");
 }

@@ -48,6 +48,7 @@ async function moveWebsite(t: Test, engine: string): Promise<void> {
   t.match(await visit(), '<html');
   const [holder = ''] =
     /node\d/.exec((await onNode1('crm_resource', '-r', 'address', '--locate')).split('on:')[1] ?? '') ?? [];
+  t.match(await onNode1('fence_lab', '--action=status', '--plug=node2'), 'Status: ON');
   await lab('cut', holder);
   t.match(await visit(), '<html', 'it answers again');
   const logs = ['node1', 'node2', 'node3'].map((node) =>
