@@ -250,6 +250,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
 async function recordedArguments(session: Session, [name, ...words]: readonly Word[]): Promise<string[]> {
   if (name?.text === 'commit' || words.length === 0) return [];
   const texts = words.map(({ text }) => text);
+  // A probe can hold a password in any form.
+  if (/(?:^|\.)test$/.test(session.command)) return [];
   if (name?.text === 'secret') return texts.slice(0, 3);
   const secret = await (await import('./levels/secrets.js')).secretNames(session);
   const { maskedLine } = await import('../lib/editing/objects.js');

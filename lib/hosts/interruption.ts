@@ -2,6 +2,8 @@ import { CibError } from '../../cib/result/error.js';
 import { withSignalCleanup } from '../os/before-signal.js';
 import type { Runner } from './runner.js';
 
+export const INTERRUPTED = 'Interrupted';
+
 /** Turns Ctrl-C into a failure of the running step, so that the driver can roll back before the process ends. */
 export class Interruption {
   private state: 'running' | 'interrupted' | 'cleaning up' = 'running';
@@ -24,7 +26,7 @@ export class Interruption {
 
   /** @throws CibError `ECANCELED` after Ctrl-C */
   check(): void {
-    if (this.state === 'interrupted') throw new CibError('ECANCELED', 'Interrupted');
+    if (this.state === 'interrupted') throw new CibError('ECANCELED', INTERRUPTED);
   }
 
   /** Allows requests again, for the cleanup. @returns whether there was an interruption */

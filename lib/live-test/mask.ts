@@ -4,18 +4,19 @@ import { tryOrUndefined } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { SECRET, type SecretStore } from '../agents/secrets.js';
-import { maskFor } from '../history/report/mask.js';
+import { MIN_DISTINCT_LENGTH, maskFor } from '../history/report/mask.js';
 import type { LiveResult } from './result.js';
 
 export type Mask = (text: string) => string;
 
 const MAX_LENGTH = 2000;
 
-/** The values that `cibsecret` keeps out of the CIB, whatever their names. */
+/** The values that `cibsecret` keeps out of the CIB, whatever their names. A mask on every `1` would reveal that value. */
 const storedSecrets = (cib: Element, store: Pick<SecretStore, 'get'>): string[] =>
   [...cib.walk()]
     .filter((pair) => pair.get('value') === SECRET)
-    .flatMap((pair) => tryOrUndefined(() => store.get(pair.parent?.parent?.id ?? '', pair.get('name') ?? '')) ?? []);
+    .flatMap((pair) => tryOrUndefined(() => store.get(pair.parent?.parent?.id ?? '', pair.get('name') ?? '')) ?? [])
+    .filter((value) => value.length >= MIN_DISTINCT_LENGTH);
 
 /** Hides the secrets of the configuration and of the probe wherever they occur, and whatever else looks like one. */
 export function maskOf(cib: Element, store: Pick<SecretStore, 'get'>, names: RegExp | undefined, probe = ''): Mask {

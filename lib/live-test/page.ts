@@ -108,7 +108,7 @@ export function reportPage(record: LiveRecord): string {
 </head>
 <body>
 <h1>Failover test of cluster ${cluster}</h1>
-<p class="verdict ${verdict}"><b>${VERDICTS[verdict]}.</b> Scenarios: ${counts.join(', ')}.</p>
+<p class="verdict ${verdict}"><b>${VERDICTS[verdict]}.</b> Scenarios: ${counts.join(', ')}.${results.some(({ skipped }) => skipped) ? html` <b class="skipped">A skipped scenario is not proven.</b>` : ''}</p>
 ${results.map(({ needsOperator }) => needsOperator && html`<p class="incomplete"><b>Needs an operator:</b> ${needsOperator}</p>`)}
 <table>${Object.entries(facts).map(([name, value]) => html`<tr><th>${name}</th><td>${value}</td></tr>\n`)}</table>
 <h2>Scenarios</h2>

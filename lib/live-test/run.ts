@@ -10,6 +10,7 @@ import { hostsOf } from '../health/survey.js';
 import { timedBaseline } from '../health/timed-baseline.js';
 import { runOperation, type Step } from '../hosts/driver.js';
 import { onEach } from '../hosts/fanout.js';
+import { INTERRUPTED } from '../hosts/interruption.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { ownName } from '../os/accounts.js';
@@ -245,14 +246,14 @@ async function runAll(
     const result = maskedResult({ ...about, passed, assumptions: [], ...outcome }, mask);
     results.push(result);
     request.onResult(result);
-    if (result.failures.length > 0) stop = 'an earlier scenario failed';
+    if (result.failures.length > 0) stop = 'an earlier scenario did not pass';
     else if (result.needsOperator) stop = 'a node needs an operator first';
   }
   request.onEnd({ ...header, end: setup.context.now().toISOString(), results, verdict: verdictOf(plans, results) });
 }
 
 function verdictOf(plans: readonly Plan[], results: readonly LiveResult[]): Verdict {
-  if (results.some(({ failures }) => failures.length > 0)) return 'failed';
+  if (results.some(({ failures }) => failures.some(({ problem }) => problem !== INTERRUPTED))) return 'failed';
   const planned = results.filter((_, at) => plans[at]?.skipped === undefined);
   return planned.length > 0 && planned.every(({ passed }) => passed) ? 'passed' : 'incomplete';
 }

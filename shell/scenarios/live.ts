@@ -98,6 +98,6 @@ async function confirm(session: Session, name: string, action: string, given: st
     given ?? (await prompt?.(`Type the name of the cluster to ${action}: `, (line) => line.trim() === name))?.trim();
   if (answer === name) return;
   if (given !== undefined) throw new CibError('EINVAL', `This cluster is '${name}', not '${given}'`);
-  if (prompt) throw new CibError('ECANCELED', 'Cancelled: that is not the name of the cluster');
+  if (prompt) throw new CibError('ECANCELED', `Cancelled: the name of the cluster is '${name}'`);
   throw new CibError('EINVAL', `To ${action}, give the name of the cluster with --cluster NAME`);
 }

@@ -10,7 +10,7 @@ export const DEFAULT_RULES: readonly string[] = ['passw.*'];
 /** Logs and damaged files have fragments of XML, so each start tag and comment is read by itself. */
 const MARKUP = /(<[\w-]+(?:\s+[\w:.-]+="[^"<]*")+|<!--(?:(?!--).)*-->)/s;
 /** A shorter secret is replaced only as a whole word, since it also occurs by chance. */
-const MIN_DISTINCT_LENGTH = 4;
+export const MIN_DISTINCT_LENGTH = 4;
 
 export interface Mask {
   /** The CIB has secrets. */

@@ -57,7 +57,7 @@ t.test('a live test', async (t) => {
     );
     t.not(run.status, 0);
     t.equal(await configuration(), before);
-    t.match(read('r.html'), 'Interrupted');
+    t.match(read('r.html'), /Incomplete\..*Interrupted/s);
   });
 
   await t.test('survives the repeated SIGHUP of a closed terminal, and switches the node on', async (t) => {
