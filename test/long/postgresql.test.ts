@@ -2,7 +2,7 @@
 import t from 'tap';
 import { withDebianHosts } from '../harness/debian/hosts.js';
 import { blocksOf, followManual } from '../harness/debian/manual.js';
-import { activeHost, assertHealthy } from '../harness/debian/outages.js';
+import { activeHost, assertHealthy, assertStartsResource } from '../harness/debian/outages.js';
 import {
   assertNoLostRows,
   PAGE,
@@ -23,9 +23,11 @@ const losePrimary =
     await hosts[fault](victim);
     await hosts.until(victim, 'journalctl -b -u pacemaker', /was the PostgreSQL primary and crashed/);
     hosts.heal();
+    t.equal((await hosts.attempt(victim, 'systemctl is-active corosync pacemaker')).output, 'inactive\ninactive\n');
     await assertNoLostRows(t, writer);
-    t.not(await activeHost(hosts), victim);
-    t.match(await hosts.attempt(victim, 'systemctl is-active pacemaker'), { output: 'inactive' });
+    const primary = await activeHost(hosts);
+    t.not(primary, victim);
+    await assertStartsResource(t, hosts, primary);
     await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
     await waitForReplication(hosts);
     await assertNoLostRows(t, writer);
@@ -57,6 +59,7 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
     await hosts.until(victim, 'pg_isready');
     t.equal(await waitForReplication(hosts), primary);
+    await assertStartsResource(t, hosts, primary);
     t.same(hosts.fenced.splice(0), [`reboot ${victim}`]);
   },
 

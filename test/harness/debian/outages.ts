@@ -63,6 +63,15 @@ export async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> 
   t.notMatch(output, /\[(?:mount-point-missing|\w+-differs)\]/, 'no false alarm');
 }
 
+/** Asserts that a new resource starts. A node that returns with only Corosync running blocks every start. */
+export async function assertStartsResource(t: Test, hosts: DebianHosts, host: string): Promise<void> {
+  await hosts.run(host, 'crm configure primitive later ocf:pacemaker:Dummy');
+  const status = await hosts.until(host, 'crm_mon -1r', /\* later\s.*Started/);
+  t.notMatch(status, /: pending|UNCLEAN/, 'a resource starts after the fenced host has booted');
+  await hosts.run(host, 'crm -w resource stop later; crm -w configure delete later');
+}
+
+/** The fenced host stays off until the failover is complete, like a server that boots slowly. */
 const failover =
   (database: Database, fault: 'crash' | 'cut'): Stage =>
   async (t, hosts) => {
@@ -76,10 +85,23 @@ const failover =
     hosts.heal();
     await hosts.boot(victim);
     await assertRecovered(t, hosts, database, [victim]);
+    await assertStartsResource(t, hosts, survivor);
+  };
+
+const failoverWithQuickBoot =
+  (database: Database): Stage =>
+  async (t, hosts) => {
+    const victim = await activeHost(hosts);
+    hosts.bootsAfterFencing = true;
+    await hosts.crash(victim);
+    await hosts.until(victim, 'systemctl is-active pacemaker');
+    await assertRecovered(t, hosts, database, [victim]);
+    await assertStartsResource(t, hosts, victim);
   };
 
 export const failoverStages = (database: Database): Record<string, Stage> => ({
   'the health check finds no error': assertHealthy,
   'the active host crashes': failover(database, 'crash'),
   'the active host is cut off': failover(database, 'cut'),
+  'the active host crashes, and boots as soon as it is fenced': failoverWithQuickBoot(database),
 });
