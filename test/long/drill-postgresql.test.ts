@@ -1,0 +1,90 @@
+/** `crm test --live` on three hosts with the PostgreSQL recipe, while a client writes. */
+import t, { type Test } from 'tap';
+import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { blocksOf, followManual } from '../harness/debian/manual.js';
+import { activeHost, assertStartsResource } from '../harness/debian/outages.js';
+import {
+  assertNoLostRows,
+  PAGE,
+  POSTGRESQL_PACKAGES,
+  postgresqlWriter,
+  setUpPostgresql,
+  waitForReplication,
+} from '../harness/debian/postgresql.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+
+const writer = postgresqlWriter();
+
+interface Drill {
+  readonly status: number;
+  readonly output: string;
+  readonly report: string;
+  /** The old primary's host. */
+  readonly victim: string;
+  /** The host on which the command ran. */
+  readonly driver: string;
+}
+
+async function proveFailover(t: Test, hosts: DebianHosts): Promise<Drill> {
+  const victim = await waitForReplication(hosts);
+  const driver = hosts.names.findLast((host) => host !== victim) as string;
+  const [{ script }] = blocksOf(PAGE, 'Prove the failover');
+  const { status, output } = await hosts.attempt(driver, `${script.trimEnd()} --cluster hacluster`);
+  t.comment(output);
+  const report = await hosts.run(driver, 'cat primary.html; rm primary.html');
+  t.notMatch(report, 'CHANGE-ME', 'the report has no password');
+  return { status, output, report, victim, driver };
+}
+
+async function assertRecovers(t: Test, hosts: DebianHosts, { victim, driver }: Drill): Promise<void> {
+  await assertNoLostRows(t, writer);
+  t.not(await activeHost(hosts), victim);
+  await assertStartsResource(t, hosts, driver);
+  await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
+  await waitForReplication(hosts);
+  await assertNoLostRows(t, writer);
+  t.same(hosts.fenced.splice(0), [`reboot ${victim}`], 'only the primary was fenced, and only once');
+}
+
+const STAGES: Record<string, Stage> = {
+  async 'the recipe starts'(t, hosts) {
+    await setUpPostgresql(hosts);
+    await writer.start();
+    await assertNoLostRows(t, writer);
+  },
+
+  async 'the drill fails on the recipe of 0.5.0, which has no drop-in for Corosync'(t, hosts) {
+    await hosts.each((host) =>
+      hosts.run(host, 'rm /etc/systemd/system/corosync.service.d/postgresql.conf; systemctl daemon-reload'),
+    );
+    const drill = await proveFailover(t, hosts);
+    const cause = new RegExp(`${drill.victim} .*Corosync`);
+    t.match(drill, { status: 1, output: /^FAIL a standby takes over/m });
+    t.match(drill, { output: cause, report: cause }, 'it names the cause');
+    await hosts.run(drill.victim, 'systemctl stop corosync');
+    await assertRecovers(t, hosts, drill);
+  },
+
+  async 'adding the drop-in restarts nothing'(t, hosts) {
+    const processes = () => hosts.each((host) => hosts.run(host, 'pidof corosync pacemakerd; pgrep -ox postgres'));
+    const before = await processes();
+    await followManual(hosts, PAGE, 'Keep a crashed primary out of the cluster');
+    t.same(await processes(), before);
+  },
+
+  async 'the drill passes on the current recipe'(t, hosts) {
+    const drill = await proveFailover(t, hosts);
+    const outage = /\d+ of \d+ runs failed; down /;
+    t.match(drill, { status: 0, output: /^PASS a standby takes over/m });
+    t.match(drill.output, `NEEDS AN OPERATOR: ${drill.victim}`);
+    t.match(drill, { output: outage, report: outage }, 'the probe measures the outage');
+    await assertRecovers(t, hosts, drill);
+  },
+};
+
+if (withDebianHosts(POSTGRESQL_PACKAGES)) {
+  t.test('a live test of PostgreSQL', (t) => {
+    t.teardown(() => writer.stop());
+    return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, STAGES);
+  });
+}
