@@ -63,6 +63,22 @@ const STAGES: Record<string, Stage> = {
     t.same(hosts.fenced.splice(0), [`reboot ${victim}`]);
   },
 
+  async 'a crashed standby returns in standby mode'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const victim = hosts.names.findLast((host) => host !== primary) as string;
+    hosts.bootsAfterFencing = false;
+    await hosts.crash(victim);
+    await hosts.until(primary, 'crm_mon -1', new RegExp(`OFFLINE: \\[ ${victim} \\]`));
+    await hosts.run(primary, `crm_attribute --node ${victim} --name standby --update on`);
+    await hosts.boot(victim);
+    await hosts.until(primary, 'crm_mon -1', new RegExp(`Node ${victim}: standby`));
+    await assertStartsResource(t, hosts, primary);
+    t.same(hosts.fenced.splice(0), [`reboot ${victim}`], 'it is fenced only once');
+    await hosts.run(primary, `crm_attribute --node ${victim} --name standby --delete`);
+    t.equal(await waitForReplication(hosts), primary);
+    await assertNoLostRows(t, writer);
+  },
+
   'the health check finds no error': assertHealthy,
 
   async 'the drill raises no false alarm'(t, hosts) {
