@@ -43,7 +43,7 @@ async function assertRecovers(t: Test, hosts: DebianHosts, { victim, driver }: D
   await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
   await waitForReplication(hosts);
   await assertNoLostRows(t, writer);
-  t.same(hosts.fenced.splice(0), [`reboot ${victim}`], 'only the primary was fenced, and only once');
+  t.same(hosts.fenced.splice(0), [`off ${victim}`], 'only the primary was fenced, and only once');
 }
 
 const STAGES: Record<string, Stage> = {
@@ -58,7 +58,7 @@ const STAGES: Record<string, Stage> = {
       hosts.run(host, 'rm /etc/systemd/system/corosync.service.d/postgresql.conf; systemctl daemon-reload'),
     );
     const drill = await proveFailover(t, hosts);
-    const cause = new RegExp(`${drill.victim} .*Corosync`);
+    const cause = `${drill.victim} has booted into Corosync without the cluster`;
     t.match(drill, { status: 1, output: /^FAIL a standby takes over/m });
     t.match(drill, { output: cause, report: cause }, 'it names the cause');
     await hosts.run(drill.victim, 'systemctl stop corosync');
