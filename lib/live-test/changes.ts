@@ -81,7 +81,7 @@ export class OwnChanges {
     return [
       ...edits.map(({ text }) => text),
       ...crashes.map(({ resource, node }) => `fail monitor of ${resource} on ${node}`),
-      ...off.map((node) => `fail ${node}`),
+      ...off.map((node) => `fail ${node}: taking this back switches the node on`),
     ];
   }
 
@@ -91,6 +91,7 @@ export class OwnChanges {
     cib.append(configuration.clone());
     if (isSameConfiguration(base, cib)) return;
     const edit = { text, before: serialize(configurationOf(base)), after: serialize(cib) };
+    this.live.setup.interruption.check();
     await this.save({ edits: [...this.saved.edits, edit] });
     await commit(await this.live.setup.context.cib(), { base, cib }, { note: { comment: `${COMMENT}${text}` } });
   }
@@ -104,6 +105,8 @@ export class OwnChanges {
   }
 
   async switchOff(node: string, cluster: Cluster): Promise<void> {
+    this.live.setup.interruption.check();
+    this.live.setup.note(`  switching ${node} off; if you kill this command, run 'stonith_admin --unfence ${node}'`);
     await this.save({ off: [...this.off, node] });
     await fence(this.live, cluster, node, 'test', 'off');
   }
@@ -158,16 +161,22 @@ export class OwnChanges {
     await this.save({ edits: [] });
   }
 
+  /** A part that fails does not hold up the others. */
   async takeBack(): Promise<void> {
-    await this.revert().finally(() => this.switchOn(this.off));
+    const errors: unknown[] = [];
+    const keep = (error: unknown): void => void errors.push(error);
+    await this.revert().catch(keep);
+    for (const node of this.off) await this.switchOn([node]).catch(keep);
     for (const crash of this.saved.crashes) {
-      await clearCrash(this.live.setup, crash);
-      await this.save({ crashes: this.saved.crashes.slice(1) });
+      const forget = () => this.save({ crashes: this.saved.crashes.filter((each) => each !== crash) });
+      await clearCrash(this.live.setup, crash).then(forget).catch(keep);
     }
+    if (errors.length > 0) throw errors[0];
   }
 
   private async save(change: Partial<Saved>): Promise<void> {
     this.saved = { ...this.saved, ...change };
-    await this.live.setup.runner.write(this.node, FILE, `${JSON.stringify(this.saved)}\n`, MODE);
+    // Unlike the engine's runner, this one also works after Ctrl-C.
+    await (await this.live.setup.context.runner()).write(this.node, FILE, `${JSON.stringify(this.saved)}\n`, MODE);
   }
 }

@@ -40,7 +40,9 @@ export async function canSwitchOn({ setup }: LiveContext, cluster: Cluster): Pro
   const { describe } = hostFenceAgents(setup.context.env, () => {});
   for (const device of primitivesOf(cluster).filter(({ fenceDevice }) => fenceDevice)) {
     const { type } = device.agent;
-    const isRemapped = ACTION_PARAMETERS.some((name) => parameters(device, undefined).has(name));
+    const given = parameters(device, undefined);
+    const timeouts = new Set(['reboot', 'off', 'on'].map((action) => given.get(`pcmk_${action}_timeout`)));
+    const isRemapped = ACTION_PARAMETERS.some((name) => given.has(name)) || timeouts.size > 1;
     // The plugins of cluster-glue do not declare their actions.
     const traits = type.startsWith('fence_') && !isRemapped ? await describe(type) : undefined;
     if (!['off', 'on'].every((action) => traits?.actions.includes(action) && !traits.onTarget.includes(action)))
