@@ -53,6 +53,28 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
   },
 
+  async 'crash_test waits for the recovery from a killed pacemakerd'(t, hosts) {
+    await waitForReplication(hosts);
+    const run = await hosts.attempt('node3', 'crm cluster crash_test --force --kill-pacemakerd');
+    t.match(run, { status: 0, output: /is restarted.*all services that ran before are running/s });
+  },
+
+  async 'the drill passes for the loss of a standby and a stopped primary, and leaves no failure'(t, hosts) {
+    const primary = await waitForReplication(hosts);
+    const standby = hosts.names.find((host) => host !== primary);
+    const file = [`fail ${standby}`, 'fail monitor of pgsql:Promoted']
+      .map((event) => `scenario s\n${event}\nexpect vip started with pgsql:Promoted\n`)
+      .join('');
+    const run = await hosts.attempt(
+      primary,
+      `printf '${file}' > more.test; crm test --live more.test --cluster hacluster`,
+    );
+    t.match(run, { status: 0, output: '2 passed' });
+    t.notMatch(await hosts.run(primary, 'crm_mon -1'), 'Failed Resource Actions');
+    t.same(hosts.fenced.splice(0), [`off ${standby}`]);
+    await assertNoLostRows(t, writer);
+  },
+
   async 'the drill fails on the recipe of 0.5.0, which has no drop-in for Corosync'(t, hosts) {
     await hosts.each((host) =>
       hosts.run(host, 'rm /etc/systemd/system/corosync.service.d/postgresql.conf; systemctl daemon-reload'),
