@@ -82,6 +82,8 @@ function applyPending({ resource, node, xml, task, probe }: HistoryOperation, la
   else if (task === 'migrate_to' && node.unclean) {
     const target = findNode(resource.cluster, xml.get('migrate_target'));
     if (target) requireStop(resource, target);
+    // The target's own record of the migration is lost if its controller has restarted.
+    if (resource.cluster.safeguards) target?.arriving.set(resource, node);
   }
   if (resource.pendingAction !== undefined || probe) return;
   resource.pendingAction = task;

@@ -102,6 +102,28 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       await run.recover();
     },
   },
+  'a migration is stopped on its target only after its source is fenced': {
+    features: { hasVm: true, device: { pcmk_delay_base: '5s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [other, source, target] = rolesOf(site);
+      await place(run, 'vm', source);
+      await run.pass(2000);
+      slowDown(site, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', target));
+      await untilPerforming(run, source.name, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', other));
+      await run.pass(100);
+      // The target forgets the announcement of the migration.
+      faults.killExecutor(target.name);
+      await run.pass(2000);
+      faults.killExecutor(source.name);
+      // The hypervisor completes the migration, unless its host is off by then.
+      after(site, /Result of stop operation for vm/, () => site.reality.migrate('vm', source.name, target.name));
+      await run.pass(60_000);
+      assert.deepEqual(site.reality.places('vm'), [other.name]);
+    },
+  },
   'no instance is promoted while a blocked one may be': {
     features: { promotionScores: [90, 50, 40], operations: { stop: { 'on-fail': 'block' } } },
     async play(run) {
