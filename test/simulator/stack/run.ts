@@ -22,6 +22,8 @@ const MAX_RECOVERIES = 4;
 /** Longer than any injected fault lasts by itself, and than a monitor interval. */
 const QUIET_PERIOD_MS = 15_000;
 const CLEANUP_INTERVAL_MS = 45_000;
+/** Longer than the slowest boot. */
+const REMOTE_POWER_ON_DELAY_MS = 300_000;
 const POLL_INTERVAL_MS = 500;
 const RELEASE_INTERVAL_MS = 2000;
 const STEP_TIMEOUT_MS = 8000;
@@ -105,6 +107,8 @@ export class Run {
     const { site } = this;
     await loadEngine();
     site.remote.boot();
+    // Start-up fencing can leave the remote node off, and the DC is never idle while it tries to connect.
+    const cancelPowerOn = site.timeline.after(REMOTE_POWER_ON_DELAY_MS, () => site.bootAll());
     for (const node of site.nodelist) {
       site.boot(node);
       await this.pass(site.random.between(0, 500));
@@ -114,6 +118,7 @@ export class Run {
       void site.change(site.dc, ticket(true));
     }
     await this.until('the cluster has started', () => this.oracle.isAsConfigured);
+    cancelPowerOn();
   }
 
   /** Two bursts of faults that are repaired, then one that is not. The cluster must recover from each. */
