@@ -67,11 +67,22 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
       addOrdering(cluster, { resource: connection, task: 'start' }, stop, OrderingFlag.ordered);
     }
   }
-  const [host, other] = connection.activeNodes;
+  const [host, other] = hostsOf(connection);
   if (task === 'monitor' && !isRecurring(action) && host && !other && isConnected(node))
     probeFirst(action, connection, host);
   else if (connection.container) orderOnGuest(action, node, connection, connection.container);
   else orderOnRemote(action, node, connection);
+}
+
+/**
+ * After a takeover, a connection also counts as active on its lost host until that is fenced. Without quorum there is
+ * neither a fencing nor a start of the connection for the probes to wait for, so the lost host is ignored.
+ */
+function hostsOf(connection: Resource): readonly Node[] {
+  const { activeNodes, cluster, container } = connection;
+  if (container || cluster.quorate || cluster.options.noQuorumPolicy === 'ignore') return activeNodes;
+  const router = whereActive(connection).node;
+  return activeNodes.filter((host) => !host.unclean || host === router);
 }
 
 /** Migrations are ordered like stops: both use the existing connection. */

@@ -207,6 +207,20 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.doesNotMatch(await logOf(run, 30_000), /stop operation for vm/);
     },
   },
+  'resources on a remote node stop if quorum is lost between the takeover of its connection and the probes': {
+    features: { nodes: 2, hasQdevice: true, remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
+    async play(run) {
+      const { site, faults } = run;
+      await place(run, 'a', { id: 0, name: REMOTE });
+      site.switchFaults.failing = 1;
+      after(site, /Result of probe operation for a on far/, () => site.switchQdevice(false));
+      faults.crash(connectionHost(site).name);
+      assert.match(await logOf(run, 60_000), /Result of start operation for far on \w+: OK[\s\S]*Quorum lost/);
+      assert.deepEqual([...site.reality.of(REMOTE).keys()], []);
+      faults.repair();
+      await run.recover();
+    },
+  },
   'a remote node that stays off is fenced once': {
     features: { remote: 'pinned', resourceDefaults: { 'failure-timeout': '0' } },
     async play(run) {
