@@ -10,7 +10,6 @@ import { UnannouncedLaw } from './unannounced.js';
 
 const { seed: SEED = 0 } = fc.readConfigureGlobal();
 
-t.setTimeout(scaled(300_000));
 const { cib, run } = await openCluster(t.testdir());
 const entangled = new Map<string, string>();
 for (const [name, rewrites] of Object.entries(ENTANGLEMENTS)) entangled.set(name, await entangle(cib, rewrites, run));
