@@ -8,7 +8,7 @@ import type { ClusterLock } from '../hosts/lock.js';
 import { runToolOrThrow } from '../hosts/setup.js';
 import { addressOf, attributeOf } from '../patching/nodes.js';
 import { configurationAfter } from '../scenarios/commands.js';
-import { nodesOf, StepFailure } from '../scenarios/observed/references.js';
+import { nodesOf } from '../scenarios/observed/references.js';
 import { failureTargets } from '../scenarios/observed/resources.js';
 import {
   type OperatorEvent,
@@ -16,6 +16,7 @@ import {
   referenceText,
   type ScenarioEvent,
 } from '../scenarios/scenario.js';
+import { StepFailure } from '../scenarios/step-failure.js';
 import type { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import { crashInstance, crashOf } from './crash.js';

@@ -9,10 +9,9 @@ import type { ReadyCommands } from '../patching/replicas/readiness.js';
 import { baselineOf, missingInstances, outages, servicesOf } from '../patching/services.js';
 import { effectsOf } from '../prediction/engine/effects.js';
 import { judge } from '../scenarios/observed/judge.js';
-import { StepFailure } from '../scenarios/observed/references.js';
-import { StepFailure as ExplainedFailure } from '../scenarios/progress.js';
 import { type FailedStep, whyText } from '../scenarios/run.js';
 import type { ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
+import { StepFailure } from '../scenarios/step-failure.js';
 import { type Access, Performer } from './events.js';
 import { Observer } from './observer.js';
 import type { Forecast, Plan } from './plan.js';
@@ -77,7 +76,7 @@ class ScenarioRun {
           const problem = judge(this.observer, step.expectation, this.observer.latestRecords);
           const { expectation } = step;
           if (problem !== undefined)
-            throw new ExplainedFailure(problem, expectation.kind === 'active' ? expectation.resource.id : undefined);
+            throw new StepFailure(problem, expectation.kind === 'active' ? expectation.resource.id : undefined);
           this.log(`${step.text}: holds`);
         });
       } else if (this.failures.length > 0 || !(await this.attempt(step, () => this.event(step, step.event)))) return;
@@ -105,8 +104,7 @@ class ScenarioRun {
     for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && isUp(each)))
       this.warnings.push(`${node.name} had already rejoined when '${step.text}' was judged`);
     const down = outages(predicted, servicesOf(observer.cluster));
-    if (down.length > 0)
-      this.fail(step, new ExplainedFailure(`${down.join(', ')}: down, which was not predicted`, down[0]));
+    if (down.length > 0) this.fail(step, new StepFailure(`${down.join(', ')}: down, which was not predicted`, down[0]));
     else if (!expectsOutage) await this.awaitProbe();
     access.live.setup.interruption.check();
   }
@@ -221,8 +219,7 @@ class ScenarioRun {
       await action();
       return true;
     } catch (error) {
-      if (!(error instanceof StepFailure || error instanceof ExplainedFailure || error instanceof CibError))
-        throw error;
+      if (!(error instanceof StepFailure || error instanceof CibError)) throw error;
       if (error instanceof CibError && error.code === 'ECANCELED') {
         this.isInterrupted = true;
         this.access.live.setup.interruption.beginCleanup();
@@ -234,7 +231,7 @@ class ScenarioRun {
 
   private fail({ line, text }: Place, error: Error): void {
     const problem = [error.message, ...(error instanceof CibError ? error.details : [])].join(' ').replace(/\s+/g, ' ');
-    const resource = error instanceof ExplainedFailure && this.failures.length === 0 ? error.resource : undefined;
+    const resource = error instanceof StepFailure && this.failures.length === 0 ? error.resource : undefined;
     if (!this.failures.some((each) => each.problem === problem && text === RESTORE))
       this.failures.push({
         line,

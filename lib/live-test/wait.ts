@@ -6,11 +6,9 @@ import { scheduleConfigured } from '../editing/impact.js';
 import { waitForIdle } from '../editing/live.js';
 import { waitAtMost } from '../hosts/driver.js';
 import type { Setup } from '../hosts/setup.js';
+import { waitingText } from '../os/progress.js';
 import { scoreDelayMs } from '../patching/services.js';
 import type { LiveContext } from './context.js';
-
-/** A longer line could wrap, and would then not be replaced. */
-const PROGRESS_COLUMNS = 79;
 
 /** How long a node that runs Corosync may take to start the cluster too. */
 const JOIN_MS = 60_000;
@@ -30,8 +28,7 @@ export async function waitFor(live: LiveContext, check: Check): Promise<void> {
   const findProblem = async (): Promise<string | undefined> => {
     const cluster = await readCluster(setup).catch(ignoreCode('ENOTCONN'));
     const problem = cluster ? await check(cluster) : 'the cluster is not running on this node';
-    if (problem)
-      progress?.(`Waiting (${Math.floor((nowOf(live) - start) / 1000)} s): ${problem}`.slice(0, PROGRESS_COLUMNS));
+    if (problem) progress?.(waitingText(nowOf(live) - start, problem));
     return problem;
   };
   await waitAtMost(setup, findProblem, timeoutMs).finally(() => progress?.(''));

@@ -1,6 +1,12 @@
 import { printable } from './logging/printable.js';
 import { writeAll } from './stdio.js';
 
+/** A longer line could wrap, and would then not be replaced. */
+const PROGRESS_COLUMNS = 79;
+
+export const waitingText = (elapsedMs: number, subject: string): string =>
+  `Waiting (${Math.floor(elapsedMs / 1000)} s): ${subject}`.slice(0, PROGRESS_COLUMNS);
+
 /** Returns a function that redraws one line on stderr. It erases with spaces, which also works on a dumb terminal. */
 export function progressLine(): (text: string) => void {
   let previous = '';

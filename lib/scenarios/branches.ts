@@ -6,8 +6,9 @@ import type { Outcome } from '../prediction/engine/predict.js';
 import { heal, isolate, predictSides, type Situation, split, undivided } from '../prediction/engine/split.js';
 import type { Fault } from '../prediction/engine/world.js';
 import { type Resolved, resolveEvent, type SideEvent } from './events.js';
-import { nodeNames, type Progress, StepFailure } from './progress.js';
+import { nodeNames, type Progress } from './progress.js';
 import type { NodeReference, ScenarioEvent } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 export interface Branch extends Progress {
   /** How the races so far have ended. */

@@ -14,8 +14,8 @@ import { Element } from '../../cib/xml/element.js';
 import { clonedIn, freeId, membersWith, removePairs, setAttribute } from '../editing/edits.js';
 import { withStatus } from '../editing/impact.js';
 import { planBan, planClear, planMove } from '../editing/locations.js';
-import { StepFailure } from './progress.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 /**
  * @param stored the cluster's CIB, which may have an older schema

@@ -16,8 +16,9 @@ import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
 import { withQuorumDevice } from '../prediction/engine/quorum.js';
 import { configurationAfter } from './commands.js';
 import { primitivesNamed } from './names.js';
-import { nodeNames, nodesNamed, type Progress, placesOf, StepFailure } from './progress.js';
+import { nodeNames, nodesNamed, type Progress, placesOf } from './progress.js';
 import { type NodeReference, referenceText, type ScenarioEvent } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 export interface Resolved {
   readonly events: readonly ClusterEvent[];

@@ -13,7 +13,6 @@ import {
   type Progress,
   placesOf,
   type Scene,
-  StepFailure,
   servicesNamed,
   stateText,
 } from './progress.js';
@@ -25,6 +24,7 @@ import type {
   ResourceReference,
   ScenarioExpectation,
 } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 /** @throws StepFailure */
 export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {

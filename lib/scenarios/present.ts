@@ -5,8 +5,8 @@ import { placementOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { checkPlacement } from './expectations.js';
 import { nameProblems } from './names.js';
-import { StepFailure } from './progress.js';
 import type { PlacementExpectation } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 /**
  * An instance that is starting, stopping, failed or on a lost node counts neither as started nor as stopped.

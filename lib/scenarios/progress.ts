@@ -9,6 +9,7 @@ import type { Outcome } from '../prediction/engine/predict.js';
 import type { Situation } from '../prediction/engine/split.js';
 import { primitivesNamed } from './names.js';
 import { type NodeReference, type ResourceReference, referenceText } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 /** One state of a cluster, which is either predicted or real. */
 export interface Scene {
@@ -23,18 +24,6 @@ export interface Progress extends Scene {
   readonly situation: Situation;
   /** One outcome per event so far. Before the first event, this holds the baseline. */
   readonly outcomes: readonly Outcome[];
-}
-
-/** An expectation does not hold, or an event cannot happen. */
-export class StepFailure extends Error {
-  /** `resource` and `node` are the arguments with which `resource why` explains it. */
-  constructor(
-    message: string,
-    readonly resource?: string,
-    readonly node?: string,
-  ) {
-    super(message);
-  }
 }
 
 export const servicesNamed = ({ current }: Scene, id: string): string[] => [

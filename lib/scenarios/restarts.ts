@@ -7,8 +7,9 @@ import { agentSpec } from '../health/survey.js';
 import { effectsOf, startsOf } from '../prediction/engine/effects.js';
 import type { PlayedOperation } from '../prediction/engine/play.js';
 import type { Outcome } from '../prediction/engine/predict.js';
-import { nodeNames, type Progress, placesOf, StepFailure, stateText } from './progress.js';
+import { nodeNames, type Progress, placesOf, stateText } from './progress.js';
 import type { ResourceReference, ScenarioExpectation } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 /** @throws StepFailure */
 export function checkRestarts(

@@ -9,8 +9,9 @@ import { schedule } from '../scheduler/schedule.js';
 import { advance, type Branch, firstBranch } from './branches.js';
 import { checkExpectation } from './expectations.js';
 import { checkNames } from './names.js';
-import { StepFailure, servicesNamed } from './progress.js';
+import { servicesNamed } from './progress.js';
 import { referencesIn, type Scenario, type ScenarioEvent, type ScenarioStep, type TestFile } from './scenario.js';
+import { StepFailure } from './step-failure.js';
 
 export interface FailedStep {
   readonly line: number;

@@ -2,8 +2,8 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { currentState, WaitTimeout, waitUntil } from '../../lib/editing/live.js';
 import { presentFailure } from '../../lib/scenarios/present.js';
-import type { StepFailure } from '../../lib/scenarios/progress.js';
 import type { PlacementExpectation } from '../../lib/scenarios/scenario.js';
+import type { StepFailure } from '../../lib/scenarios/step-failure.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 

@@ -6,11 +6,10 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { waitingText } from '../../os/progress.js';
 import { instancesNamed } from './state.js';
 
 const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
-/** A longer line could wrap, and would then not be replaced. */
-const PROGRESS_COLUMNS = 79;
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
 export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !hasActionInFlight(cluster);
@@ -89,5 +88,5 @@ export function progressText({ actions }: Cluster, elapsedMs: number, given?: st
   const example = action && [action.task, action.resource?.id, action.node && `on ${action.node.name}`].filter(Boolean);
   const more = pending.length > 1 ? ` and ${pending.length - 1} more` : '';
   const subject = given ?? (example ? `${example.join(' ')}${more}` : 'running operations');
-  return `Waiting (${Math.floor(elapsedMs / 1000)} s): ${subject}`.slice(0, PROGRESS_COLUMNS);
+  return waitingText(elapsedMs, subject);
 }

@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
-import { StepFailure } from '../../scenarios/observed/references.js';
+import { StepFailure } from '../../scenarios/step-failure.js';
 import { setAttributes } from '../copy/clients.js';
 import { inOneTransition, untilJoined } from '../copy/idle.js';
 import { requestShutdown } from '../copy/start.js';

@@ -10,6 +10,7 @@ import { type PatchRecord, readRecord } from '../record.js';
 import { type Instance, servicesOf } from '../services.js';
 import { replicaCheckOf } from './agents.js';
 import {
+  checkReadyNames,
   isPrimaryOn,
   type Readiness,
   type ReadyCommands,
@@ -65,13 +66,8 @@ export async function checkReplicas(
   commands: ReadyCommands,
 ): Promise<void> {
   const services = replicatedServices(cluster);
-  const names = services.map(({ service }) => service);
   const required = (readRecord(cluster.cib)?.ready ?? []).filter((name) => servicesOf(cluster).has(name));
-  const unknown = [...commands.keys()].find((name) => !names.includes(name) && !required.includes(name));
-  if (unknown !== undefined) {
-    const expected = `a promoted primitive or bundle (${names.join(', ') || 'there is none'})`;
-    throw new CibError('EINVAL', `Invalid resource '${unknown}' in --ready: expected ${expected}`);
-  }
+  checkReadyNames(services, commands, required);
   const missing = required.find((name) => !commands.has(name));
   if (missing !== undefined)
     throw new CibError('EINVAL', `The unfinished run has a readiness command: add --ready '${missing}=COMMAND' again`);

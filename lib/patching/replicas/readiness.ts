@@ -1,5 +1,6 @@
 /** Which replicas must not be promoted yet. No I/O: `probe.ts` supplies what the hosts report. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { CibError } from '../../../cib/result/error.js';
 import { type Instance, servicesOf } from '../services.js';
 import { caveatOf, replicaCheckOf, scoreShowsLag } from './agents.js';
 
@@ -72,4 +73,17 @@ export function readinessPlan(services: readonly Replicated[], commands: ReadyCo
       ...warnings.flatMap((text) => (text ? `   Warning: ${text}` : [])),
     ];
   });
+}
+
+/** @param exempt services that need not have a primary now @throws CibError if `--ready` names another resource */
+export function checkReadyNames(
+  services: readonly Replicated[],
+  commands: ReadyCommands,
+  exempt: readonly string[] = [],
+): void {
+  const names = services.map(({ service }) => service);
+  const unknown = [...commands.keys()].find((name) => !names.includes(name) && !exempt.includes(name));
+  if (unknown === undefined) return;
+  const expected = `a promoted primitive or bundle (${names.join(', ') || 'there is none'})`;
+  throw new CibError('EINVAL', `Invalid resource '${unknown}' in --ready: expected ${expected}`);
 }

@@ -3,11 +3,9 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { type NodeReference, type ResourceReference, referenceText } from '../scenario.js';
+import { StepFailure } from '../step-failure.js';
 import { type Facts, type ObservedInstance, serviceName } from './facts.js';
 import { primitivesNamed } from './resources.js';
-
-/** A step cannot be performed or judged, which fails its scenario. */
-export class StepFailure extends Error {}
 
 export interface Scope {
   /** For the configuration and the node attributes only. */

@@ -31,6 +31,7 @@ const PAGES = [
   'docs/first-cluster.md',
   'docs/health.md',
   'docs/labs.md',
+  'docs/live-tests.md',
   'docs/node.md',
   'docs/configuration-in-git.md',
   'docs/operations.md',

@@ -3,8 +3,8 @@ import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
 import { hostsOf } from '../../../lib/health/survey.js';
 import { advance, type Branch } from '../../../lib/scenarios/branches.js';
-import { StepFailure } from '../../../lib/scenarios/progress.js';
 import type { ScenarioEvent, ScenarioStep } from '../../../lib/scenarios/scenario.js';
+import { StepFailure } from '../../../lib/scenarios/step-failure.js';
 import { readTestFile } from '../../../shell/scenarios/read.js';
 import type { Random } from '../../simulator/random.js';
 
