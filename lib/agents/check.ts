@@ -5,9 +5,11 @@ import { type AgentMetadata, advised } from './metadata.js';
 
 /** A mismatch between a resource and its agent's metadata. */
 export interface AgentFinding {
-  readonly level: 'error' | 'warning';
-  /** The whole message, in crmsh's format. */
-  readonly text: string;
+  readonly code: 'parameter-missing' | 'parameter-unknown' | 'operation-unknown' | 'interval-invalid' | 'timeout-short';
+  /** The message that follows the resource's id, in crmsh's words. */
+  readonly problem: string;
+  /** The name of a missing parameter. */
+  readonly detail?: string;
   /** The word at fault, and words that precede it in the statement. */
   readonly word?: string | undefined;
   readonly after?: readonly string[];
@@ -19,7 +21,7 @@ export interface AgentFinding {
   readonly unknown?: { readonly name: string; readonly known: ReadonlySet<string> };
 }
 
-const finding = (level: AgentFinding['level'], text: string): AgentFinding => ({ level, text });
+const finding = (code: AgentFinding['code'], problem: string): AgentFinding => ({ code, problem });
 
 /** Parameters that the fencer supplies. */
 const SUPPLIED_BY_FENCER = ['action', 'port'];
@@ -33,7 +35,7 @@ export function checkParameters(
   metadata: AgentMetadata,
   common: OptionList['options'] = [],
 ): AgentFinding[] {
-  const { id, element, template, isFenceDevice: fencing } = resource;
+  const { element, template, isFenceDevice: fencing } = resource;
   // A name without a value may be a mistyped keyword. A shared set may serve other agents too, so it is not checked.
   const sets = [element, template].flatMap((owner) => owner?.elements('instance_attributes') ?? []);
   const names = new Set(sets.flatMap((set) => set.elements('nvpair')).flatMap((pair) => pair.get('name') ?? []));
@@ -53,13 +55,14 @@ export function checkParameters(
   );
   return [
     ...needed.map(({ name }) => ({
-      ...finding('error', `${id}: required parameter "${name}" not defined`),
+      ...finding('parameter-missing', `required parameter "${name}" not defined`),
+      detail: name,
       isIncomplete: true,
     })),
     ...[...names]
       .filter((name) => !name.startsWith('$') && !known.has(name))
       .map((name) => ({
-        ...finding('error', `${id}: parameter "${name}" is not known`),
+        ...finding('parameter-unknown', `parameter "${name}" is not known`),
         word: name,
         unknown: { name, known },
       })),
@@ -74,17 +77,17 @@ const MANDATORY_ACTIONS = ['start', 'stop'];
  * @param hasDefaults also check the timeouts from op_defaults
  */
 export function checkOperations(resource: ResourceView, metadata: AgentMetadata, hasDefaults: boolean): AgentFinding[] {
-  const { id, operations, isFenceDevice: fencing } = resource;
+  const { operations, isFenceDevice: fencing } = resource;
   const names = new Set(operations.map(({ name }) => name));
   const missing = MANDATORY_ACTIONS.filter((name) => !names.has(name) && !fencing);
   const known = new Set(metadata.actions.map(({ name }) => name)).add('monitor');
-  const context: Context = { id, metadata, resource, hasDefaults, intervals: new Set() };
+  const context: Context = { metadata, resource, hasDefaults, intervals: new Set() };
   return [
     ...operations.flatMap(({ name, element: op, intervalMs }) => {
       if (fencing && MANDATORY_ACTIONS.includes(name)) return [];
       if (!known.has(name)) {
-        const text = `${context.id}: Action '${name}' not found in Resource Agent meta-data`;
-        return [{ ...finding('error', text), word: name, after: ['op'], unknown: { name, known } }];
+        const text = `Action '${name}' not found in Resource Agent meta-data`;
+        return [{ ...finding('operation-unknown', text), word: name, after: ['op'], unknown: { name, known } }];
       }
       return [...checkInterval(context, name, op), ...checkTimeout(context, name, op, intervalMs)];
     }),
@@ -93,7 +96,6 @@ export function checkOperations(resource: ResourceView, metadata: AgentMetadata,
 }
 
 interface Context {
-  readonly id: string;
   readonly metadata: AgentMetadata;
   readonly resource: ResourceView;
   /** There are op_defaults to check. */
@@ -103,8 +105,13 @@ interface Context {
 }
 
 /** A warning on an option of an operation. */
-const onOption = (action: string, option: string, value: string | undefined, text: string): AgentFinding => ({
-  ...finding('warning', text),
+const onOption = (
+  action: string,
+  option: 'timeout' | 'interval',
+  value: string | undefined,
+  text: string,
+): AgentFinding => ({
+  ...finding(option === 'timeout' ? 'timeout-short' : 'interval-invalid', text),
   word: value,
   after: [action, option],
 });
@@ -112,7 +119,7 @@ const onOption = (action: string, option: string, value: string | undefined, tex
 const selectorOf = (op: Element | undefined) => ({ role: op?.get('role'), depth: op?.get('depth') });
 
 function checkTimeout(
-  { id, metadata, resource, hasDefaults }: Context,
+  { metadata, resource, hasDefaults }: Context,
   name: string,
   op: Element | undefined,
   intervalMs = 0,
@@ -128,20 +135,19 @@ function checkTimeout(
   const [givenMs, advisedMs] = [millisecondsOf(given), millisecondsOf(advice)];
   if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];
   const what = own === undefined ? 'default timeout' : 'specified timeout';
-  return [onOption(name, 'timeout', own, `${id}: ${what} ${given} for ${name} is smaller than the advised ${advice}`)];
+  return [onOption(name, 'timeout', own, `${what} ${given} for ${name} is smaller than the advised ${advice}`)];
 }
 
-function checkInterval({ id, metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
+function checkInterval({ metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
   const given = op.get('interval');
   const intervalMs = millisecondsOf(given ?? '0');
   if (name !== 'monitor') {
     if (!NON_RECURRING.has(name) || intervalMs === 0 || intervalMs === undefined) return [];
-    return [onOption(name, 'interval', given, `${id}: Specified interval for ${name} is ${given}, it must be 0`)];
+    return [onOption(name, 'interval', given, `Specified interval for ${name} is ${given}, it must be 0`)];
   }
   const advice = advised(metadata, name, 'interval', selectorOf(op));
   const suffix = advice === undefined ? '' : `, advised is ${advice}`;
-  const fault = (problem: string) =>
-    onOption(name, 'interval', given, `${id}: interval in monitor ${problem}${suffix}`);
+  const fault = (problem: string) => onOption(name, 'interval', given, `interval in monitor ${problem}${suffix}`);
   if (intervalMs === undefined) return [];
   if (intervalMs === 0) return [fault('should be larger than 0')];
   if (intervals.has(intervalMs))

@@ -1,15 +1,16 @@
 /** Verifies a configuration or a change. */
-export { adviceOn, unmonitoredAdvice } from './checks/advice.js';
+export { adviceOn } from './checks/advice.js';
 export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
-export { check } from './checks/check.js';
+export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
 export { newCycles } from './checks/cycles.js';
-export { type CheckFinding, type Culprit, didYouMean, error, withHint } from './checks/finding.js';
+export { type CheckFinding, type Culprit, didYouMean, finding, type Problem, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
 export { validate } from './checks/schema.js';
+export { checkObjects } from './checks/table.js';
 export { checkTypos } from './checks/typos.js';
 export { schemaFaults } from './checks/values.js';
 export { blocks, type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';

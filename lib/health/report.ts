@@ -8,6 +8,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import { isRestricted } from '../clients/cib/restricted.js';
 import { pendingTrial } from '../clients/cib/trial.js';
+import { ignoredAdvice } from '../command/crm-conf.js';
 import { adviceOn } from '../editing/checks.js';
 import type { SetupContext } from '../hosts/context.js';
 import { withUnrecordedNodes } from '../hosts/corosync/unrecorded.js';
@@ -57,7 +58,7 @@ export async function healthReport(context: SetupContext, given: HealthRequest):
   if (request.local) skipped.push('cannot check the other nodes: --local was given');
   const { cib, note } = await asIfStarted(context, cluster.cib);
   if (note) skipped.push(`cannot check the state of the nodes: ${note}`);
-  const advice = skipReason === RESTRICTED ? [] : await adviceOn(cib, context.env, cluster.run.now);
+  const advice = skipReason === RESTRICTED ? [] : await adviceOn(cib, ignoredAdvice(context.env), cluster.run.now);
   const findings = assess(cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
   const basic = await runBasicChecks(context, request, members, facts);

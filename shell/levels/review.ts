@@ -1,6 +1,8 @@
 /** Interactive commit review: shows findings, impact and conflicts, and prompts the user. */
+
 import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
+import { agentCatalog } from '../../lib/agents/catalog.js';
 import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
 import type { CommitRequest, ConflictPolicy, Reviewer } from '../../lib/editing/commit.js';
 import { type Impact, impactText } from '../../lib/editing/impact.js';
@@ -20,6 +22,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
   const preferences = await session.preferences();
   return {
     env: session.env,
+    agents: agentCatalog(session.env),
     frequency: preferences.get('core.check_frequency') as CheckSettings['frequency'],
     strict: preferences.get('core.check_mode') === 'strict',
     ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),

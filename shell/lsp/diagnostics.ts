@@ -26,6 +26,7 @@ const forClient = (diagnostic: Diagnostic): ClientDiagnostic => ({
   range: rangeOf(diagnostic),
   severity: SEVERITIES[diagnostic.severity],
   source: 'crm',
+  code: diagnostic.code,
   message: diagnostic.message,
 });
 

@@ -39,7 +39,7 @@ export class Blame {
   /** @returns undefined if no statement is at fault in particular */
   of(finding: CheckFinding): Blamed | undefined {
     const { text, word, object, resources } = finding;
-    const cycle = resources && this.orderAmong(resources);
+    const cycle = finding.code === 'ordering-cycle' && resources && this.orderAmong(resources);
     if (cycle) return { entry: cycle, span: undefined };
     const own = this.objectsOf(finding).flatMap((id) => this.entries.of(id));
     const named = own.toSorted((a, b) => rankOf(a) - rankOf(b));

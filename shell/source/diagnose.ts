@@ -85,14 +85,19 @@ async function verify(
   const blame = new Blame(entries, workspace.cib);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {
-    if (finding.isUnknownNode && !knowsNodes) return [];
+    if (finding.code === 'node-unknown' && !knowsNodes) return [];
     const blamed = blame.of(finding);
     if (blamed && isViolation) invalid.add(keyOf(blamed.entry));
     // A stand-in adds no ordering, so a cycle through it is real.
-    const isOnStandIn = !finding.resources && blame.objectsOf(finding).some((id) => standIns.ids.has(id));
+    const isOnStandIn =
+      finding.code !== 'ordering-cycle' && blame.objectsOf(finding).some((id) => standIns.ids.has(id));
     if (isOnStandIn || standIns.mayCause(finding)) return [];
     if (blamed && isViolation && refused.has(blamed.entry)) return [];
-    const problem = { severity: blocks(finding, settings) ? 'error' : 'warning', message: finding.text } as const;
+    const problem = {
+      severity: blocks(finding, settings) ? 'error' : finding.level,
+      code: finding.code,
+      message: finding.text,
+    } as const;
     const entry = blamed?.entry ?? entries.all[0];
     return [
       entry ? diagnosticAt(entry, blamed?.span, problem, finding.replacement) : { ...pointAt(firstFile), ...problem },

@@ -1,8 +1,10 @@
 import type { CibError } from '../../cib/result/error.js';
+import type { FindingCode } from '../../lib/editing/checks.js';
 import type { Entries, Entry } from './entries.js';
 import { culpritSpan, headSpan, offsetOf, type Place, placeOf, pointAt, type Span, wordsIn } from './places.js';
 
 export interface Diagnostic extends Place {
+  readonly code: FindingCode;
   /** A commit would be refused for an error. A note is no problem of the files. */
   readonly severity: 'error' | 'warning' | 'note';
   readonly message: string;
@@ -14,11 +16,12 @@ export interface Diagnostic extends Place {
 export const diagnosticAt = (
   entry: Entry,
   span: Span | undefined,
-  { severity, message }: Pick<Diagnostic, 'severity' | 'message'>,
+  { code, severity, message }: Pick<Diagnostic, 'code' | 'severity' | 'message'>,
   replacement?: string,
 ): Diagnostic => ({
   ...placeOf(entry, span ?? headSpan(entry)),
   severity,
+  code,
   message,
   ...(span && replacement !== undefined && { replacement }),
 });
@@ -27,7 +30,11 @@ export const diagnosticAt = (
 export function diagnosticOf(error: CibError, entries?: Entries, meant?: string): Diagnostic {
   const { file = '', line, column, word } = error.place;
   const hint = meant === undefined ? '' : ` (did you mean ${meant}?)`;
-  const problem = { severity: 'error', message: [error.message + hint, ...error.details].join('; ') } as const;
+  const problem = {
+    severity: 'error',
+    code: 'statement-invalid',
+    message: [error.message + hint, ...error.details].join('; '),
+  } as const;
   const entry = line === undefined ? undefined : entries?.at(file, line);
   const logical = entry?.statement?.line;
   if (!entry || !logical || line === undefined) return { ...pointAt(file, line, column), ...problem };

@@ -1,5 +1,5 @@
 /** Stand-ins for the objects whose statements have errors, so that other statements get no errors because of them. */
-import { NEEDS_FENCING } from '../../cib/cluster/resources.js';
+
 import { Element } from '../../cib/xml/element.js';
 import type { CheckFinding } from '../../lib/editing/checks.js';
 import { isValidId, NODE, TEMPLATE } from '../../lib/editing/objects.js';
@@ -38,9 +38,9 @@ export class StandIns {
   }
 
   /** Whether a finding may be due to a statement that could not be used. */
-  mayCause({ text, object = '', word = '', isIncomplete, isUnknownNode }: CheckFinding): boolean {
-    if (text === NEEDS_FENCING) return this.mayDisableFencing;
-    if (isIncomplete || isUnknownNode) return this.ids.has(object) || this.mayBeDefined.has(word);
+  mayCause({ code, object = '', word = '', isIncomplete }: CheckFinding): boolean {
+    if (code === 'fence-device-missing') return this.mayDisableFencing;
+    if (isIncomplete || code === 'node-unknown') return this.ids.has(object) || this.mayBeDefined.has(word);
     return this.ids.has(object);
   }
 }

@@ -1,6 +1,6 @@
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import { resourceView } from '../../cib/view/view.js';
-import { providers } from '../../lib/agents/list.js';
+import { installedAgents, providers } from '../../lib/agents/list.js';
 import { findAgent } from '../../lib/agents/read.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { agentOf, nearestAgent } from '../../lib/editing/checks.js';
@@ -24,13 +24,15 @@ export async function uncheckedAgents(entries: Entries, workspace: Workspace, en
       if (!agent || !name || agent.type === STAND_IN_TYPE || seen.has(name)) continue;
       seen.add(name);
       if (await findAgent(agent, env)) continue;
-      const near = mayBeMistyped(agent, env) ? nearestAgent(agent, env) : undefined;
+      const near = mayBeMistyped(agent, env) ? nearestAgent(agent, installedAgents(env)) : undefined;
       const meant = near === name ? undefined : near;
       const hint = meant ? `did you mean ${meant}?` : 'install the agent, or use a snapshot';
       const message = `${name}: not checked, because its metadata is not available (${hint})`;
       const word = wordsIn(entry)[2];
       const span = word?.text.endsWith(agent.type) ? word : undefined;
-      diagnostics.push(diagnosticAt(entry, span, { severity: meant ? 'warning' : 'note', message }, meant));
+      diagnostics.push(
+        diagnosticAt(entry, span, { code: 'agent-not-checked', severity: meant ? 'warning' : 'note', message }, meant),
+      );
     }
   }
   return diagnostics;

@@ -22,12 +22,11 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { configuredPrimitives } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { ignoredAdvice } from '../../command/crm-conf.js';
-import type { Environment } from '../../os/environment.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';
+import { type CheckFinding, finding } from './finding.js';
 
 export interface Advice {
   readonly code:
@@ -42,13 +41,13 @@ export interface Advice {
   readonly fix?: string;
 }
 
-export async function adviceOn(cib: Element, env: Environment, now: number): Promise<Advice[]> {
+/** @param ignored codes, and `CODE:RESOURCE` */
+export async function adviceOn(cib: Element, ignored: readonly string[], now: number): Promise<Advice[]> {
   // Verification reports a CIB that describes no cluster.
   const cluster = await upgradeConfigured(cib)
     .then(({ root }) => schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true }))
     .catch(ignoreCibError);
   if (!cluster) return [];
-  const ignored = ignoredAdvice(env);
   const found = [unmonitoredPrimaries, ineffectiveColocations, uncolocatedAddresses, uninterleavedClones, unusedPings]
     .flatMap((rule) => [...rule(cluster)])
     .filter(({ code, resource }) => !ignored.includes(code) && !ignored.includes(`${code}:${resource}`));
@@ -59,16 +58,25 @@ const UNMONITORED = 'resource-unmonitored';
 const MAX_LISTED = 10;
 
 /** One line on the primitives whose failure the cluster would not notice. That is often intended, so health omits it. */
-export function unmonitoredAdvice(cib: Element, env: Environment): string | undefined {
-  const ignored = ignoredAdvice(env);
+function unmonitoredNotes(cib: Element, ignored: readonly string[]): CheckFinding[] {
   const ids = configuredPrimitives(cib)
     .filter(({ isFenceDevice, operations }) => !isFenceDevice && !operations.some(({ intervalMs }) => intervalMs > 0))
     .flatMap(({ id }) => (ignored.includes(UNMONITORED) || ignored.includes(`${UNMONITORED}:${id}`) ? [] : id));
   const [first] = ids;
-  if (first === undefined) return undefined;
+  if (first === undefined) return [];
   const subject = `${firstOf(ids, MAX_LISTED)} ${ids.length > 1 ? 'have' : 'has'}`;
   const fix = crm('configure', 'monitor', first, '30s');
-  return `${subject} no monitor, so the cluster would not notice a failure: add one as in \`${fix}\` [${UNMONITORED}]`;
+  const text = `${subject} no monitor, so the cluster would not notice a failure: add one as in \`${fix}\` [${UNMONITORED}]`;
+  return [{ ...finding(UNMONITORED, text), object: first, resources: ids }];
+}
+
+/** All advice. Each text ends in its code, by which the user can turn it off. */
+export async function adviceNotes(cib: Element, ignored: readonly string[], now: number): Promise<CheckFinding[]> {
+  const notes = (await adviceOn(cib, ignored, now)).map(({ code, resource, text, fix }) => ({
+    ...finding(code, `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]`),
+    object: resource,
+  }));
+  return [...notes, ...unmonitoredNotes(cib, ignored)];
 }
 
 const idOf = ({ xml, id }: Resource): string => xml.id ?? id;

@@ -3,34 +3,28 @@ import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
 import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
+import type { AgentCatalog } from '../../agents/catalog.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
-import { agentFile, installedAgents } from '../../agents/list.js';
-import type { AgentMetadata } from '../../agents/metadata.js';
-import { findAgent } from '../../agents/read.js';
+
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
-import type { Environment } from '../../os/environment.js';
+
 import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
-import type { CheckOptions } from './check.js';
-import { type CheckFinding, didYouMean, error, warning } from './finding.js';
+import { type CheckFinding, didYouMean, finding, findingOn, type Hint } from './finding.js';
+import type { ObjectScope } from './scope.js';
 
-/**
- * Check a primitive or template against its agent's metadata.
- * @param known the metadata that this run has read, by agent
- */
+/** Check a primitive or template against its agent's metadata. */
 export async function checkAgent(
-  workspace: Workspace,
-  { element }: ConfiguredObject,
-  { env, ignoreMissing, isLocal }: CheckOptions,
-  known: Map<string, AgentMetadata | undefined>,
+  { id, element }: ConfiguredObject,
+  { workspace, settings, isLocal }: ObjectScope,
 ): Promise<CheckFinding[]> {
+  const { agents, ignoreMissing } = settings;
   const resource = resourceView(element, workspace.cib);
   const agent = agentOf(resource);
   if (!agent) return [missingTemplate(workspace, element.get('template') ?? '')];
   const name = agentText(agent);
-  if (!known.has(name)) known.set(name, await findAgent(agent, env));
-  const metadata = known.get(name);
+  const metadata = await agents.metadata(agent);
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
     const isSymmetric = !mayBe(
@@ -38,8 +32,10 @@ export async function checkAgent(
       (value = 'true') => !isTrue(value),
     );
     if (ignoreMissing || !isSymmetric) return [];
-    if (agentFile(agent, env) !== undefined) return [error(`${name}: returned no valid meta-data`)];
-    return [{ ...error(`${name}: no such resource agent`), ...didYouMean(nearestAgent(agent, env)) }];
+    if (await agents.isInstalled(agent))
+      return [{ ...finding('agent-metadata-invalid', `${name}: returned no valid meta-data`), detail: name }];
+    const near = nearestAgent(agent, await agents.installed());
+    return [{ ...finding('agent-missing', `${name}: no such resource agent`), detail: name, ...didYouMean(near) }];
   }
   if (metadata.short === STAND_IN_DESCRIPTION) return [];
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
@@ -50,26 +46,28 @@ export async function checkAgent(
     ...checkParameters(resource, metadata, common)
       .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
       .map(hintedParameter),
-  ];
+  ].map(({ code, problem, ...rest }) => ({ ...findingOn(id, code, problem), ...rest }));
 }
 
 function missingTemplate(workspace: Workspace, name: string): CheckFinding {
   const ids = workspace.ofKind('rsc_template').map(({ id }) => id);
   return {
-    ...error(`${name}: no such resource template`),
+    ...finding('reference-missing', `${name}: no such resource template`),
     word: name,
     ...didYouMean(nearest(name, ids)),
     isIncomplete: true,
   };
 }
 
-const hinted = ({ unknown, ...finding }: AgentFinding): CheckFinding =>
+type Hinted = Omit<AgentFinding, 'hint' | 'unknown'> & Hint;
+
+const hinted = ({ unknown, ...finding }: AgentFinding): Hinted =>
   unknown ? { ...finding, ...didYouMean(nearest(unknown.name, [...unknown.known])) } : finding;
 
 /** A mistyped keyword of crm syntax is read as a parameter. */
 const KEYWORDS = ['params', 'meta', 'op', 'utilization'];
 
-function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
+function hintedParameter({ unknown, ...finding }: AgentFinding): Hinted {
   if (!unknown) return finding;
   if (PRIMITIVE_META.options.some(({ name }) => name === unknown.name)) {
     return { ...finding, hint: 'it is a meta attribute: put it after `meta`' };
@@ -78,11 +76,10 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
 }
 
 /** The installed agent with the most similar type. Ties prefer the same class and provider. */
-export function nearestAgent(agent: AgentName, env: Environment): string | undefined {
-  const installed = installedAgents(env);
+export function nearestAgent(agent: AgentName, candidates: readonly AgentName[]): string | undefined {
   const similarity = ({ standard, provider }: AgentName): number =>
     Number(standard === agent.standard) + Number(provider === agent.provider);
-  installed.sort((a, b) => similarity(b) - similarity(a));
+  const installed = candidates.toSorted((a, b) => similarity(b) - similarity(a));
   const type = nearest(
     agent.type,
     installed.map((each) => each.type),
@@ -102,7 +99,7 @@ export const agentOf = ({ agent }: ResourceView): AgentName | undefined =>
 export async function checkUnique(
   workspace: Workspace,
   changed: ReadonlySet<string>,
-  env: Environment,
+  agents: AgentCatalog,
 ): Promise<CheckFinding[]> {
   const users = new Map<string, { readonly name: string; readonly value: string; readonly ids: string[] }>();
   const uniqueBy = new Map<string, ReadonlySet<string>>();
@@ -111,7 +108,7 @@ export async function checkUnique(
     const resource = resourceView(element);
     const agent = kind.name === 'primitive' ? agentOf(resource) : undefined;
     if (!agent) continue;
-    const unique = uniqueBy.get(agentText(agent)) ?? (await uniqueParameterNames(agent, env));
+    const unique = uniqueBy.get(agentText(agent)) ?? (await uniqueParameterNames(agent, agents));
     uniqueBy.set(agentText(agent), unique);
     setsUnique ||=
       unique.size > 0 &&
@@ -138,8 +135,12 @@ export async function checkUnique(
   return [...users.values()]
     .filter(({ ids }) => ids.length > 1 && ids.some((id) => changed.has(id)))
     .map(({ name, value, ids }) => ({
-      ...warning(`Resources ${ids.sort().join(',')} violate uniqueness for parameter "${name}": "${value}"`),
+      ...finding(
+        'parameter-not-unique',
+        `Resources ${ids.sort().join(',')} violate uniqueness for parameter "${name}": "${value}"`,
+      ),
       serious: true,
+      resources: ids,
       object: ids.findLast((id) => changed.has(id)),
       word: value,
       after: [name],
@@ -147,7 +148,7 @@ export async function checkUnique(
 }
 
 /** Names of the parameters that an agent declares unique. */
-async function uniqueParameterNames(agent: AgentName, env: Environment): Promise<ReadonlySet<string>> {
-  const metadata = await findAgent(agent, env);
+async function uniqueParameterNames(agent: AgentName, agents: AgentCatalog): Promise<ReadonlySet<string>> {
+  const metadata = await agents.metadata(agent);
   return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
 }

@@ -5,7 +5,7 @@ import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import { type CheckFinding, warning } from './finding.js';
+import { type CheckFinding, finding, findingOn } from './finding.js';
 
 /** The other name of a cluster option that has two. */
 export function otherNameOf(name: string): string | undefined {
@@ -23,7 +23,11 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
     if (!winner || winner.rule || winner.name === name) return [];
     if (canonicalValue(winner.pair, 'value') === canonicalValue(given.pair, 'value')) return [];
     return {
-      ...warning(`${id}: ${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`),
+      ...findingOn(
+        id,
+        'attribute-overridden',
+        `${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`,
+      ),
       word: name,
     };
   });
@@ -33,16 +37,16 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
 export function deprecatedNames(base: Element, cib: Element): CheckFinding[] {
   if (isOlder(dcVersionOf(base) ?? '0', RENAMING_RELEASE)) return [];
   const [before, after] = [clusterOptions(base), clusterOptions(cib)];
-  return after.all.flatMap(({ name }) => {
+  return after.all.flatMap(({ name, set }) => {
     const current = after.currentName(name);
     // Setup writes old names, which every release reads. Changing their values is no reason for a warning.
     const wasSet = before.definitions(name).some((each) => each.name === name);
     if (wasSet || name === current) return [];
     return {
-      ...warning(`property ${name} is deprecated: use ${current} instead`),
+      ...finding('deprecated', `property ${name} is deprecated: use ${current} instead`),
       word: name,
       replacement: current,
-      isDeprecation: true,
+      object: set.id,
     };
   });
 }

@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { isInterval } from '../objects/interval.js';
-import { type CheckFinding, didYouMean, error, type Hint, warning } from './finding.js';
+import { type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
 import { isRefused, replacementOf } from './retired.js';
 
 const OPTIONS = new Set([
@@ -49,9 +49,14 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
     DURATIONS.flatMap((name) => {
       const value = op.get(name);
       if (value === undefined || isInterval(value)) return [];
-      const text = `${id}: ${name} of ${op.get('name')} is not a valid duration: ${value}`;
+      const text = `${name} of ${op.get('name')} is not a valid duration: ${value}`;
       return [
-        { ...error(text), word: value, after: [op.get('name'), name], hint: 'expected a time such as 30s, 5min or 1h' },
+        {
+          ...findingOn(id, 'duration-invalid', text),
+          word: value,
+          after: [op.get('name'), name],
+          hint: 'expected a time such as 30s, 5min or 1h',
+        },
       ];
     }),
   );
@@ -63,7 +68,12 @@ const checkUnknownNames = (id: string, set: Element, known: ReadonlySet<string>)
     // Schema validation already reports the names that the schema rejects.
     if (name === undefined || known.has(name) || isRefused(pair)) return [];
     return [
-      { ...warning(`${id}: unknown attribute '${name}'`), word: name, after: ['meta'], ...hintFor(pair, name, known) },
+      {
+        ...findingOn(id, 'attribute-unknown', `unknown attribute '${name}'`),
+        word: name,
+        after: ['meta'],
+        ...hintFor(pair, name, known),
+      },
     ];
   });
 

@@ -1,57 +1,54 @@
+/** Runs the checks of single objects. */
+import { agentText } from '../../../cib/view/agent.js';
+import type { AgentCatalog } from '../../agents/catalog.js';
 import type { AgentMetadata } from '../../agents/metadata.js';
-import type { Environment } from '../../os/environment.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import type { Workspace } from '../workspace/workspace.js';
-import { checkAgent, checkUnique } from './agents.js';
-import { checkAliases } from './aliases.js';
-import { checkDurations, checkNames } from './attributes.js';
-import { checkFailIgnore } from './fail-ignore.js';
-import { type CheckFinding, warning } from './finding.js';
-import { checkIgnored } from './ignored.js';
-import { checkGroupedRemotes, checkReferences } from './references.js';
+import { checkUnique } from './agents.js';
+import type { CheckFinding } from './finding.js';
+import type { ObjectScope } from './scope.js';
 
-export interface CheckOptions {
-  readonly env: Environment;
-  /** Also check against agent metadata. */
-  readonly agents: boolean;
-  /** Do not report agents that are not installed. */
-  readonly ignoreMissing: boolean;
-  /** Leave out the checks that cost a pass over all objects. */
-  readonly isLocal?: boolean;
+export interface ObjectCheck {
+  /** The names of the elements that it checks; by default all. */
+  readonly elements?: readonly string[];
+  readonly when?: (scope: ObjectScope) => boolean;
+  readonly run: (
+    object: ConfiguredObject,
+    scope: ObjectScope,
+  ) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
 }
 
-/** Warnings only: Pacemaker accepts such a permission too. The parser is loaded lazily, since most CIBs have no ACLs. */
-async function checkPermissions({ element }: ConfiguredObject): Promise<CheckFinding[]> {
-  const { invalidPermissions } = await import('../../../cib/acl/invalid.js');
-  return invalidPermissions(element).map(warning);
-}
+export const readsAgents = ({ settings, isWhole = false }: ObjectScope): boolean =>
+  isWhole || settings.frequency === 'always';
 
-/** Run the semantic checks on objects, sorted by id. */
-export async function check(
-  workspace: Workspace,
-  objects: readonly ConfiguredObject[],
-  options: CheckOptions,
-): Promise<CheckFinding[]> {
-  const { env, agents, isLocal } = options;
-  const findings: CheckFinding[] = [];
-  const metadata = new Map<string, AgentMetadata | undefined>();
+/** The findings are sorted by the id of their object, as in crmsh. */
+export async function runObjectChecks(checks: readonly ObjectCheck[], given: ObjectScope): Promise<CheckFinding[]> {
+  const agents = cached(given.settings.agents);
+  const scope = { ...given, settings: { ...given.settings, agents } };
+  const { workspace, objects, isLocal } = scope;
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
-  if (agents && !isLocal && ids.size > 0) findings.push(...(await checkUnique(workspace, ids, env)));
-  for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
-    const own = [
-      ...checkNames(object),
-      ...checkDurations(object),
-      ...checkIgnored(object),
-      ...checkAliases(object),
-      ...checkFailIgnore(object),
-      ...checkGroupedRemotes(object),
-    ];
-    if (object.element.name === 'acl_role') own.push(...(await checkPermissions(object)));
-    if (!isLocal) own.push(...checkReferences(workspace, object));
-    if (agents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
-      own.push(...(await checkAgent(workspace, object, options, metadata)));
+  const findings = readsAgents(scope) && !isLocal ? await checkUnique(workspace, ids, agents) : [];
+  const enabled = checks.filter(({ when }) => when?.(scope) ?? true);
+  for (const object of objects.toSorted((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
+    for (const { elements, run } of enabled) {
+      if (elements && !elements.includes(object.element.name)) continue;
+      const found = run(object, scope);
+      for (const each of found instanceof Promise ? await found : found) findings.push({ ...each, object: object.id });
     }
-    for (const finding of own) findings.push({ ...finding, object: object.id });
   }
   return findings;
+}
+
+/** Lasts for one run only, because an interactive shell must notice an agent's upgrade. */
+function cached(agents: AgentCatalog): AgentCatalog {
+  const known = new Map<string, Promise<AgentMetadata | undefined>>();
+  let installed: ReturnType<AgentCatalog['installed']> | undefined;
+  return {
+    isInstalled: (agent) => agents.isInstalled(agent),
+    installed: () => (installed ??= agents.installed()),
+    metadata(agent) {
+      const metadata = known.get(agentText(agent)) ?? agents.metadata(agent);
+      known.set(agentText(agent), metadata);
+      return metadata;
+    },
+  };
 }

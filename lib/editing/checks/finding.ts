@@ -1,3 +1,5 @@
+import { CODES, type FindingCode, type Level } from './codes.js';
+
 /** Where a problem is in the text of a configuration. */
 export interface Culprit {
   /** The id of the object. */
@@ -12,24 +14,43 @@ export interface Culprit {
 
 /** A problem in a configuration. */
 export interface CheckFinding extends Culprit {
-  readonly level: 'error' | 'warning';
+  readonly code: FindingCode;
+  readonly level: Level;
   readonly text: string;
+  /** The parts of a text of the form `NAME: PROBLEM`, so that many objects can share one message. */
+  readonly parts?: readonly [name: string, problem: string];
+  /** Tells apart the findings that have the same code, object and word. */
+  readonly detail?: string | undefined;
   /** What was probably meant, or what to use instead. */
   readonly hint?: string | undefined;
   /** A later statement may supply what is missing. */
   readonly isIncomplete?: boolean;
-  /** The word is not the name of a known node. */
-  readonly isUnknownNode?: boolean;
-  /** The configuration uses a feature that a future release will remove. */
-  readonly isDeprecation?: boolean;
+
   /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;
   /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
 }
 
-export const error = (text: string): CheckFinding => ({ level: 'error', text });
-export const warning = (text: string): CheckFinding => ({ level: 'warning', text });
+/** A finding that is more than advice. */
+export type Problem = CheckFinding & { readonly level: 'error' | 'warning' };
+
+export const isProblem = (found: CheckFinding): found is Problem => found.level !== 'note';
+
+type FindingOf<Code extends FindingCode> = CheckFinding & { readonly level: (typeof CODES)[Code][0] };
+
+/** A finding at the usual level of its code. */
+export const finding = <Code extends FindingCode>(code: Code, text: string): FindingOf<Code> => ({
+  code,
+  level: CODES[code][0],
+  text,
+});
+
+/** As `finding`, for a message that begins with the name of its object. */
+export const findingOn = <Code extends FindingCode>(name: string, code: Code, problem: string): FindingOf<Code> => ({
+  ...finding(code, `${name}: ${problem}`),
+  parts: [name, problem],
+});
 
 export type Hint = Pick<CheckFinding, 'hint' | 'replacement'>;
 

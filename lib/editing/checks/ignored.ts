@@ -4,7 +4,7 @@ import { MEMBERS } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import { type CheckFinding, didYouMean, warning } from './finding.js';
+import { type CheckFinding, didYouMean, findingOn } from './finding.js';
 
 const OPERATION_OPTIONS = [
   'interval',
@@ -22,7 +22,13 @@ export function checkIgnored({ id, element }: ConfiguredObject): CheckFinding[] 
   const visit = (part: Element): void => {
     if (part.child('nvpair')) for (const finding of checkPairs(id, part)) findings.push(finding);
     if (part.name === 'operations' && part.has('id-ref') && part.child('op')) {
-      findings.push(warning(`${id}: its own operations are ignored, because it refers to ${part.get('id-ref')}`));
+      findings.push(
+        findingOn(
+          id,
+          'operations-ignored',
+          `its own operations are ignored, because it refers to ${part.get('id-ref')}`,
+        ),
+      );
     }
     for (const child of part.children) if (child.kind === 'element' && !MEMBERS.has(child.name)) visit(child);
   };
@@ -40,7 +46,7 @@ function checkPairs(id: string, set: Element): CheckFinding[] {
     if (name === undefined) continue;
     if ((values.get(name) ?? value) !== value)
       findings.push({
-        ...warning(`${id}: '${name}' is set twice in one set, and only one value counts`),
+        ...findingOn(id, 'attribute-overridden', `'${name}' is set twice in one set, and only one value counts`),
         word: name,
         after: [name],
       });
@@ -49,7 +55,7 @@ function checkPairs(id: string, set: Element): CheckFinding[] {
     const near = isOfOperation && !OPERATION_OPTIONS.includes(name) && nearest(name, OPERATION_OPTIONS);
     if (near)
       findings.push({
-        ...warning(`${id}: unknown option '${name}' of ${parent.get('name') ?? 'operations'}`),
+        ...findingOn(id, 'attribute-unknown', `unknown option '${name}' of ${parent.get('name') ?? 'operations'}`),
         word: name,
         after: [parent.get('name')],
         ...didYouMean(near),

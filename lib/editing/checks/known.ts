@@ -8,11 +8,9 @@ export class KnownProblems {
   private readonly counts = new Map<string, number>();
   private readonly groups: ReadonlySet<string>[] = [];
 
-  constructor(changes: readonly ObjectChange[]) {
+  constructor(changes: readonly ObjectChange[], findings: readonly CheckFinding[]) {
     this.newIds = renamesAmong(changes);
-  }
 
-  add(findings: readonly CheckFinding[]): void {
     const renamed = (id: string): string => this.newIds.get(id) ?? id;
     for (const { text, resources } of findings) {
       const key = text.replaceAll(/[\p{L}\p{N}_.-]+/gu, renamed);

@@ -7,10 +7,12 @@ import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
-import { type CheckFinding, didYouMean, warning } from './finding.js';
+import type { FindingCode } from './codes.js';
+import { type CheckFinding, didYouMean, findingOn } from './finding.js';
+import type { ObjectScope } from './scope.js';
 
 /** Report references to missing objects, or to objects of the wrong kind. */
-export function checkReferences(workspace: Workspace, { id, element }: ConfiguredObject): CheckFinding[] {
+export function checkReferences({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
   if (element.name === 'fencing-topology') return checkTopology(workspace, id, element);
   if (element.name === 'tag') return checkTag(workspace, id, element);
   if (!isConstraint(element)) return [];
@@ -27,14 +29,19 @@ export function checkGroupedRemotes({ id, element }: ConfiguredObject): CheckFin
   return members
     .filter(({ isRemoteConnection }) => isRemoteConnection)
     .map((member) =>
-      warningOn(
+      onWord(
+        id,
+        'remote-in-group',
         member.id,
-        `${id}: the remote connection ${member.id} should not be in a group; use constraints instead`,
+        `the remote connection ${member.id} should not be in a group; use constraints instead`,
       ),
     );
 }
 
-const warningOn = (word: string, text: string): CheckFinding => ({ ...warning(text), word });
+const onWord = (id: string, code: FindingCode, word: string, problem: string): CheckFinding => ({
+  ...findingOn(id, code, problem),
+  word,
+});
 
 /** What waits for a promotion that cannot happen never starts. */
 function checkPromotion(workspace: Workspace, id: string, order: Element): CheckFinding[] {
@@ -42,12 +49,13 @@ function checkPromotion(workspace: Workspace, id: string, order: Element): Check
   if (!first || !RESOURCES.has(first.element.name)) return [];
   const { top } = resourceView(first.element);
   if (top.isPromotable || top.element.name === 'bundle') return [];
-  const text = `${id}: ${first.id} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
-  return [{ ...warning(text), isIncomplete: true }];
+  const text = `${first.id} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
+  return [{ ...findingOn(id, 'order-not-promotable', text), isIncomplete: true }];
 }
 
-const missing = (subject: string, name: string, known: readonly string[]): CheckFinding => ({
-  ...warningOn(name, `${subject} does not exist`),
+const missing = (id: string, noun: string, name: string, known: readonly string[]): CheckFinding => ({
+  ...onWord(id, 'reference-missing', name, `${noun} ${name} does not exist`),
+  level: 'warning',
   ...didYouMean(nearest(name, known)),
   isIncomplete: true,
 });
@@ -58,19 +66,19 @@ const idsIn = ({ objects }: Workspace): string[] => objects.map(({ id }) => id);
 const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[] =>
   tag.elements('obj_ref').flatMap((reference) => {
     const named = reference.get('id') ?? '';
-    return workspace.find(named) ? [] : [missing(`${id}: object ${named}`, named, idsIn(workspace))];
+    return workspace.find(named) ? [] : [missing(id, 'object', named, idsIn(workspace))];
   });
 
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];
   const checkNode = (node: string | undefined) => {
     if (node && !workspace.isNode(node))
-      findings.push({ ...missing(`${id}: referenced node ${node}`, node, workspace.allNodes), isUnknownNode: true });
+      findings.push({ ...missing(id, 'referenced node', node, workspace.allNodes), code: 'node-unknown' });
   };
   checkNode(location.get('node'));
   const pattern = location.get('rsc-pattern');
   if (pattern && !posixPattern(pattern.replace(/^!/, ''))) {
-    findings.push(warningOn(pattern, `${id}: '${pattern}' may not be a valid regular expression`));
+    findings.push(onWord(id, 'pattern-invalid', pattern, `'${pattern}' may not be a valid regular expression`));
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {
@@ -84,12 +92,19 @@ const CONTAINERS = new Set(['clone', 'master', 'bundle']);
 
 function checkSubject(workspace: Workspace, id: string, constraint: Element, resource: string): CheckFinding[] {
   const parent = workspace.findResource(resource)?.element.parent?.name ?? '';
-  if (!workspace.findResource(resource)) return [missing(`${id}: resource ${resource}`, resource, idsIn(workspace))];
+  if (!workspace.findResource(resource)) return [missing(id, 'resource', resource, idsIn(workspace))];
   if (parent === 'group' && constraint.name === 'rsc_colocation') {
-    return [warningOn(resource, `${id}: resource ${resource} is grouped, constraints should apply to the group`)];
+    return [
+      onWord(
+        id,
+        'constraint-on-member',
+        resource,
+        `resource ${resource} is grouped, constraints should apply to the group`,
+      ),
+    ];
   }
   return CONTAINERS.has(parent)
-    ? [warningOn(resource, `${id}: resource ${resource} ambiguous, apply constraints to container`)]
+    ? [onWord(id, 'constraint-on-member', resource, `resource ${resource} ambiguous, apply constraints to container`)]
     : [];
 }
 
@@ -100,12 +115,12 @@ function checkTopology(workspace: Workspace, id: string, topology: Element): Che
   return [
     ...targets
       .filter((target) => !workspace.isNode(target))
-      .map((target) => ({ ...warningOn(target, `${id}: target ${target} not a node`), isUnknownNode: true })),
+      .map((target) => onWord(id, 'node-unknown', target, `target ${target} not a node`)),
     ...devices.flatMap((device) => {
       const found = workspace.findResource(device)?.element;
-      if (!found) return [missing(`${id}: resource ${device}`, device, idsIn(workspace))];
+      if (!found) return [missing(id, 'resource', device, idsIn(workspace))];
       const fences = found.name === 'primitive' && resourceView(found).isFenceDevice;
-      return fences ? [] : [warningOn(device, `${id}: ${device} not a stonith resource`)];
+      return fences ? [] : [onWord(id, 'level-device-invalid', device, `${device} not a stonith resource`)];
     }),
   ];
 }

@@ -4,7 +4,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Workspace } from '../workspace/workspace.js';
-import type { CheckFinding } from './finding.js';
+import type { FindingCode } from './codes.js';
+import { type CheckFinding, finding } from './finding.js';
 
 /**
  * Warnings about running resources that edits delete or rename. Removing a blocked one is an error: without its
@@ -31,19 +32,29 @@ export async function removalFindings(
     const presence = active.get(id);
     if (!presence) return [];
     const nodes = [...presence.nodes].join(', ');
-    if (refusesRunning) return [refusal(`resource ${id} is running on ${nodes}: stop it first, or use force`)];
-    if (!presence.isBlocked) return [{ level: 'warning', text: `resource ${id} is running on ${nodes} and ${fate}` }];
+    if (refusesRunning)
+      return [
+        {
+          ...refusal('removes-running', `resource ${id} is running on ${nodes}: stop it first, or use force`),
+          object: id,
+        },
+      ];
+    if (!presence.isBlocked)
+      return [{ ...finding('removes-running', `resource ${id} is running on ${nodes} and ${fate}`), object: id }];
     const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first, or use force`;
-    return [refusal(text)];
+    return [{ ...refusal('removes-blocked', text), object: id }];
   });
   if (findings.length === 0 || !isErased(workspace)) return findings;
   return [
     ...findings,
-    refusal('this erases the configuration while resources are running: stop them first, or use force'),
+    refusal(
+      'erases-running',
+      'this erases the configuration while resources are running: stop them first, or use force',
+    ),
   ];
 }
 
-const refusal = (text: string): CheckFinding => ({ level: 'error', text, serious: true });
+const refusal = (code: FindingCode, text: string): CheckFinding => ({ code, level: 'error', text, serious: true });
 
 /** Deleting the last resource leaves the properties that the DC has written; an erase does not. */
 function isErased({ base, cib }: Workspace): boolean {

@@ -15,7 +15,7 @@ import { CLUSTER_OPTIONS, RESOURCE_META } from '../../../cib/upgrade/from-2.10/r
 import { upgradeOption } from '../../../cib/upgrade/from-3.10/options.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
-import { type CheckFinding, error } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
 
 function refusalsIn(set: Element | null): readonly Refusal[] {
   if (set?.name === 'cluster_property_set') return REFUSED_PROPERTIES;
@@ -59,7 +59,7 @@ export function retiredOptions(part: Element): CheckFinding[] {
       const setting = `${pair.get('name')}=${pair.get('value')}`;
       const object = enclosingObject(pair)?.id;
       return {
-        ...error(`${object}: ${setting} is retired; ${replacementOf(pair) ?? 'remove it'}`),
+        ...finding('option-retired', `${object}: ${setting} is retired; ${replacementOf(pair) ?? 'remove it'}`),
         object,
         word: pair.get('name'),
       };

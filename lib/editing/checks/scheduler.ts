@@ -1,12 +1,13 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { LogEntry } from '../../../cib/cluster/model/finding.js';
+import { NEEDS_FENCING } from '../../../cib/cluster/resources.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Finding } from '../../../cib/schema/finding.js';
 import { LATEST_SCHEMA } from '../../../cib/schema/versions.js';
 import { remarkText } from '../../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { CheckFinding } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
 
 /** Receives the results of a verification as they are found. */
 export interface Listener {
@@ -39,7 +40,7 @@ export async function verifyCib(cib: Element, now: number, listener: Listener): 
   const verifier = new Verifier(listener);
   const root = (await verifier.validate(cib)) && (await verifier.upgrade(cib));
   if (root) await verifier.schedule(root, now, !withStatus);
-  if (verifier.worst === 'invalid') listener.fault({ level: 'error', text: FAILED_VALIDATION });
+  if (verifier.worst === 'invalid') listener.fault(finding('cib-unusable', FAILED_VALIDATION));
   return verifier.worst;
 }
 
@@ -71,9 +72,17 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   return [...new Map(findings.map((finding) => [finding.text, finding])).values()];
 }
 
+/** The scheduler's findings, as `crm_verify` reports them. Its errors always block a commit. */
+export async function schedulerFindings(cib: Element, now: number): Promise<CheckFinding[]> {
+  const resources = cib.child('configuration')?.child('resources');
+  const found = (await clusterFindings(cib, now)).map((each) => ({ ...each, serious: each.level === 'error' }));
+  // A cluster without resources needs no fencing yet, so its options may be set in any order.
+  return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ code }) => code !== 'fence-device-missing');
+}
+
 const UNCHECKED: CheckFinding = {
   level: 'warning',
-  isDeprecation: true,
+  code: 'deprecated',
   text: "Support for validate-with='none' is deprecated and will be removed in a future release without the possibility of upgrades (manually edit to use a supported schema)",
 };
 
@@ -101,7 +110,7 @@ class Verifier {
       this.listener.invalid(findings);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault({ level: 'error', text: error.message });
+      this.fault(finding('cib-unusable', error.message));
     }
     this.worst = 'invalid';
     return false;
@@ -119,7 +128,7 @@ class Verifier {
       return root;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault({ level: 'error', text: error.message });
+      this.fault(finding('cib-unusable', error.message));
       this.listener.remark(
         `The cluster will NOT be able to use this configuration.\nPlease manually update the configuration to conform to the ${LATEST_SCHEMA} syntax.`,
       );
@@ -150,15 +159,24 @@ class Verifier {
       const cluster = schedule(root, { now, noCounts: true, validateOnly });
       check?.(cluster);
       for (const entry of cluster.log) {
-        if (entry.finding) this.fault(entry.finding);
+        if (entry.finding)
+          this.fault({
+            code: entry.finding.isDeprecation
+              ? 'deprecated'
+              : entry.text === NEEDS_FENCING
+                ? 'fence-device-missing'
+                : 'setting-ignored',
+            ...entry.finding,
+          });
         // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
         else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
       }
-      for (const { text, resources } of orderingCycles(cluster)) this.fault({ level: 'error', text, resources });
+      for (const { text, resources } of orderingCycles(cluster))
+        this.fault({ ...finding('ordering-cycle', text), resources });
       if (!validateOnly) await this.logActions(cluster);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault({ level: 'error', text: error.message });
+      this.fault(finding('cib-unusable', error.message));
     }
   }
 }

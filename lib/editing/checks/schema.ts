@@ -8,7 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { enclosingObject, objectName } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
-import { type CheckFinding, error } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
 import { schemaFaults } from './values.js';
 
 /** Validate a configuration against its schema, and check its references. @returns the errors */
@@ -27,7 +27,12 @@ export async function violationsIn(workspace: Pick<Workspace, 'cib'>): Promise<C
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];
-  return explained.length > 0 ? explained : findings.map(({ path, message }) => error(`${path}: ${message}`));
+  return explained.length > 0
+    ? explained
+    : findings.map(({ path, message }) => ({
+        ...finding('schema-violation', `${path}: ${message}`),
+        detail: `${path} ${message}`,
+      }));
 }
 
 /**
@@ -49,7 +54,7 @@ async function duplicateIds(cib: Element): Promise<CheckFinding[]> {
   return ReferenceIndex.of(cib, version)
     .repeated()
     .map(({ id, element, first }) => ({
-      ...error(`${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`),
+      ...finding('id-duplicate', `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`),
       object: enclosingObject(element)?.id,
       word: id,
     }));
@@ -63,7 +68,7 @@ function missingTargets(cib: Element): CheckFinding[] {
       const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
       if (!object) return [];
       return {
-        ...error(`${objectName(object)} refers to '${id}', which does not exist`),
+        ...finding('reference-missing', `${objectName(object)} refers to '${id}', which does not exist`),
         object: object.id,
         word: id,
         isIncomplete: true,

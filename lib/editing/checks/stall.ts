@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { withStatus } from '../impact/edits.js';
 import type { Workspace } from '../workspace/workspace.js';
-import type { CheckFinding } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
 
 /** An error if, with the current status, a configuration leads to a transition that cannot complete. */
 export async function stallFindings(client: CibClient, { cib }: Workspace, now: Date): Promise<CheckFinding[]> {
@@ -14,7 +14,7 @@ export async function stallFindings(client: CibClient, { cib }: Workspace, now: 
       import('../../scheduler/graph/stall.js'),
     ]);
     const stall = stallOf(await scheduleConfigured(withStatus(cib, status), now.getTime()));
-    return stall ? [{ level: 'error', text: stall.text, serious: true }] : [];
+    return stall ? [{ ...finding('transition-stalled', stall.text), serious: true }] : [];
   } catch (error) {
     // The part of the CIB that an ACL user sees may not describe a cluster.
     if (error instanceof CibError) return [];

@@ -8,8 +8,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import { correction, INTEGER, nearestValue, optionsIn } from '../../command/option-values.js';
 import { nearest } from '../../command/suggest.js';
 import { type ConfiguredObject, objectAt } from '../objects/configured.js';
-import { type CheckFinding, didYouMean, error, type Hint } from './finding.js';
+import { type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
 import { isRefused } from './retired.js';
+import type { Scope } from './scope.js';
 
 export interface Typo extends CheckFinding {
   /** The mistyped word. */
@@ -20,9 +21,9 @@ export interface Typo extends CheckFinding {
 const KEYWORDS = ['attributes', 'utilization', 'params', 'meta'];
 
 /** @param name the option whose value the word is */
-function typo(text: string, word: string, advice: Hint | string | undefined, name?: string): Typo[] {
+function typo(found: CheckFinding, word: string, advice: Hint | string | undefined, name?: string): Typo[] {
   const hint = typeof advice === 'string' ? { hint: advice } : advice;
-  return hint?.hint === undefined ? [] : [{ ...error(text), word, after: [name], ...hint }];
+  return hint?.hint === undefined ? [] : [{ ...found, word, after: [name], ...hint }];
 }
 
 export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
@@ -34,25 +35,38 @@ export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
   return visit(element).map((found) => ({ ...found, object: id }));
 }
 
+/** The scheduler reports some typos itself. */
+export function unreportedTypos({ objects, reported }: Scope): Typo[] {
+  const quoted = new Set(
+    reported.flatMap(({ code, text }) => (code === 'setting-ignored' && text.match(/'[^']*'/g)) || []),
+  );
+  return objects.flatMap(checkTypos).filter(({ word }) => !quoted.has(`'${word}'`));
+}
+
 function checkPair(subject: string, pair: Element): Typo[] {
   const [name, value, set] = [pair.get('name'), pair.get('value'), pair.parent as Element];
   if (name === undefined || isRefused(pair)) return [];
   if (value === undefined) {
     // The agent's metadata decides for a parameter.
     const near = set.parent?.name === 'node' ? nearest(name, KEYWORDS) : undefined;
-    return typo(`${subject}: '${name}' has no value`, name, didYouMean(near));
+    return typo(findingOn(subject, 'value-invalid', `'${name}' has no value`), name, didYouMean(near));
   }
   const options = optionsIn({ set: set.name, owner: set.parent?.name }, name);
   const option = options.find((each) => each.name === name || each.alias === name);
   if (option) {
     const hint = correction(option, value);
     const advice = hint && { hint, replacement: nearestValue(option, value) };
-    return typo(`${subject}: invalid value '${value}' for ${name}`, value, advice || undefined, name);
+    return typo(
+      findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`),
+      value,
+      advice || undefined,
+      name,
+    );
   }
   // Defaults may have any name, so only a near miss is reported.
   const names = set.parent?.name === 'rsc_defaults' ? options.map((each) => each.name) : [];
   const near = /^master-/.test(name) ? undefined : nearest(name, names);
-  return typo(`${subject}: unknown attribute '${name}'`, name, didYouMean(near));
+  return typo(findingOn(subject, 'attribute-unknown', `unknown attribute '${name}'`), name, didYouMean(near));
 }
 
 const isDate = (text: string): boolean => tryOrUndefined(() => parseDate(text, fromEpoch(0, 0))) !== undefined;
@@ -74,13 +88,21 @@ function checkRulePart(subject: string, part: Element): Typo[] {
     const isLikeScore = /^\d/.test(score) || nearest(score, ['inf', 'infinity']) !== undefined;
     const hint = isLikeScore ? 'expected an integer, inf or -inf; any other word names a node attribute' : undefined;
     // Nodes may get an attribute of that name.
-    return typo(`${subject}: invalid score '${score}'`, score, hint).map((each) => ({ ...each, isIncomplete: true }));
+    return typo(findingOn(subject, 'value-invalid', `invalid score '${score}'`), score, hint).map((each) => ({
+      ...each,
+      isIncomplete: true,
+    }));
   }
   if (!['date_expression', 'date_spec', 'duration'].includes(part.name)) return [];
   return part
     .attributes()
     .filter(([name]) => name !== 'id')
     .flatMap(([name, value]) =>
-      typo(`${subject}: invalid value '${value}' for ${name}`, value, hintFor(name, value), name),
+      typo(
+        findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`),
+        value,
+        hintFor(name, value),
+        name,
+      ),
     );
 }

@@ -7,7 +7,7 @@ import { VERSIONS, type Version, versionOf } from '../../../cib/schema/versions.
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import { enclosingObject } from '../objects/configured.js';
-import { type CheckFinding, type Culprit, error } from './finding.js';
+import { type CheckFinding, type Culprit, finding } from './finding.js';
 
 const LATEST_VERSION = VERSIONS.at(-1) as Version;
 const A_SCORE = 'an integer, inf or -inf';
@@ -40,7 +40,12 @@ export function schemaFaults(cib: Element, part = cib.child('configuration')): C
   // Without a schema the structure is free, but the cluster still reads only the known keywords.
   return faults
     .filter((fault) => version || (fault.problem === 'value' && fault.words.length > 0))
-    .map((fault) => ({ ...error(faultText(fault)), object: enclosingObject(fault.element)?.id, ...wordOf(fault) }));
+    .map((fault) => ({
+      ...finding('schema-violation', faultText(fault)),
+      object: enclosingObject(fault.element)?.id,
+      detail: fault.problem,
+      ...wordOf(fault),
+    }));
 }
 
 function wordOf(fault: Fault): Culprit {

@@ -1,76 +1,32 @@
 import { isKnown } from '../../../cib/schema/versions.js';
-import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import type { Environment } from '../../os/environment.js';
-import { sideEffectWarnings } from '../effects/warnings.js';
 import { changedObjects } from '../objects/changes.js';
 import { type ConfiguredObject, objectKey } from '../objects/configured.js';
 import { TEMPLATE } from '../objects/kinds.js';
 import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
-import { deprecatedNames } from './aliases.js';
-import { type CheckFinding, warning, withHint } from './finding.js';
-import { heuristicsWarnings, newHeuristicsWarnings } from './heuristics.js';
+import { type CheckFinding, isProblem, type Problem, withHint } from './finding.js';
 import { KnownProblems } from './known.js';
-import { removalFindings } from './removals.js';
 import { withoutRepeats } from './repeated.js';
-import { validate, violationsIn } from './schema.js';
-import { stallFindings } from './stall.js';
-import { watchdogFindings } from './watchdog.js';
+import { violationsIn } from './schema.js';
+import type { Scope } from './scope.js';
+import { blocks, type CheckSettings } from './settings.js';
+import { CHECKS, type Check } from './table.js';
+
+export { blocks, type CheckSettings, defaultChecks } from './settings.js';
 
 export interface Verdict {
   /** Schema and reference errors. */
   readonly errors: readonly string[];
-  /** The same errors, with the object and the word at fault. */
-  readonly violations?: readonly CheckFinding[];
+  /** The same errors, with their codes and subjects. */
+  readonly violations?: readonly Problem[];
   /** Semantic problems. The user's options decide whether they block a commit. */
-  readonly findings: readonly CheckFinding[];
+  readonly findings: readonly Problem[];
+  /** Advice, if the settings ask for it. */
+  readonly notes?: readonly CheckFinding[];
   /** No error or finding blocks the commit. */
   readonly accepted: boolean;
 }
-
-/** The scheduler's findings, as `crm_verify` reports them. */
-async function schedulerFindings(cib: Element, now: number): Promise<CheckFinding[]> {
-  const [{ clusterFindings }, { NEEDS_FENCING }] = await Promise.all([
-    import('./scheduler.js'),
-    import('../../../cib/cluster/resources.js'),
-  ]);
-  const resources = cib.child('configuration')?.child('resources');
-  const found = (await clusterFindings(cib, now)).map((finding) => ({
-    ...finding,
-    serious: finding.level === 'error',
-  }));
-  // A cluster without resources needs no fencing yet, so its options may be set in any order.
-  return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ text }) => text !== NEEDS_FENCING);
-}
-
-export interface CheckSettings {
-  readonly env: Environment;
-  /**
-   * When to check against agent metadata: on every change, or only in `verify`. `never` skips all checks of objects.
-   */
-  readonly frequency: 'always' | 'on-verify' | 'never';
-  /** Findings of level `error` block a commit. */
-  readonly strict: boolean;
-  /** Do not report agents that are not installed. */
-  readonly ignoreMissing: boolean;
-  /** Deleting or renaming a running resource is an error, as in crmsh. */
-  readonly refusesRunning?: boolean;
-  /** Omit the findings that crmsh's regression tests do not expect: deprecations and running resources. */
-  readonly isRegression?: boolean;
-  /** Report a warning for each object, even if many share it. */
-  readonly keepsRepeats?: boolean;
-}
-
-/** crm's default settings, for front ends without user options. */
-export const defaultChecks = (env: Environment): CheckSettings => ({
-  env,
-  frequency: 'always',
-  strict: true,
-  ignoreMissing: false,
-});
-
-const UNKNOWN_SCHEMA = warning('cannot validate the CIB: validate-with is not a known schema');
 
 /** Verify a whole configuration: its schema, its consistency, and its resources against agent metadata. */
 export async function verify(
@@ -79,22 +35,13 @@ export async function verify(
   settings: CheckSettings,
   now: Date,
 ): Promise<Verdict> {
-  const isChecked = isKnown(workspace.cib.get('validate-with'));
-  const errors = isChecked ? await violationsIn(workspace) : [];
-  // The scheduler needs a schema-valid configuration.
-  const isUsable = isChecked && errors.length === 0;
-  const cluster = isUsable ? await schedulerFindings(workspace.cib, now.getTime()) : [];
-  const findings = [
-    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
-    ...cluster,
-    ...(await heuristicsWarnings(workspace.cib, now.getTime())).map(warning),
-    ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
-    ...(await checkObjects(workspace, workspace.objects, settings, true)),
-    ...(await typoWarnings(workspace.objects, settings, cluster)),
-    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
-    ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
-  ];
-  return verdictOn(errors, findings, settings);
+  const { base, cib, objects } = workspace;
+  const isChecked = isKnown(cib.get('validate-with'));
+  const violations = isChecked ? await violationsIn(workspace) : [];
+  const schema = !isChecked ? 'unknown' : violations.length > 0 ? 'refused' : 'valid';
+  const changes = base === cib ? [] : changedObjects(base, cib);
+  const found = await runChecks({ workspace, client, settings, now, objects, changes, schema, isWhole: true });
+  return verdictOn(violations, found, settings);
 }
 
 /**
@@ -102,54 +49,65 @@ export async function verify(
  * ACL user's view of the configuration may even be invalid; the daemon then decides.
  */
 export async function verifyChange(
-  { base, cib, renames }: Edits,
+  edits: Edits,
   client: CibClient,
   settings: CheckSettings,
   now: Date,
 ): Promise<Verdict> {
-  const workspace = Workspace.resumed(base, cib, []);
-  const isChecked = isKnown(cib.get('validate-with'));
-  const invalid = isChecked ? await violationsIn(workspace) : [];
-  const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
-  const isRefused = invalid.length > 0 && wasInvalid.size === 0;
+  const { base, cib } = edits;
+  const workspace = edits instanceof Workspace ? edits : Workspace.resumed(base, cib, [], edits.renames);
   const changes = changedObjects(base, cib);
-  const known = new KnownProblems(changes);
-  const cluster = isChecked && invalid.length === 0 ? await schedulerFindings(cib, now.getTime()) : [];
-  if (cluster.length > 0) known.add(await schedulerFindings(base, now.getTime()));
-  const newInCluster = cluster.filter((finding) => !known.match(finding));
-  const affected = affectedBy(changes, workspace);
-  const checked = await checkObjects(workspace, affected, settings, false);
-  if (checked.some((finding) => blocks(finding, settings))) {
-    const before = new Workspace(base);
-    const earlier = changes.flatMap((change) => change.earlier ?? []);
-    known.add(await checkObjects(before, affectedBy(earlier, before), settings, false));
-  }
-  const findings = [
-    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
-    ...(wasInvalid.size > 0 ? invalid.filter(({ text }) => !wasInvalid.has(text)).map(demoted) : []),
-    ...newInCluster,
-    ...(isRefused ? [] : await sideEffectWarnings({ base, cib, renames }, client, now, undefined, changes)).map(
-      warning,
-    ),
-    ...(await newHeuristicsWarnings({ base, cib }, now.getTime())).map(warning),
-    ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
-    ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? demoted(finding) : finding)),
-    ...(await typoWarnings(affected, settings, cluster)),
-    ...deprecatedNames(base, cib),
-    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
+  const isChecked = isKnown(cib.get('validate-with'));
+  const violations = isChecked ? await violationsIn(workspace) : [];
+  const earlier = violations.length > 0 ? await violationsIn({ cib: base }) : [];
+  const schema = !isChecked ? 'unknown' : earlier.length > 0 ? 'invalid' : violations.length > 0 ? 'refused' : 'valid';
+  const known = new KnownProblems(changes, earlier);
+  const objects = affectedBy(changes, workspace);
+  const found = [
+    ...(schema === 'invalid' ? violations.filter((each) => !known.match(each)).map(demoted) : []),
+    ...(await runChecks({ workspace, client, settings, now, objects, changes, schema })),
   ];
-  return verdictOn(
-    wasInvalid.size > 0 ? [] : invalid,
-    settings.isRegression || settings.keepsRepeats ? findings : withoutRepeats(findings),
-    settings,
+  const shown = settings.isRegression || settings.keepsRepeats ? found : withoutRepeats(found);
+  return verdictOn(schema === 'refused' ? violations : [], shown, settings);
+}
+
+async function runChecks(input: Omit<Scope, 'reported'>): Promise<CheckFinding[]> {
+  const reported: CheckFinding[] = [];
+  const scope = { ...input, reported };
+  const results: (readonly CheckFinding[])[] = [];
+  for (const check of CHECKS) {
+    if (check.when?.(scope) === false) continue;
+    const found = await check.run(scope);
+    results.push(scope.isWhole ? found : await comparedWithBase(check, found, scope));
+    for (const each of found) reported.push(each);
+  }
+  return results.flat();
+}
+
+async function comparedWithBase(
+  { existing, run }: Check,
+  found: readonly CheckFinding[],
+  scope: Scope,
+): Promise<readonly CheckFinding[]> {
+  const { changes, settings } = scope;
+  const isCompared = (each: CheckFinding): boolean => existing === 'omit' || blocks(each, settings);
+  if (!existing || !found.some(isCompared)) return found;
+  const workspace = new Workspace(scope.workspace.base);
+  const objects = affectedBy(
+    changes.flatMap(({ earlier }) => earlier ?? []),
+    workspace,
+  );
+  const known = new KnownProblems(changes, await run({ ...scope, workspace, objects }));
+  return found.flatMap((each) =>
+    !isCompared(each) || !known.match(each) ? each : existing === 'omit' ? [] : demoted(each),
   );
 }
 
-const demoted = ({ text, object, word, after = [] }: CheckFinding): CheckFinding => ({
-  ...warning(text),
-  object,
-  word,
-  after,
+const demoted = (found: CheckFinding): CheckFinding => ({
+  ...found,
+  level: 'warning',
+  serious: false,
+  hint: undefined,
 });
 
 /** The workspace's versions of the given objects, and the resources that use one of them as a template. */
@@ -160,48 +118,20 @@ function affectedBy(objects: readonly ConfiguredObject[], { objects: all }: Work
   return all.filter((object) => keys.has(objectKey(object)) || usesTemplate(object));
 }
 
-async function checkObjects(
-  workspace: Workspace,
-  objects: readonly ConfiguredObject[],
-  { env, frequency, ignoreMissing }: CheckSettings,
-  isFull: boolean,
-): Promise<CheckFinding[]> {
-  if (frequency === 'never') return [];
-  const { check } = await import('./check.js');
-  return check(workspace, objects, { env, agents: frequency === 'always' || isFull, ignoreMissing });
-}
-
-/** Only the prompt refuses a typo. @param reported the scheduler's findings, which have some of them */
-async function typoWarnings(
-  objects: readonly ConfiguredObject[],
-  { frequency, isRegression }: CheckSettings,
-  reported: readonly CheckFinding[],
-): Promise<CheckFinding[]> {
-  if (frequency === 'never' || isRegression) return [];
-  const { checkTypos } = await import('./typos.js');
-  const quoted = new Set(reported.flatMap(({ text }) => text.match(/'[^']*'/g) ?? []));
-  return objects
-    .flatMap(checkTypos)
-    .flatMap((typo) => (quoted.has(`'${typo.word}'`) ? [] : { ...typo, level: 'warning' }));
-}
-
-/** Whether a finding blocks a commit. */
-export const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
-  serious === true || (strict && level === 'error');
-
 function verdictOn(
   violations: readonly CheckFinding[],
   all: readonly CheckFinding[],
   settings: CheckSettings,
 ): Verdict {
-  const findings = settings.isRegression
-    ? all.filter(({ isDeprecation }) => !isDeprecation)
-    : all.map((finding) => ({ ...finding, text: withHint(finding) }));
-  const errors = violations.map(({ text }) => text);
+  const shown = settings.isRegression
+    ? all.filter(({ code }) => code !== 'deprecated')
+    : all.map((each) => ({ ...each, text: withHint(each) }));
+  const findings = shown.filter(isProblem);
   return {
-    errors,
-    violations,
+    errors: violations.map(({ text }) => text),
+    violations: violations.filter(isProblem),
     findings,
-    accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)),
+    ...(settings.notes && { notes: shown.filter((each) => !isProblem(each)) }),
+    accepted: violations.length === 0 && !findings.some((each) => blocks(each, settings)),
   };
 }

@@ -9,7 +9,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import type { Edits } from '../workspace/merge.js';
-import type { CheckFinding } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
 
 const OPTION = 'fencing-watchdog-timeout (stonith-watchdog-timeout)';
 
@@ -50,7 +50,7 @@ export async function watchdogFindings(
   const known = watchdogProblems(base, now, sbd);
   return watchdogProblems(cib, now, sbd)
     .filter((text) => !known.includes(text))
-    .map((text) => ({ level: 'error', text, serious: true }));
+    .map((text) => ({ ...finding('watchdog-unsafe', text), serious: true }));
 }
 
 /** The DC writes `have-watchdog` about its own host. */

@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { warning } from '../checks/finding.js';
+import { finding } from '../checks/finding.js';
 import { type CheckSettings, type Verdict, verifyChange } from '../checks/verify.js';
 import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type ExposureFinder, type Impact, impactText } from '../impact/impact.js';
@@ -48,7 +48,7 @@ export class Review {
     const now = reviewer.now();
     reviewer.merged?.(edits);
     const verdict = await verifyChange(edits, client, reviewer.checks, now);
-    const findings = [...warnings.map(warning), ...verdict.findings];
+    const findings = [...warnings.map((text) => finding('discarded-edit', text)), ...verdict.findings];
     const texts = [...verdict.errors, ...findings.map(({ text }) => text)];
     if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
     await reviewer.test?.(edits.cib, client);

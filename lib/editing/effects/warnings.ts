@@ -4,6 +4,7 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import { type ResourceView, sectionIn, settingsOf } from '../../../cib/view/view.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { finding, type Problem } from '../checks/finding.js';
 import { differingObjects, type ObjectChange } from '../objects/changes.js';
 import type { Edits } from '../workspace/merge.js';
 import { sideEffects } from './effects.js';
@@ -24,20 +25,24 @@ const startParameters = ({ operations }: ResourceView): string =>
  * The warnings about the side effects of edits. The scheduler runs only if those could restart a resource.
  * @param named as for `sideEffects`
  */
-export async function sideEffectWarnings(
+export async function sideEffectFindings(
   edits: Edits,
   client: CibClient,
   now: Date,
   named?: ReadonlySet<string>,
   changes: readonly ObjectChange[] = differingObjects(edits.base, edits.cib),
-): Promise<string[]> {
+): Promise<Problem[]> {
   if (sectionIn(edits.base, 'acls')?.child('acl_role')) await loadEngine();
   const { effects, affected } = sideEffects(edits, changes, named);
-  const subjects = new Map<string, (string | undefined)[]>();
+  const subjects = new Map<string, string[]>();
   for (const { subject, label, change } of effects)
-    addTo(subjects, `${label} ${change}`, subject.get('uname') ?? subject.id);
-  const warnings = [...subjects].map(([text, names]) => `side effect on ${listed(names)}: ${text}`);
-  if (warnings.length > MAX_WARNINGS) warnings.push(`and ${warnings.splice(MAX_WARNINGS).length} more side effects`);
+    addTo(subjects, `${label} ${change}`, subject.get('uname') ?? subject.id ?? '');
+  const warnings: Problem[] = [...subjects].map(([text, names]) => ({
+    ...finding('side-effect', `side effect on ${listed(names)}: ${text}`),
+    resources: [...new Set(names)],
+  }));
+  if (warnings.length > MAX_WARNINGS)
+    warnings.push(finding('side-effect', `and ${warnings.splice(MAX_WARNINGS).length} more side effects`));
   if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))
     return warnings;
   const { impactOfEdits } = await import('../impact/edits.js');
@@ -46,5 +51,9 @@ export async function sideEffectWarnings(
   const restarted = (impact?.effects ?? [])
     .filter(({ what }) => what === 'Restart')
     .map(({ subject }) => withoutInstance(subject));
-  return restarted.length > 0 ? [...warnings, `this change restarts ${listed(restarted)}`] : warnings;
+  const restart = finding('side-effect-restart', `this change restarts ${listed(restarted)}`);
+  return restarted.length > 0 ? [...warnings, { ...restart, resources: [...new Set(restarted)] }] : warnings;
 }
+
+export const sideEffectWarnings = async (...given: Parameters<typeof sideEffectFindings>): Promise<string[]> =>
+  (await sideEffectFindings(...given)).map(({ text }) => text);

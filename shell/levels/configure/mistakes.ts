@@ -1,9 +1,9 @@
 /** Checks the objects that a line has just staged, so that a mistake is reported there and not only by `commit`. */
 import {
   type CheckFinding,
-  check,
+  checkObjects,
   checkTypos,
-  error,
+  finding,
   retiredOptions,
   schemaFaults,
   withHint,
@@ -46,8 +46,8 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
 }
 
 async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlySet<string>): Promise<CheckFinding[]> {
-  const { env, frequency, ignoreMissing } = await checkSettings(session);
-  if (frequency !== 'always') return [];
+  const settings = await checkSettings(session);
+  if (settings.frequency !== 'always') return [];
   const objects = [...ids].flatMap((id) => workspace.named(id));
   const invalid = objects.flatMap(({ element }) => [
     ...retiredOptions(element),
@@ -56,8 +56,8 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
   const isLocal = session.prompter === undefined;
   return [
     ...invalid,
-    ...(await check(workspace, objects, { env, agents: true, ignoreMissing, isLocal })),
-    ...objects.flatMap(checkTypos),
+    ...(await checkObjects({ workspace, objects, settings, isLocal })),
+    ...objects.flatMap(checkTypos).map((typo) => ({ ...typo, level: 'error' as const })),
     ...(isLocal ? [] : await Promise.all(objects.map(checkNodeNamedAsCommand))).flat(),
   ];
 }
@@ -68,5 +68,10 @@ async function checkNodeNamedAsCommand({ kind, element }: ConfiguredObject): Pro
   const name = element.get('uname');
   const { NODE: level } = await import('../node/node.js');
   if (element.id !== name || !level.entries.some((entry) => entry.name === name)) return [];
-  return [{ ...error(`this defines a node named ${name}`), hint: `for the command, type \`crm node ${name}\`` }];
+  return [
+    {
+      ...finding('node-named-as-command', `this defines a node named ${name}`),
+      hint: `for the command, type \`crm node ${name}\``,
+    },
+  ];
 }

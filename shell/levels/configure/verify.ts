@@ -1,3 +1,4 @@
+import { ignoredAdvice } from '../../../lib/command/crm-conf.js';
 import { nothing } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
 import { checkSettings } from '../review.js';
@@ -12,16 +13,24 @@ export const VERIFY = command({
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
-    const { adviceOn, unmonitoredAdvice, verify } = await import('../../../lib/editing/checks.js');
+    const { verify } = await import('../../../lib/editing/checks.js');
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
-    const { errors, findings, accepted } = await verify(workspace, client, await checkSettings(session), session.now());
-    const messages: Message[] = [...errors.map((text) => ({ level: 'error' as const, text })), ...findings];
-    const givesAdvice = !session.options.regression && errors.length === 0;
-    const advice = givesAdvice ? await adviceOn(workspace.cib, session.env, session.now().getTime()) : [];
-    for (const { text, code, fix } of advice)
-      messages.push({ level: 'warning', text: `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]` });
-    const unmonitored = givesAdvice && unmonitoredAdvice(workspace.cib, session.env);
-    if (unmonitored) messages.push({ level: 'info', text: unmonitored });
+    const settings = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
+    const {
+      violations = [],
+      findings,
+      notes = [],
+      accepted,
+    } = await verify(workspace, client, settings, session.now());
+    // A missing monitor is often intended.
+    const advice = notes.map(
+      (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,
+    );
+    const messages: Message[] = [...violations, ...findings, ...advice].map(({ level, text, code }) => ({
+      level,
+      text,
+      code,
+    }));
     return { messages, failed: !accepted || session.conflict !== undefined };
   },
 });

@@ -115,7 +115,7 @@ t.test('metadata checks parameters and operations', async (t) => {
   ];
   for (const [content, texts] of parameters) {
     t.same(
-      checkParameters(resource(content), metadata).map(({ text }) => text),
+      checkParameters(resource(content), metadata).map(({ problem }) => `r: ${problem}`),
       texts,
       content,
     );
@@ -139,7 +139,7 @@ t.test('metadata checks parameters and operations', async (t) => {
   ];
   for (const [content, timeout, texts] of operations) {
     t.same(
-      checkOperations(resource(content, timeout), metadata, true).map(({ text }) => text),
+      checkOperations(resource(content, timeout), metadata, true).map(({ problem }) => `r: ${problem}`),
       texts,
       content,
     );

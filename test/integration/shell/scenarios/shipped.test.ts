@@ -80,7 +80,7 @@ for (const [file, { crm, pcs = [], nodes = 3, mistake }] of FILES) {
     }
     const { ok, said } = await cluster.test(readPage(file));
     t.ok(ok, 'passes', { said });
-    t.same(await adviceOn(parseXml(cluster.saved()), {}, Date.UTC(2026, 0, 1)), [], 'needs no advice');
+    t.same(await adviceOn(parseXml(cluster.saved()), [], Date.UTC(2026, 0, 1)), [], 'needs no advice');
     const deletions = [...cluster.saved().matchAll(/<rsc_(?:location|colocation|order)\b[^>]* id="([^"]+)"/g)].map(
       ([, id]) => `delete ${id}`,
     );

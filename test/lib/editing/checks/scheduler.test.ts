@@ -21,13 +21,13 @@ t.test('deprecations are marked, and no other finding is', async (t) => {
   const findings = await clusterFindings(cib, 0);
   t.match(
     findings
-      .filter(({ isDeprecation }) => isDeprecation)
+      .filter(({ code }) => code === 'deprecated')
       .map(({ text }) => text)
       .sort(),
     [/'score' in rsc_order/, /setting is-managed/, /'#default'/, /setting target-role/, /validate-with='none'/],
   );
   t.same(
-    findings.filter(({ text, isDeprecation }) => text.startsWith('Support for') !== (isDeprecation ?? false)),
+    findings.filter(({ text, code }) => text.startsWith('Support for') !== (code === 'deprecated')),
     [],
   );
   t.ok(

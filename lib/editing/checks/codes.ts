@@ -1,0 +1,84 @@
+/** The findings of verification. Scripts match these codes, so they never change. The reference is generated from here. */
+
+/** A note is advice: it changes no exit status, also with `--strict`. */
+export type Level = 'error' | 'warning' | 'note';
+
+export const CODES = {
+  // Files and the prompt
+  'statement-invalid': ['error', 'A statement cannot be read, or cannot be added to the configuration.'],
+  'agent-not-checked': ['note', "An agent's metadata is not available. A warning if an agent has a similar name."],
+  'node-named-as-command': ['error', 'At the prompt, a line such as `node standby n1` would define a node.'],
+
+  // The schema
+  'schema-unknown': ['warning', '`validate-with` names no known schema, so the CIB cannot be validated.'],
+  'schema-violation': ['error', 'The schema does not allow an element, an option or a value.'],
+  'id-duplicate': ['error', 'Two elements have the same id.'],
+  'option-retired': ['error', 'The schema no longer allows an option.'],
+  'reference-missing': ['error', 'An object refers to an id that does not exist. A warning if the schema allows that.'],
+
+  // The scheduler
+  'cib-unusable': ['error', 'The CIB cannot be upgraded, or has a newer feature set than this release.'],
+  'fence-device-missing': ['error', 'Fencing is enabled without a fence device, so no resource starts.'],
+  'setting-ignored': ['error', 'The scheduler ignores a setting, or uses its default. Some cases are warnings.'],
+  deprecated: ['warning', 'The configuration uses a name or feature that a future release will remove.'],
+  'ordering-cycle': ['error', 'Resources wait for each other, so none of them starts.'],
+  'transition-stalled': ['error', 'With the current status, the next transition cannot complete.'],
+
+  // Fencing
+  'heuristics-unpaired': [
+    'warning',
+    'A fence device that only tests a condition shares no level with one that fences.',
+  ],
+  'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
+  'level-device-invalid': ['warning', 'A fencing level names a resource that is not a fence device.'],
+
+  // Agents
+  'agent-missing': ['error', 'An agent is not installed.'],
+  'agent-metadata-invalid': ['error', 'An agent returns no valid metadata.'],
+  'parameter-missing': ['error', 'A parameter that the agent requires is not set.'],
+  'parameter-unknown': ['error', 'The agent has no such parameter.'],
+  'parameter-not-unique': [
+    'warning',
+    'Resources share a value that their agent declares unique. This blocks a commit.',
+  ],
+  'operation-unknown': ['error', 'The agent has no such action.'],
+  'interval-invalid': ['warning', "A monitor's interval is 0 or not unique, or an action that cannot recur has one."],
+  'timeout-short': ['warning', 'A timeout is shorter than the agent advises.'],
+
+  // Settings
+  'attribute-unknown': ['warning', 'The cluster has no such property, meta attribute or option of an operation.'],
+  'attribute-misplaced': ['warning', 'A meta attribute is in a list where the cluster does not read it.'],
+  'attribute-overridden': ['warning', 'A setting has no effect, because another one takes precedence.'],
+  'value-invalid': ['warning', 'A value does not fit its option. An error at the prompt, and for `max-fail-ignore`.'],
+  'duration-invalid': ['error', "An operation's interval, timeout or start delay is not a duration."],
+  'operations-ignored': ['warning', "A resource refers to another one's operations, which hide its own."],
+  'permission-invalid': ['warning', 'An ACL permission has an invalid XPath.'],
+
+  // Constraints and groups
+  'node-unknown': ['warning', 'A constraint or fencing level names a node that does not exist.'],
+  'pattern-invalid': ['warning', "A location's resource pattern is not a valid regular expression."],
+  'constraint-on-member': ['warning', 'A constraint names a member instead of its group, clone or bundle.'],
+  'order-not-promotable': ['warning', 'An order names the promotion of a resource that is not promotable.'],
+  'remote-in-group': ['warning', 'A remote connection is in a group, so its node stops with every earlier member.'],
+
+  // Changes
+  'side-effect': ['warning', 'A change alters what applies to an object that the command does not name.'],
+  'side-effect-restart': ['warning', 'A change with side effects restarts resources.'],
+  'removes-running': [
+    'warning',
+    'A change deletes or renames a running resource. An error if `core.delete_running` is `refuse`.',
+  ],
+  'removes-blocked': ['error', 'A change deletes or renames a blocked resource, which may get its node fenced.'],
+  'erases-running': ['error', 'A change erases the configuration while resources are running.'],
+  'discarded-edit': ['warning', 'A merge discards an edit.'],
+
+  // Advice
+  'primary-unmonitored': ['note', 'A promotable resource has no monitor for the promoted role.'],
+  'colocation-without-effect': ['note', 'A colocation names a role of a resource that is not promotable.'],
+  'address-not-colocated': ['note', 'An address starts after a promotion, but is not colocated with that role.'],
+  'clones-not-interleaved': ['note', 'Ordered clones lack `interleave`, so one restart affects all nodes.'],
+  'ping-unused': ['note', 'No rule reads the attribute of a ping resource.'],
+  'resource-unmonitored': ['note', 'A primitive has no monitor.'],
+} as const satisfies Record<string, readonly [level: Level, meaning: string]>;
+
+export type FindingCode = keyof typeof CODES;

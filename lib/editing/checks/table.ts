@@ -1,0 +1,83 @@
+/** The checks that follow schema validation, in the order of their findings. `codes.ts` lists what they can find. */
+import { sideEffectFindings } from '../effects/warnings.js';
+import { adviceNotes } from './advice.js';
+import { checkAgent } from './agents.js';
+import { checkAliases, deprecatedNames } from './aliases.js';
+import { checkDurations, checkNames } from './attributes.js';
+import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
+import { checkFailIgnore } from './fail-ignore.js';
+import { type CheckFinding, finding } from './finding.js';
+import { heuristicsFindings } from './heuristics.js';
+import { checkIgnored } from './ignored.js';
+import { checkPermissions } from './permissions.js';
+import { checkGroupedRemotes, checkReferences } from './references.js';
+import { removalFindings } from './removals.js';
+import { schedulerFindings } from './scheduler.js';
+import type { ObjectScope, Scope } from './scope.js';
+import { stallFindings } from './stall.js';
+import { unreportedTypos } from './typos.js';
+import { watchdogFindings } from './watchdog.js';
+
+export interface Check {
+  readonly when?: (scope: Scope) => boolean;
+  /**
+   * What happens to a problem that existed before a change, so that problems can be repaired one at a time. `demote`
+   * makes it a warning. To find those problems, the check also runs on the base.
+   */
+  readonly existing?: 'omit' | 'demote';
+  readonly run: (scope: Scope) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
+}
+
+/** crmsh's regression tests expect only crmsh's findings. */
+const notRegression = ({ settings }: ObjectScope): boolean => !settings.isRegression;
+const checksObjects = ({ settings }: Scope): boolean => settings.frequency !== 'never';
+
+/** These run on each changed object, and also at the prompt after each statement. */
+const OBJECT_CHECKS: readonly ObjectCheck[] = [
+  { run: checkNames },
+  { run: checkDurations },
+  { run: checkIgnored },
+  { run: checkAliases },
+  { run: checkFailIgnore },
+  { run: checkGroupedRemotes },
+  { run: checkPermissions, elements: ['acl_role'] },
+  { run: checkReferences, when: ({ isLocal }) => !isLocal },
+  { run: checkAgent, elements: ['primitive', 'template'], when: readsAgents },
+];
+
+export const checkObjects = (scope: ObjectScope): Promise<CheckFinding[]> => runObjectChecks(OBJECT_CHECKS, scope);
+
+export const CHECKS: readonly Check[] = [
+  {
+    run: () => [finding('schema-unknown', 'cannot validate the CIB: validate-with is not a known schema')],
+    when: ({ schema }) => schema === 'unknown',
+  },
+  {
+    run: ({ workspace, now }) => schedulerFindings(workspace.cib, now.getTime()),
+    when: ({ schema }) => schema === 'valid',
+    existing: 'omit',
+  },
+  {
+    run: ({ workspace, client, now, settings, changes }) =>
+      sideEffectFindings(workspace, client, now, settings.named, changes),
+    when: (scope) => scope.schema !== 'refused' && (!scope.isWhole || notRegression(scope)),
+  },
+  { run: ({ workspace, now }) => heuristicsFindings(workspace.cib, now.getTime()), existing: 'omit' },
+  { run: ({ workspace, client, settings, now }) => watchdogFindings(workspace, client, settings.env, now.getTime()) },
+  { run: checkObjects, when: checksObjects, existing: 'demote' },
+  { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope) },
+  { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
+  {
+    run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
+    when: notRegression,
+  },
+  {
+    run: ({ workspace, client, now }) => stallFindings(client, workspace, now),
+    // The plan of a change reports this.
+    when: (scope) => scope.isWhole === true && scope.schema === 'valid' && notRegression(scope),
+  },
+  {
+    run: ({ workspace, settings, now }) => adviceNotes(workspace.cib, settings.notes?.ignored ?? [], now.getTime()),
+    when: (scope) => scope.settings.notes !== undefined && scope.schema !== 'refused' && notRegression(scope),
+  },
+];
