@@ -2,5 +2,5 @@
 export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
-export { effectOf, predict, scheduleConfigured } from './impact/predict.js';
+export { effectOf, predict, predictTransition, scheduleConfigured } from './impact/predict.js';
 export { editedCopy, preview } from './impact/preview.js';

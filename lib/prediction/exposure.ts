@@ -2,13 +2,27 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
-import type { Exposure, ScheduledChange } from '../editing/impact.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { ResourceNames } from './audit-text.js';
 import { baseline, type Outcome } from './engine/predict.js';
 import { relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
+
+/** A new single point of failure: after the change, losing this node would cause a lasting outage. */
+export interface Exposure {
+  readonly node: string;
+  readonly resources: readonly string[];
+  readonly reason?: string;
+}
+
+export interface ScheduledChange {
+  /** The CIB before the change, and the scheduler's result for it. */
+  readonly base: Element;
+  before(): Cluster;
+  readonly after: Cluster;
+}
 
 export function addedExposures({ base, before, after }: ScheduledChange, votes: QuorumVotes | undefined): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.

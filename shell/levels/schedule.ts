@@ -40,7 +40,7 @@ export const exposureFinder =
   };
 
 export async function warnIfUnreliable(session: Session, client: CibClient): Promise<void> {
-  const { schedulerWarning } = await import('../../lib/prediction/start.js');
+  const { schedulerWarning } = await import('../../lib/scenarios/start.js');
   const warning = await schedulerWarning(client, session.now().getTime());
   if (warning !== undefined) session.say('warning', warning);
   await warnIfRestricted(session, client);

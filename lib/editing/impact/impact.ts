@@ -1,5 +1,4 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Element } from '../../../cib/xml/element.js';
+import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
 
 /** The actions that a configuration change would cause. */
 export interface Impact {
@@ -16,20 +15,6 @@ export interface Impact {
   /** The effects that follow when maintenance mode ends, or when unmanaged resources are managed again. */
   readonly deferred?: readonly Effect[];
   readonly exposures?: readonly Exposure[];
-}
-
-/** A new single point of failure: after the change, losing this node would cause a lasting outage. */
-export interface Exposure {
-  readonly node: string;
-  readonly resources: readonly string[];
-  readonly reason?: string;
-}
-
-export interface ScheduledChange {
-  /** The CIB before the change, and the scheduler's result for it. */
-  readonly base: Element;
-  before(): Cluster;
-  readonly after: Cluster;
 }
 
 /** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */

@@ -60,6 +60,14 @@ export async function predict(
   }
 }
 
+/** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */
+export const predictTransition = (
+  given: Element,
+  changed: Element,
+  now: number,
+  installed?: InstalledScheduler,
+): Promise<Impact> => predict(given, changed, now, installed);
+
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
 
 /** What the change would cause in addition if the cluster managed all resources. */

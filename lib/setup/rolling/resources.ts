@@ -1,7 +1,7 @@
 /** The resources and transient attributes that must outlast a restart of the daemons. */
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { impactText, predict } from '../../editing/impact.js';
+import { impactText, predictTransition } from '../../editing/impact.js';
 import { onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import { MAINTENANCE, type MigrationRecord } from '../migration/record.js';
@@ -80,7 +80,7 @@ export async function checkNoInterruption(
   const later = now.clone();
   for (const pair of later.child('configuration')?.child('crm_config')?.walk() ?? [])
     if (pair.get('name') === MAINTENANCE) pair.set('value', maintenance ?? 'false');
-  const impact = await predict(now, later, context.now().getTime());
+  const impact = await predictTransition(now, later, context.now().getTime());
   if (!impact.interrupts) return;
   throw new CibError('EBUSY', `resources would be interrupted. ${impactText(impact).trim()}`);
 }

@@ -13,7 +13,7 @@ export const SNAPSHOT = command({
   grammar: sequence({ file: word(FILE), given: flags('configured') }),
   output: maybe(text('The snapshot, if the file is -')),
   async run({ file, given }, session) {
-    const { takeSnapshot } = await import('../../../lib/prediction/snapshot.js');
+    const { takeSnapshot } = await import('../../../lib/scenarios/snapshot.js');
     const { serializePretty } = await import('../../../cib/xml/serialize.js');
     const { writeDurably } = await import('../../../lib/os/fs/write.js');
     const source = session.env['CIB_file'];

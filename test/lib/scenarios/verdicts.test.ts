@@ -1,7 +1,7 @@
 /** What `audit`, health, `why` and the graph say about configurations that vendors recommend. */
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
-import { schedulerWarning } from '../../../lib/prediction/start.js';
+import { schedulerWarning } from '../../../lib/scenarios/start.js';
 import { clusterOf, DATABASE, POWER, service, start } from './cluster.js';
 
 async function running(t: Test, statements: readonly string[], nodes = 3) {

@@ -4,7 +4,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { predict } from '../../../lib/editing/impact.js';
+import { predictTransition } from '../../../lib/editing/impact.js';
 import {
   currentState,
   foresee,
@@ -97,7 +97,7 @@ async function staysWhenCleared(context: PcsContext, goal: MoveGoal, moved: Stat
 
 async function othersAffected(context: PcsContext, state: State, changed: Element, id: string): Promise<string[]> {
   const installed = await (await context.cib()).installedScheduler?.();
-  const { effects } = await predict(state.cib, changed, context.world.now().getTime(), installed);
+  const { effects } = await predictTransition(state.cib, changed, context.world.now().getTime(), installed);
   const own = partsOf(state.cluster, id);
   return [...new Set(effects.map(({ subject }) => withoutInstance(subject)))].filter((other) => !own.has(other));
 }

@@ -67,8 +67,16 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
 
 /** The other affected resources. With --no-strict, only stops and demotions count. */
 async function affectedResources(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
-  const { impactOfEdits } = await import('../../../lib/editing/impact.js');
-  const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
+  const { predictTransition, withStatus } = await import('../../../lib/editing/impact.js');
+  const client = await context.cib();
+  const { output: status } = await client.call({ operation: 'query', section: 'status' });
+  const [before, after] = [withStatus(workspace.base, status), withStatus(workspace.cib, status)];
+  const { effects } = await predictTransition(
+    before,
+    after,
+    context.world.now().getTime(),
+    await client.installedScheduler?.(),
+  );
   const own = findResources(workspace.cib, ids).flatMap((resource) => [...resource.walk()]);
   const isOwn = (subject: string): boolean =>
     own.some(

@@ -12,7 +12,7 @@ import { configuredSecrets } from '../command/crm-conf.js';
 import { maskedCib } from '../editing/objects.js';
 import type { SetupContext } from '../hosts/context.js';
 import type { Environment } from '../os/environment.js';
-import { votesOf } from './start.js';
+import { votesOf } from '../prediction/start.js';
 
 const PARALLEL_AGENTS = 4;
 

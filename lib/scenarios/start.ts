@@ -1,0 +1,39 @@
+/** The state from which scenarios start, and whether its prediction can be trusted. */
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { ChangeComparison, installedChanges, scheduleConfigured, withStatus } from '../editing/impact.js';
+import { heldCopy, resourcesToStop } from '../editing/live.js';
+import { removedIds } from '../editing/workspace.js';
+import type { Outcome } from '../prediction/engine/predict.js';
+import { baselineFor, type PredictionContext } from '../prediction/start.js';
+
+/** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
+export async function baselineAfterCommit(context: PredictionContext, base: Element, cib: Element): Promise<Outcome> {
+  const removed = removedIds({ base, cib });
+  const ids = removed.length > 0 ? await resourcesToStop(removed, base, cib, context.now().getTime()) : [];
+  if (ids.length === 0) return baselineFor(context, cib);
+  const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root);
+  const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')));
+  return { ...changed, before: stopped.before, transitions: [...stopped.transitions, ...changed.transitions] };
+}
+
+/** A warning if the cluster runs a Pacemaker whose scheduler already plans other actions than ours does. */
+export async function schedulerWarning(
+  client: Pick<CibClient, 'call' | 'installedScheduler'>,
+  now: number,
+): Promise<string | undefined> {
+  const installed = await client.installedScheduler?.();
+  const cib = installed && (await client.call({ operation: 'query' })).output;
+  if (!cib) return undefined;
+  try {
+    const ours = await scheduleConfigured(cib, now);
+    if (new ChangeComparison(ours).areSame(await installedChanges(installed, cib, { now }), ours.changes))
+      return undefined;
+    return "the prediction may be wrong: metronome's scheduler and the installed Pacemaker's disagree about the current placement (see `cluster migrate --check`)";
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return `cannot compare with the installed Pacemaker's scheduler: ${error.message}`;
+  }
+}
