@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
 import { STANDARD_INPUT } from '../lib/os/fs/text.js';
-import { logicalLines } from './grammar/words.js';
+import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
 import { answer, type LineResult, runLine } from './run.js';
 import { type ScriptPart, scriptParts } from './script-input.js';
@@ -42,6 +42,7 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
   for (const line of part.lines) {
     session.line = part.linesBefore + line.place(0).line;
     echo(line.place(line.text.length - 1).line);
+    if (line.joints.length > 0 && !session.options.regression) await warnOfMisjoins(session, line, part);
     if (line.text.trimStart().startsWith('#')) continue;
     if (state.isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
@@ -52,6 +53,12 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
   }
   echo(Number.POSITIVE_INFINITY);
   return undefined;
+}
+
+async function warnOfMisjoins(session: Session, logical: LogicalLine, { linesBefore }: ScriptPart): Promise<void> {
+  const { misjoinsIn } = await import('./syntax/continuations.js');
+  const joints = logical.joints.map((joint) => ({ ...joint, line: linesBefore + joint.line }));
+  for (const { error } of misjoinsIn({ ...logical, joints })) session.say('warning', error.message);
 }
 
 /** A pipe can fail after some of its lines have run. Their staged edits may be incomplete, and are not committed. */

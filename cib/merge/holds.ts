@@ -42,6 +42,8 @@ export const tokenOf = (pair: Element): string | undefined => HOLD_ID.exec(pair.
 /** False once another tool has written the pair. */
 export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && tokenOf(pair) !== undefined;
 
+export const isRemovalHold = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('removal-') === true;
+
 function isLegacyHold(pair: Element): boolean {
   const set = pair.parent;
   if (set?.id === undefined || LEGACY_ID.exec(pair.id ?? '')?.[1] !== set.id) return false;

@@ -2,6 +2,7 @@
 export { sideEffectWarnings } from './effects/warnings.js';
 export { configure } from './workspace/configure.js';
 export { constraintsOn } from './workspace/constraints.js';
+export type { OnForceable } from './workspace/dangling.js';
 export { mayBeMask, ownerOf, restoreSecrets } from './workspace/hidden.js';
 export * from './workspace/meta.js';
 export { nodeNamed, nodeNamesIn, nodesOf, remoteNodesIn, spelledAsIn } from './workspace/nodes.js';

@@ -81,9 +81,20 @@ export function splitWords(line: string): Word[] {
   return words;
 }
 
+/** A backslash that continues a line, with its 1-based line and column. */
+export interface Joint {
+  readonly line: number;
+  readonly column: number;
+  /** Where the next line begins in the joined text. */
+  readonly offset: number;
+  /** The next line begins with white space, which the joined text lacks. */
+  readonly isIndented: boolean;
+}
+
 /** A command that may span lines, each but the last ending in a backslash. */
 export interface LogicalLine {
   readonly text: string;
+  readonly joints: readonly Joint[];
   /** 1-based line and column of a character of `text`. */
   place(offset: number): { readonly line: number; readonly column: number };
 }
@@ -170,8 +181,13 @@ interface Part {
 function joinParts(parts: readonly Part[]): LogicalLine {
   const whole = parts.map(({ text }) => text).join('');
   const skipped = whole.length - whole.trimStart().length;
+  let end = -skipped;
   return {
     text: whole.trim(),
+    joints: parts.slice(0, -1).map(({ text, line, column }, at) => {
+      end += text.length;
+      return { line, column: column + text.length, offset: Math.max(0, end), isIndented: parts[at + 1]?.column !== 1 };
+    }),
     place(offset) {
       let left = offset + skipped;
       for (const part of parts) {

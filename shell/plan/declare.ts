@@ -1,4 +1,5 @@
-import { type Remark, update } from '../../lib/editing/edits.js';
+import { holdsIn, isRemovalHold, withoutHolds } from '../../cib/merge/holds.js';
+import { type OnForceable, type Remark, update } from '../../lib/editing/edits.js';
 import { type ConfiguredObject, idOf, NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../lib/editing/objects.js';
 import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 import { revertCosmeticChanges } from './cosmetic.js';
@@ -15,16 +16,32 @@ export function declare(
   drafts: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
   keepsOperations = false,
+  onDangling?: OnForceable,
 ): string[] {
   let operations: string[] = [];
-  updateKeepingState(workspace, drafts, part, possibleState(workspace));
+  updateKeepingState(workspace, drafts, part, possibleState(workspace), { onDangling });
   workspace.edit((editor) => {
-    operations = reconcileOperations(workspace.base, editor.cib, keepsOperations);
+    operations = reconcileOperations(withoutHolds(workspace.base, isRemovalHold), editor.cib, keepsOperations);
     revertCosmeticChanges(workspace.base, editor.cib);
     editor.reindex();
     return [];
   });
   return operations;
+}
+
+/**
+ * The resources that another command has stopped in order to delete or rename them, and that the edits keep without
+ * that stop. It is not an operator's stop: ending it makes the other command fail, so the later command wins.
+ */
+export function cancelledRemovals(workspace: Workspace): string[] {
+  const ids = holdsIn(workspace.base).flatMap((pair) => (isRemovalHold(pair) && pair.parent?.parent?.id) || []);
+  return ids.filter((id) => workspace.findResource(id)?.element.some(isRemovalHold) === false);
+}
+
+interface UpdateOptions {
+  readonly adding?: boolean;
+  readonly remark?: Remark;
+  readonly onDangling: OnForceable | undefined;
 }
 
 /**
@@ -36,8 +53,7 @@ export function updateKeepingState(
   drafts: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
   ownerOf: Ownership,
-  adding = false,
-  remark: Remark = () => {},
+  { adding = false, remark = () => {}, onDangling }: UpdateOptions,
 ): string[] {
   const before = new Configuration(workspace.cib);
   const declared = new Set(drafts.map(({ kind, element }) => idOf(kind, element)));
@@ -54,6 +70,7 @@ export function updateKeepingState(
     part.filter(({ kind, element }) => kind !== NODE && !isAgentConstraint(element)),
     remark,
     adding,
+    onDangling,
   );
   const kept = [
     ...omitted.filter(({ id, element }) => isAgentConstraint(element) && workspace.find(id)).map(({ id }) => id),

@@ -48,7 +48,10 @@ const OF_NODE = [
   when('standby', true, (node) => `the standby of ${node}`),
   when('maintenance', true, (node) => `the maintenance of ${node}`),
 ];
-const OF_CLUSTER = [when('maintenance-mode', true, () => 'maintenance mode')];
+const OF_CLUSTER = [
+  when('maintenance-mode', true, () => 'maintenance mode'),
+  when('stop-all-resources', true, () => 'the stop of all resources'),
+];
 
 /** A resource, a node or the cluster, as it is now and as it is desired. */
 interface Owner {

@@ -8,6 +8,7 @@ import { Blame } from './blame.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
 import type { Entries, Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
+import { misjoinedLines } from './misjoined.js';
 import { pointAt } from './places.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
@@ -43,7 +44,11 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
   const configuration = sources.filter(({ file }) => !isTestFile(file));
   const loaded = await load(configuration, surroundings);
   const { entries, workspace } = loaded;
-  const found = [loadErrors(loaded), await uncheckedAgents(entries, workspace, surroundings.env)];
+  const found = [
+    loadErrors(loaded),
+    configuration.flatMap(misjoinedLines),
+    await uncheckedAgents(entries, workspace, surroundings.env),
+  ];
   // The scheduler needs a valid configuration, so the statements that violate the schema are left out next time.
   const skipped = new Set<string>();
   for (let pass = 0, known = -1; pass < MAX_PASSES && skipped.size > known; pass++) {

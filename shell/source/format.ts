@@ -2,19 +2,11 @@
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { located } from '../grammar/fault.js';
 import { type LogicalLine, physicalLines } from '../grammar/words.js';
-import type { ParseContext } from '../syntax/kind.js';
+import { misjoinsIn } from '../syntax/continuations.js';
+import { refuseDetached } from '../syntax/detached.js';
 import { clausesOf, linesIn } from '../syntax/read.js';
-import { vocabularyOf } from '../syntax/vocabulary.js';
 
 const BOM = '\ufeff';
-
-/** The layout does not depend on the cluster, so any node and provider will do. */
-const CONTEXT: ParseContext = {
-  vocabulary: vocabularyOf(undefined),
-  provider: () => 'heartbeat',
-  nodes: () => ['node'],
-  isOperationDefaults: () => false,
-};
 
 /**
  * Keeps the order of statements, the comments, one blank line wherever there are any, and the kind of line end.
@@ -32,6 +24,7 @@ export function formatText(text: string, file?: string): string {
     if (previous !== undefined && first > previous + 1) lines.push('');
     previous = last;
     try {
+      refuseDetached(statement);
       for (const line of layOut(statement, written.slice(first - 1, last))) lines.push(line);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -44,10 +37,13 @@ export function formatText(text: string, file?: string): string {
 }
 
 /** @param written the statement's lines in the file, which comments and XML keep */
-function layOut({ text }: LogicalLine, written: readonly string[]): string[] {
+function layOut(statement: LogicalLine, written: readonly string[]): string[] {
+  const { text } = statement;
   if (text.startsWith('#')) return written.map((line) => line.trim());
-  const clauses = clausesOf(text, CONTEXT);
-  if (/^xml\s/i.test(text)) return written.map((line, at) => (at === 0 ? line.trim() : line.trimEnd()));
+  const clauses = clausesOf(text);
+  // Joining the lines would hide a missing space from `check`.
+  if (/^xml\s/i.test(text) || misjoinsIn(statement).length > 0)
+    return written.map((line, at) => (at === 0 ? line.trim() : line.trimEnd()));
   const lines = clauses.map((words) => words.map(({ start, end }) => text.slice(start, end)).join(' '));
   return lines.map((line, at) => `${at === 0 ? '' : '\t'}${line}${at === lines.length - 1 ? '' : ' \\'}`);
 }

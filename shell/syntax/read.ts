@@ -18,9 +18,11 @@ import { located, SyntaxFault } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { type LogicalLine, logicalLines, splitWords, type Word } from '../grammar/words.js';
 import { storedComment } from './comment.js';
+import { refuseDetached, type SourceLine, withoutDetached } from './detached.js';
 import type { ParseContext } from './kind.js';
 import { syntaxOfWord } from './kinds.js';
 import { newMonitor, readMonitor } from './monitor.js';
+import { vocabularyOf } from './vocabulary.js';
 
 /** Read `primitive d Dummy …`. @throws SyntaxFault */
 export function readObject(words: readonly Word[], context: ParseContext, reader = new Reader(words)): DraftObject {
@@ -35,8 +37,16 @@ export function readObject(words: readonly Word[], context: ParseContext, reader
   return { kind: syntax.kind, element };
 }
 
+/** The layout does not depend on the cluster, so any node and provider will do. */
+const ANY_CLUSTER: ParseContext = {
+  vocabulary: vocabularyOf(undefined),
+  provider: () => 'heartbeat',
+  nodes: () => ['node'],
+  isOperationDefaults: () => false,
+};
+
 /** The words of a statement, in the lines that `configure show` would give them. @throws CibError */
-export function clausesOf(statement: string, context: ParseContext): Word[][] {
+export function clausesOf(statement: string, context: ParseContext = ANY_CLUSTER): Word[][] {
   const words = wordsOf(statement);
   const reader = new Reader(words);
   if (reader.keyword('monitor')) {
@@ -120,10 +130,11 @@ export function parseStatements(
   ]) {
     const place = { line: statement.line.place(0).line, ...(statement.file !== undefined && { file: statement.file }) };
     try {
+      refuseDetached(statement.line);
       const words = wordsOf(statement.line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
         const element = addMonitor(primitives, words, context);
-        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, ...place });
+        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, ...place, isImplied: true });
         primitives.set(element.id, element);
         monitored.add(element);
         continue;
@@ -148,15 +159,15 @@ export function parseStatements(
 
 export interface Statement {
   readonly comments: readonly string[];
-  readonly line: LogicalLine;
+  readonly line: SourceLine;
   readonly file?: string | undefined;
 }
 
 const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
 
 /** The statements and comments of a text. @throws CibError if it is too large */
-export const linesIn = ({ text, file }: SourceText): LogicalLine[] =>
-  file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text));
+export const linesIn = ({ text, file }: SourceText): SourceLine[] =>
+  withoutDetached(file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text)));
 
 export function splitStatements({ text, file }: SourceText): Statement[] {
   const statements: Statement[] = [];

@@ -29,6 +29,8 @@ export interface PlacedDraft extends DraftObject {
   readonly file?: string | undefined;
   /** Whether the draft's text equals the configured object's text. Undefined for XML. */
   readonly isUnchanged?: boolean;
+  /** The text only adds monitors to this copy of a configured primitive. */
+  readonly isImplied?: boolean;
 }
 
 /** The placeholder element in a container's draft for a separately defined member. */

@@ -17,6 +17,7 @@ import { keepNodeState } from './add.js';
 import { admit, attempt } from './admit.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, needsCopies } from './constraints.js';
+import { type OnForceable, referencesLostBy, strayMonitors } from './dangling.js';
 import { existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
 import { describe, hanging, type Remark, removeObjects } from './remove.js';
@@ -28,6 +29,7 @@ import type { Workspace } from './workspace.js';
  * @param part the objects that the text covers; those without a draft are removed
  * @param remark receives the side effects, once the update has succeeded
  * @param adding keep the options that the drafts omit, and the standby and maintenance mode of nodes
+ * @param onDangling receives the drafts' references to the objects of `part` that have no draft
  */
 export function update(
   workspace: Workspace,
@@ -35,10 +37,11 @@ export function update(
   part: readonly ConfiguredObject[],
   remark: Remark,
   adding = false,
+  onDangling: OnForceable = throwAll,
 ): void {
   let outcome: Outcome = { changed: [], remarks: [] };
   workspace.edit((editor) => {
-    outcome = updateThrough(editor, written, part, { method: adding ? 'add' : 'replace' });
+    outcome = updateThrough(editor, written, part, { method: adding ? 'add' : 'replace', onDangling });
     return outcome.changed;
   });
   for (const text of outcome.remarks) remark(text);
@@ -67,6 +70,8 @@ interface Options {
   readonly refuse?: Refuse;
   /** Called for a refused statement whose object is missing as a result, before those that may refer to it. */
   readonly onOmitted?: (draft: PlacedDraft) => void;
+  /** Without it, as in an editor, deleting a statement also deletes the other statements' references to its object. */
+  readonly onDangling?: OnForceable;
 }
 
 /** Enter a typed statement. It may be called inside `Workspace.editInPlace`. */
@@ -78,7 +83,7 @@ export function updateThrough(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  { method = 'replace', isFresh = false, warn, refuse, onOmitted }: Options,
+  { method = 'replace', isFresh = false, warn, refuse, onOmitted, onDangling }: Options,
 ): Outcome {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
@@ -97,6 +102,10 @@ export function updateThrough(
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
   const changed = putAll(editor, { stated, gone, retyped, remark, method, refuse, onOmitted, errors });
+  const rest = gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element));
+  const removeRest = (): void => removeObjects(editor, rest, remark);
+  const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : [];
+  onDangling?.([...strayMonitors(written, part), ...dangling]);
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
@@ -143,12 +152,14 @@ interface Update {
   readonly errors: readonly CibError[];
 }
 
+/** Containers and constraints are removed before the drafts enter, to free their resources. Other objects go last. */
+const isRemovedFirst = ({ element }: ConfiguredObject): boolean =>
+  isConstraint(element) || CONTAINERS.has(element.name);
+
 /** @returns the ids of the drafts; `editor.changed` gets those of the objects that changed as a consequence */
 function putAll(editor: ConfigurationEditor, update: Update): string[] {
   const { stated, gone, retyped, remark, refuse, onOmitted, errors } = update;
   const drafts = [...stated.values()];
-  // Remove containers and constraints first, to free their resources. Other objects are removed last.
-  const isRemovedFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
   const unlessRestored: Remark = (text, about) => {
     if (!about || !stated.has(keyOf(about))) remark(text);
   };
@@ -176,11 +187,6 @@ function putAll(editor: ConfigurationEditor, update: Update): string[] {
     putInOrder(editor, wantedOrder(setsOf(drafts), setsOf(former), update));
   }
   for (const id of changed) editor.changed.delete(id);
-  removeObjects(
-    editor,
-    gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element)),
-    remark,
-  );
   return changed;
 }
 

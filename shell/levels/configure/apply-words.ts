@@ -80,6 +80,41 @@ export function unknownWord(paths: readonly string[], word: string, deletes: boo
   throw new CibError('EINVAL', `${problem}; for a deleted object, write ${asPattern(word)}`);
 }
 
+const STAGE_FIRST = 'use `load push`, and then `commit` with that option';
+
+/** The options of `commit`, and those of `apply` without their dashes, each with what to do instead. */
+const OPTION_ADVICE: ReadonlyMap<string, string> = new Map([
+  ['plan', 'write --plan'],
+  ['dry-run', 'write --plan'],
+  ['keep-operations', 'write --keep-operations'],
+  ['test', 'write --test'],
+  ['force', 'run crm with --force'],
+  ['comment', 'set CIB_comment'],
+  ['merge', 'use `load update`'],
+  ...['confirm', 'replace', 'mine', 'theirs'].map((word) => [word, STAGE_FIRST] as const),
+]);
+
+/** Without a value, these are more likely the ids of objects that an earlier run has deleted. */
+const NEEDS_VALUE = ['test', 'comment'];
+
+const notAnOption = (word: string): CibError =>
+  new CibError(
+    'EINVAL',
+    `${word} is not an option of apply: ${OPTION_ADVICE.get(word)}; for a deleted object, write ${asPattern(word)}`,
+  );
+
+/**
+ * As a selector, such a word would have no effect other than to prevent the deletions.
+ * @param unknown the selectors that name no object of the configuration or of the files
+ */
+export const mistakenOptions = (words: readonly string[], unknown: readonly string[]): CibError[] =>
+  unknown
+    .filter((word) => OPTION_ADVICE.has(word) && !(NEEDS_VALUE.includes(word) && word === words.at(-1)))
+    .map(notAnOption);
+
+/** Minutes, a comment or a file of tests. */
+const OPTION_VALUE = /^\d\w*$|^[^/]*\s[^/.]*$|\/.*\.test$/;
+
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
 const PATH = /\/|^\.\.?$|\.(?:crm|xml)$/;
 
@@ -92,8 +127,10 @@ export function pathsAndSelectors(
   [first = '', ...words]: readonly string[],
 ): { paths: string[]; selectors: string[] } {
   const [paths, selectors] = [[first], [] as string[]];
-  for (const word of words) {
+  for (const [at, word] of words.entries()) {
     const isKnown = PREFIXED.test(word) || workspace.named(word).length > 0;
+    const previous = words[at - 1] ?? '';
+    if (!isKnown && OPTION_ADVICE.has(previous) && OPTION_VALUE.test(word)) throw notAnOption(previous);
     if (PATH.test(word) && !isKnown) paths.push(word);
     else selectors.push(checkSelector(word, isKnown));
   }

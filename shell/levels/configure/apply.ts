@@ -13,11 +13,11 @@ import { sourceFiles } from '../../source/paths.js';
 import { impactNow, isAtPrompt } from '../edits.js';
 import { checkSettings, Declined, isInteractive, reviewerFor, testGateFor } from '../review.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
-import { APPLY_GRAMMAR, type Apply, pathsAndSelectors, unknownWord } from './apply-words.js';
+import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
 import { selectExisting } from './selection.js';
-import { readSources, refuseEmpty, warnOfOrder } from './statements.js';
+import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 
 interface Applied {
   readonly changes: readonly PlannedChange[];
@@ -99,11 +99,14 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, paths.join(', '));
   const unknown = unknownIds(workspace, selectors, drafts);
+  unlessForced(session)(mistakenOptions(words, unknown));
   await warnOfOrder(session, workspace, drafts);
-  const { declare } = await import('../../plan/declare.js');
+  const { cancelledRemovals, declare } = await import('../../plan/declare.js');
   const unstated = unstatedAttributes(workspace, drafts);
   const selected = selectExisting(workspace, selectors);
-  const operations = declare(workspace, drafts, selected, keepsOperations);
+  const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
+  for (const id of cancelledRemovals(workspace))
+    session.say('warning', `this cancels the deletion or rename of ${id}, which another command has begun`);
   const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
   for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));
   if (unstated.length > 0)
@@ -132,9 +135,9 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
 }
 
-async function sourceOf(file: string): Promise<{ file: string; text: string; xml: boolean }> {
+async function sourceOf(file: string): Promise<{ file: string; text: string; xml: boolean; replaces: true }> {
   const text = await contentOf(file);
-  return { file, text, xml: /^\s*</.test(text) };
+  return { file, text, xml: /^\s*</.test(text), replaces: true };
 }
 
 const unknownIds = (workspace: Workspace, selectors: readonly string[], drafts: readonly PlacedDraft[]): string[] =>

@@ -23,7 +23,7 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
   const xml = words[0] === 'xml';
   const selectors = xml ? words.slice(1) : words;
   const text = xml ? xmlOf(workspace, selectors) : await shownText(session, workspace, selectors);
-  const draftsOf = (version: string) => readStatements(session, workspace, version, { xml });
+  const draftsOf = (version: string) => readStatements(session, workspace, version, { xml, replaces: true });
   return {
     text,
     xml,

@@ -13,7 +13,7 @@ import { updateKeepingState } from '../../plan/declare.js';
 import { clusterState, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import { maskAsInSnapshot } from '../secrets.js';
-import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
+import { readStatements, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 
 interface Load {
   readonly xml: boolean;
@@ -97,7 +97,7 @@ async function applyText(
   keepsState: boolean,
 ): Promise<void> {
   const { xml, method, file } = load;
-  const drafts = await readStatements(session, workspace, text, { xml, file });
+  const drafts = await readStatements(session, workspace, text, { xml, file, replaces: method !== 'update' });
   await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') {
     refuseEmpty(session, drafts, file);
@@ -107,8 +107,13 @@ async function applyText(
   if (method === 'push') keepClusterState(workspace, drafts);
   const adding = method === 'update' && !xml;
   const remark = (line: string): void => session.say('info', line);
-  if (!keepsState) return update(workspace, drafts, replacedObjects, remark, adding);
-  const kept = updateKeepingState(workspace, drafts, replacedObjects, knownState(workspace), adding, remark);
+  const onDangling = unlessForced(session);
+  if (!keepsState) return update(workspace, drafts, replacedObjects, remark, adding, onDangling);
+  const kept = updateKeepingState(workspace, drafts, replacedObjects, knownState(workspace), {
+    adding,
+    remark,
+    onDangling,
+  });
   if (kept.length > 0) {
     session.say('warning', `agent state is not changed unless you add \`overwrite\`: ${kept.join(', ')}`);
   }

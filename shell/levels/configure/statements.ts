@@ -1,18 +1,41 @@
 /** Reads the statements of a file, an edited text or a script. */
 
-import { CibError, inFile } from '../../../cib/result/error.js';
+import { CibError, inFile, throwAll } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import type { OnForceable } from '../../../lib/editing/edits.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
+import { misjoinsOf } from '../../syntax/continuations.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
 
 interface Source {
   readonly xml?: boolean;
   /** The name to use in errors. */
   readonly file?: string;
+  /** The objects that the text lacks are deleted. */
+  readonly replaces?: boolean;
+}
+
+/** Refuses a text for its errors, or with --force warns of them. */
+export const unlessForced =
+  (session: Session): OnForceable =>
+  (errors) => {
+    if (!session.options.force) throwAll(errors);
+    for (const error of errors) session.say('warning', error.located);
+  };
+
+function checkContinuations(session: Session, sources: readonly (Source & SourceText)[]): void {
+  const harmful: CibError[] = [];
+  for (const source of sources.filter(({ xml }) => !xml)) {
+    for (const { code, error } of misjoinsOf(source)) {
+      if (source.replaces && code === 'continued-comment') harmful.push(error);
+      else session.say('warning', error.located);
+    }
+  }
+  unlessForced(session)(harmful);
 }
 
 /**
@@ -32,6 +55,7 @@ export async function readSources(
   workspace: Workspace,
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
+  checkContinuations(session, sources);
   const drafts = [
     ...sources.flatMap(({ xml, text, file }) => (xml ? draftsOfXml(text, file) : [])),
     ...readTexts(

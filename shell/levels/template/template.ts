@@ -184,7 +184,7 @@ const APPLY = command({
   async run({ method = 'replace', name }, session) {
     const text = generateConfig(session, resolveConfigName(session, name));
     if (text === '') return failure();
-    const [workspace, { readStatements }, { update }] = await Promise.all([
+    const [workspace, { readStatements, unlessForced }, { update }] = await Promise.all([
       session.workspace(),
       import('../configure/statements.js'),
       import('../../../lib/editing/edits.js'),
@@ -195,7 +195,8 @@ const APPLY = command({
     }
     const replacedObjects = method === 'replace' ? workspace.objects.filter(({ kind }) => kind.name !== 'node') : [];
     const remark = (message: string) => session.say('info', message);
-    update(workspace, await readStatements(session, workspace, text), replacedObjects, remark, method === 'update');
+    const drafts = await readStatements(session, workspace, text, { replaces: method === 'replace' });
+    update(workspace, drafts, replacedObjects, remark, method === 'update', unlessForced(session));
     return undefined;
   },
 });

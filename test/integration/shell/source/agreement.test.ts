@@ -1,4 +1,4 @@
-/** `check` against `apply` to an empty CIB, on configurations with random mistakes. */
+/** `check` against `apply` on configurations with random mistakes. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -47,6 +47,17 @@ const mutation = fc.tuple(
   fc.constantFrom(...WORDS),
 );
 
+function mutated(mutations: readonly (readonly [Mutation, number, number, string])[]): string[][] {
+  const lines = VALID.map((line) => [...line]);
+  for (const [mutate, which, at, word] of mutations) {
+    const line = lines[which % lines.length] as string[];
+    mutate(lines, line, at % Math.max(1, line.length), word);
+  }
+  return lines;
+}
+
+const textOf = (lines: readonly string[][]): string => lines.map((line) => line.join(' ')).join('\n');
+
 /** The messages of `apply`, without their places and its summaries. */
 const messagesOf = ({
   messages = [],
@@ -69,12 +80,8 @@ t.test('check fails exactly if apply is refused, and reports each of its message
   const file = join(directory, 'a.crm');
   const counts = { accepted: 0, refused: 0 };
   const property = fc.asyncProperty(fc.array(mutation, { maxLength: 3 }), async (mutations) => {
-    const lines = VALID.map((line) => [...line]);
-    for (const [mutate, which, at, word] of mutations) {
-      const line = lines[which % lines.length] as string[];
-      mutate(lines, line, at % Math.max(1, line.length), word);
-    }
-    const text = lines.map((line) => line.join(' ')).join('\n');
+    const lines = mutated(mutations);
+    const text = textOf(lines);
     writeFileSync(file, text);
     const { run, output } = withAgent(directory, { options: { format: 'json' } });
     const isValid = await run(`check ${file}`);
@@ -97,4 +104,26 @@ t.test('check fails exactly if apply is refused, and reports each of its message
   });
   await fc.assert(property, { numRuns: scaled(100) });
   t.ok(counts.accepted > 10 && counts.refused > 10, JSON.stringify(counts));
+});
+
+t.test('over an earlier version, apply refuses what check rejects, and can repeat what it accepts', async (t) => {
+  const directory = t.testdir({ 'a.crm': textOf(VALID) });
+  const file = join(directory, 'a.crm');
+  const first = withAgent(directory);
+  t.ok(await first.run(`configure apply ${file}`), first.output());
+  const cib = first.saved();
+  const agrees = async (lines: readonly string[][]): Promise<void> => {
+    writeFileSync(file, textOf(lines));
+    const { run, output } = withAgent(directory, { cib });
+    await run(`check ${file}`);
+    // A set keeps its id when its statement stops naming it, so that reference stays intact.
+    const isValid = !/error: (?!primitive b refers to 'm')/.test(output());
+    if (!(await run(`configure apply ${file}`))) return;
+    if (!isValid || !(await run(`configure apply ${file}`))) throw new Error(`${textOf(lines)}\n${output()}`);
+  };
+  for (const omitted of VALID) await agrees(VALID.filter((line) => line !== omitted));
+  const property = fc.asyncProperty(fc.array(mutation, { minLength: 1, maxLength: 2 }), (each) =>
+    agrees(mutated(each)),
+  );
+  await fc.assert(property, { numRuns: scaled(100) });
 });

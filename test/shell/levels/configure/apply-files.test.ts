@@ -58,6 +58,11 @@ const OPERATIONS = [
   ['node standby alpha', 'node online alpha', 'the standby of alpha'],
   ['node maintenance beta', 'node ready beta', 'the maintenance of beta'],
   ['maintenance on', 'maintenance off', 'maintenance mode'],
+  [
+    'configure property stop-all-resources=true',
+    'configure property stop-all-resources=false',
+    'the stop of all resources',
+  ],
   ['resource ban g alpha', 'resource clear g', 'the ban of g (cli-ban-g-on-alpha)'],
   ['resource move db beta', 'resource clear db', 'the move of db (cli-prefer-db)'],
 ] as const;

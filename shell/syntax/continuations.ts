@@ -1,0 +1,63 @@
+/** Backslashes that join lines as in crmsh, but probably not as intended. */
+import { CibError, tryOrUndefined } from '../../cib/result/error.js';
+import { type Joint, type LogicalLine, scanWords } from '../grammar/words.js';
+import { CLAUSE_START, isStatementStart } from './detached.js';
+import { clausesOf, linesIn, type SourceText } from './read.js';
+
+export interface Misjoin {
+  readonly code: 'continued-comment' | 'merged-words';
+  /** Its place is the backslash. It quotes no text, which could be part of a password. */
+  readonly error: CibError;
+}
+
+/** A text that is too large has none: its reader reports that. */
+export const misjoinsOf = (source: SourceText): Misjoin[] =>
+  (tryOrUndefined(() => linesIn(source)) ?? []).flatMap((line) => misjoinsIn(line, source.file));
+
+export function misjoinsIn(logical: LogicalLine, file?: string): Misjoin[] {
+  if (logical.joints.length === 0) return [];
+  const at = ({ line, column }: Joint, code: Misjoin['code'], message: string): Misjoin => ({
+    code,
+    error: new CibError('EINVAL', message, { line, column, ...(file !== undefined && { file }) }),
+  });
+  if (logical.text.startsWith('#'))
+    return swallowingJoints(logical).map((joint) => {
+      const problem = `the comment continues into the statement on line ${joint.line + 1}`;
+      return at(joint, 'continued-comment', `${problem}: remove the backslash, or comment out that line too`);
+    });
+  return mergingJoints(logical).map((joint) =>
+    at(
+      joint,
+      'merged-words',
+      `the last word of line ${joint.line} runs into the next line: put a space before the backslash`,
+    ),
+  );
+}
+
+/** One `#` may disable a statement with all its lines, so only a line that is a valid statement itself counts. */
+function swallowingJoints({ text, joints }: LogicalLine): Joint[] {
+  const starts = joints.filter(({ offset }, at) => {
+    const namesOperation = /\bop\s+$/.test(text.slice(joints[at - 1]?.offset, offset));
+    return !namesOperation && isStatementStart(text.slice(offset, joints[at + 1]?.offset));
+  });
+  return starts.filter(({ offset }, at) => tryOrUndefined(() => clausesOf(text.slice(offset, starts[at + 1]?.offset))));
+}
+
+/** A long value may be split on purpose: inside quotes, or after one of these. */
+const SEPARATORS = ',;:=&?-';
+
+function mergingJoints({ text, joints }: LogicalLine): Joint[] {
+  const suspects = joints.filter(({ offset }, at) => {
+    const last = text[offset - 1] ?? ' ';
+    return (
+      /\S/.test(last) && !SEPARATORS.includes(last) && CLAUSE_START.test(text.slice(offset, joints[at + 1]?.offset))
+    );
+  });
+  if (suspects.length === 0 || /^xml\s/i.test(text)) return [];
+  let [scanned, quote] = [0, ''];
+  return suspects.filter(({ offset, isIndented }) => {
+    const word = scanWords(quote + text.slice(scanned, offset)).at(-1);
+    [scanned, quote] = [offset, word?.open ?? ''];
+    return quote === '' && (isIndented || word?.text.includes('='));
+  });
+}
