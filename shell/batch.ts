@@ -90,6 +90,7 @@ async function isHarmless({ level }: Session, line: string): Promise<boolean> {
 }
 
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {
+  session.mask.add(line);
   const { status } = await runImplicit(session, `crm ${line}`, async () => {
     session.say('error', 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB');
     return { ok: false, status: 1 };

@@ -35,6 +35,7 @@ type PrintWhen = 'always' | 'failure' | 'never';
 export async function runLine(session: Session, line: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
   const text = line.trim();
   if (text === '' || text.startsWith('#')) return DONE;
+  session.mask.add(text);
   const execute = () => (printWhen === 'always' ? executeOrPreview(session, text) : executeLine(session, text));
   if (session.options.format === 'text') return execute();
   const path = session.stack.slice(1).map(({ name }) => name);
@@ -66,7 +67,7 @@ export async function answer(
   printWhen: PrintWhen = 'always',
 ): Promise<LineResult> {
   const { Answer } = await import('./answer/answer.js');
-  const answer = new Answer(request);
+  const answer = new Answer(session.mask.hide(request));
   session.answer = answer;
   let result: LineResult;
   try {

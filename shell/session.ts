@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { SECRET_NAMES } from '../cib/options/secrets.js';
 import type { Sleep } from '../lib/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
 import { forced, noting } from '../lib/clients/cib/forced.js';
@@ -10,6 +11,7 @@ import type { Answer } from './answer/answer.js';
 import type { Draft } from './drafts/draft.js';
 import { NO_DAEMONS, Previews, refuseOutside } from './dry-run/previews.js';
 import type { StagedConflict } from './following.js';
+import { InputMask, obscuredNames } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
 import type { Preferences } from './preferences/preferences.js';
@@ -114,6 +116,9 @@ export class Session implements SetupContext {
   options: ShellOptions;
   /** Present in a dry run. */
   readonly previews: Previews | undefined;
+  /** Masks the secrets of all input so far. crmsh's regression tests expect them in messages. */
+  mask = new InputMask(() => (this.options.regression ? undefined : this.secretNames()));
+  private secretNames = (): RegExp | undefined => SECRET_NAMES;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
   readonly onCommit = new Map<string, () => void>();
@@ -146,6 +151,7 @@ export class Session implements SetupContext {
     other.stack.push(...this.stack.slice(0, 1));
     other.options = { ...this.options, ...options };
     other.loadedPreferences = this.loadedPreferences;
+    other.mask = this.mask;
     other.prompter = this.prompter;
     other.editor = this.editor;
     return other;
@@ -215,6 +221,7 @@ export class Session implements SetupContext {
         (text) => this.say('warning', text),
       );
       for (const [name, value] of this.given.settings ?? []) loaded.override(name, value);
+      this.secretNames = () => obscuredNames(loaded.get('core.obscure_pattern'));
       return loaded;
     });
     return this.loadedPreferences;
@@ -400,6 +407,7 @@ export class Session implements SetupContext {
     if (level === 'error') this.errors.push(text);
     // A command reports what it has done, but a dry run does nothing.
     if (level === 'info' && this.previews?.isReading === false) return;
+    text = this.mask.hide(text);
     if (this.answer) {
       this.answer.messages.push({ level, text });
       return;
@@ -414,7 +422,7 @@ export class Session implements SetupContext {
   }
 
   debug(text: string): void {
-    if (this.options.debug) this.console.err(`DEBUG: ${text}\n`);
+    if (this.options.debug) this.console.err(`DEBUG: ${this.mask.hide(text)}\n`);
   }
 
   /** Print text for the user. It stays out of JSON, XML and piped output. */

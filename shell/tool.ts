@@ -79,9 +79,9 @@ export async function showTool(
     const { status, output, errorOutput } = await runTool(session, name, args);
     const reason = reasons[status];
     if (reason !== undefined) session.say('error', reason);
-    else if (errorOutput !== '') session.console.err(errorOutput);
+    else if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
     if (status !== 0) session.errors.push(errorOutput);
-    if (output !== '') session.console.out(output);
+    if (output !== '') session.console.out(session.previews?.isReading === false ? session.mask.hide(output) : output);
     return status === 0;
   }
   const { status, elements, errorOutput } = await askTool(session, name, args);

@@ -10,6 +10,7 @@ import type { AccessLevel } from '../lib/pcsd/access.js';
 import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
+import { maskedError, maskedPlan } from './change/masked.js';
 import { type Approval, applyChange, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
@@ -76,7 +77,9 @@ const changeRoute = (
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return respond(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context));
+    return respond(context, commandsOf(request).join('; '), (client) =>
+      use(client, request, approval, context).catch((error: unknown) => Promise.reject(maskedError(error, request))),
+    );
   },
 });
 
@@ -153,10 +156,13 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
   confirm: revisionRoute('crm cib confirm', confirm),
   dismiss: revisionRoute('crm cib dismiss', dismissNotices),
-  plan: changeRoute(async (client, request, _, context) => json(await plan(client, request, plannerOf(context)))),
-  apply: changeRoute(async (client, request, approval, context) =>
-    json(await applyChange(client, request, approval, plannerOf(context))),
+  plan: changeRoute(async (client, request, _, context) =>
+    json(maskedPlan(await plan(client, request, plannerOf(context)), request)),
   ),
+  apply: changeRoute(async (client, request, approval, context) => {
+    const applied = await applyChange(client, request, approval, plannerOf(context));
+    return json(applied.plan ? { ...applied, plan: maskedPlan(applied.plan, request) } : applied);
+  }),
 };
 
 /** The request's JSON body, or an empty object if it is invalid. */

@@ -1,8 +1,8 @@
-import { secretNamesWith } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
 import { glob } from '../../lib/command/glob.js';
 import { keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
+import { obscuredNames } from '../input-mask.js';
 import type { Session } from '../session.js';
 
 /**
@@ -10,10 +10,9 @@ import type { Session } from '../session.js';
  * names plus `core.obscure_pattern`. Undefined if no globs are given and that option is empty.
  */
 export async function secretNames(session: Session, given: readonly string[] = []): Promise<RegExp | undefined> {
-  const configured = (await session.preferences()).get('core.obscure_pattern').split(/[\s|]+/);
-  const patterns = (given.length > 0 ? given : configured).filter((pattern) => pattern !== '');
+  if (given.length === 0) return obscuredNames((await session.preferences()).get('core.obscure_pattern'));
+  const patterns = given.filter((pattern) => pattern !== '');
   if (patterns.length === 0) return undefined;
-  if (given.length === 0) return secretNamesWith(patterns.map(glob));
   return new RegExp(patterns.map((pattern) => glob(pattern).source).join('|'));
 }
 

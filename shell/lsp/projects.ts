@@ -5,10 +5,12 @@ import { tryOrUndefined } from '../../cib/result/error.js';
 import { isDirectory } from '../../lib/os/fs/kinds.js';
 import { listDirectory, readIfReadable } from '../../lib/os/fs/read.js';
 import { readText } from '../../lib/os/fs/text.js';
+import { secretNames } from '../levels/secrets.js';
 import type { Session } from '../session.js';
 import { type Diagnosis, diagnose, isTestFile } from '../source/diagnose.js';
 import type { Source } from '../source/entries.js';
 import { readExcerptContext } from '../source/excerpt-context.js';
+import { Masking } from '../source/masking.js';
 import { isSourceName, sourcesIn } from '../source/paths.js';
 import { type Surroundings, surroundingsIn } from '../source/surroundings.js';
 import { SourceSession } from './session.js';
@@ -117,6 +119,8 @@ export class Projects {
     const surroundings = edited ? await surroundingsIn(this.session, edited.cib, edited.shown) : this.surroundings;
     const diagnosis = await diagnose(sources, surroundings);
     const session = new SourceSession(this.session, diagnosis.workspace, surroundings.context);
-    return { ...diagnosis, sources, surroundings, session };
+    const masking = new Masking(sources, await secretNames(this.session));
+    const diagnostics = diagnosis.diagnostics.map((each) => ({ ...each, message: masking.messageOf(each) }));
+    return { ...diagnosis, diagnostics, sources, surroundings, session };
   }
 }

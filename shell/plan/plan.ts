@@ -6,6 +6,7 @@ import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';
+import { withoutStraySecrets } from './stray-secrets.js';
 
 /** The planned change to one object. */
 export interface PlannedChange {
@@ -59,7 +60,9 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
       added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
     );
   };
-  const [old, current] = [new ConfigurationPrinter(before, secret), new ConfigurationPrinter(after, secret)];
+  const printerOf = (cib: Element): ConfigurationPrinter =>
+    new ConfigurationPrinter(withoutStraySecrets(cib, secret), secret);
+  const [old, current] = [printerOf(before), printerOf(after)];
   const known = new Map(old.objects.map((object) => [objectKey(object), object]));
   const kept = new Set(current.objects.map(objectKey));
   const isRenamePossible =

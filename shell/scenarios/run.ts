@@ -13,8 +13,11 @@ import type { Session } from '../session.js';
 import { readTestFile } from './read.js';
 import { countText, resultText } from './text.js';
 
-export const loadTests = async (session: Session, file: string): Promise<TestFile> =>
-  readTestFile(await contentOf(file), file, session.now());
+export async function loadTests(session: Session, file: string): Promise<TestFile> {
+  const text = await contentOf(file);
+  session.mask.add(text);
+  return readTestFile(text, file, session.now());
+}
 
 /** @param target the CIB that `cib` would be committed to; absent if there are no edits */
 export async function runTests(

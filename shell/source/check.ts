@@ -25,7 +25,7 @@ export async function checkFiles(session: Session, paths: readonly string[]): Pr
   const first = sources.find(({ file }) => !isTestFile(file));
   const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;
   const empty = isEmpty ? [diagnosticOf(new CibError('EINVAL', 'no statements', { file: first.file }))] : [];
-  const masking = new Masking(sources, entries, await secretNames(session));
+  const masking = new Masking(sources, await secretNames(session));
   return [...empty, ...diagnostics].sort(byPlace).map((diagnostic) => {
     const source = masking.sourceOf(diagnostic);
     return { ...diagnostic, message: masking.messageOf(diagnostic), ...(source !== undefined && { source }) };

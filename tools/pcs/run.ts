@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { argumentMask } from '../../lib/command/input-secrets.js';
 import { liveNotice } from '../../lib/command/live-notice.js';
 import type { MakeContext, Streams } from '../../lib/command/run.js';
 import { reportSuccess } from '../../lib/command/success.js';
@@ -42,8 +43,9 @@ export async function runLine(
 ): Promise<number> {
   const translated = translateLegacyLine(typed);
   const argv = translated ?? typed;
+  const hide = argumentMask(typed);
   const emit = (report: Report): void => {
-    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(reportLine(report));
+    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(hide(reportLine(report)));
   };
   const fail = (text: string): number => {
     emit({ severity: 'error', text });
@@ -83,7 +85,7 @@ export async function runLine(
     if (error instanceof CibError) return fail(errorText(error));
     if (!(error instanceof CommandLineError)) throw error;
     if (error.message !== '') fail(error.message);
-    if (error.more.hint !== undefined) streams.stderr(`Hint: ${error.more.hint}\n`);
+    if (error.more.hint !== undefined) streams.stderr(`Hint: ${hide(error.more.hint)}\n`);
     if (error.message === '' || error.more.usage) streams.stderr(await usageOf(nouns, route.path));
     return 1;
   }

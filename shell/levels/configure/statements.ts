@@ -55,6 +55,7 @@ export async function readSources(
   workspace: Workspace,
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
+  for (const { text } of sources) session.mask.add(text);
   checkContinuations(session, sources);
   const drafts = [
     ...sources.flatMap(({ xml, text, file }) => (xml ? draftsOfXml(text, file) : [])),

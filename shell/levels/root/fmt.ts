@@ -33,9 +33,9 @@ export const FMT = command({
     const value: Formatted[] = [];
     for (const file of files) {
       try {
-        value.push(await formatFile(file, options.check));
+        value.push(await formatFile(session, file, options.check));
       } catch (error) {
-        report(session, await masked(session, fromFileError(error, file)));
+        report(session, fromFileError(error, file));
       }
     }
     return { value, failed: value.length < files.length || (options.check && value.some(({ differs }) => differs)) };
@@ -54,22 +54,7 @@ export const FMT = command({
   },
 });
 
-/** A syntax error quotes its statement, and would put a password into the log of a CI job. */
-async function masked(session: Session, { code, message, place, details }: CibError): Promise<CibError> {
-  const [{ maskedLine }, { secretNames }] = await Promise.all([
-    import('../../../lib/editing/objects.js'),
-    import('../secrets.js'),
-  ]);
-  const secret = await secretNames(session);
-  return new CibError(
-    code,
-    maskedLine(message, secret),
-    place,
-    details.map((line) => maskedLine(line, secret)),
-  );
-}
-
-async function formatFile(file: string, isCheck: boolean): Promise<Formatted> {
+async function formatFile(session: Session, file: string, isCheck: boolean): Promise<Formatted> {
   const [{ formatText }, { readWhole }, { writeDurably }] = await Promise.all([
     import('../../source/format.js'),
     import('../../../lib/os/fs/read.js'),
@@ -79,6 +64,7 @@ async function formatFile(file: string, isCheck: boolean): Promise<Formatted> {
   const before = bytes.toString('utf8');
   // Writing it back would change its encoding.
   if (!Buffer.from(before).equals(bytes)) throw new CibError('EILSEQ', 'not UTF-8 text', { file });
+  session.mask.add(before);
   const after = formatText(before, file);
   if (file === '-' && !isCheck) return { file, differs: after !== before, text: after };
   if (after !== before && !isCheck) onFile(file, () => writeDurably(file, after));

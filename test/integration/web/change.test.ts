@@ -6,6 +6,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
+import { maskedPlan } from '../../../web/change/masked.js';
 import { applyChange, plan } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import { type ChangeRequest, isChangeRequest } from '../../../web/change/request.js';
@@ -288,4 +289,17 @@ t.test('a user can edit although the ACLs hide a resource that a constraint name
   await applyChange(client, request, { digest }, planner);
   await client.close();
   t.match(readFileSync(file, 'utf8'), /validate-with="pacemaker-.*name="priority" value="7".*<primitive id="hidden"/s);
+});
+
+t.test('a review shows no password', async (t) => {
+  const client = await cluster(t);
+  for (const rest of [
+    'password=MadeUp1 --force',
+    'password = MadeUp1',
+    "'x password=MadeUp1",
+    'password=MadeUp1 --wait',
+  ]) {
+    const request = commands(`resource update a ${rest}`);
+    t.notMatch(JSON.stringify(maskedPlan(await plan(client, request, planner), request)), 'MadeUp1', rest);
+  }
 });

@@ -62,7 +62,7 @@ t.test('fmt rewrites the files that it can parse, and keeps their mode', async (
   t.equal(output(), `${a}\n`);
   t.equal(readFileSync(a, 'utf8'), WRITTEN);
   t.notOk(await run(`fmt ${b} ${d}`));
-  t.match(output(), /b\.crm:3:37: syntax.*password=\*{6}\n.*d\.crm: not UTF-8/);
+  t.match(output(), /b\.crm:3:37: syntax.*password=\*{6}(?: op)?'\n.*d\.crm: not UTF-8/);
   t.notOk(await run(`fmt ${directory}`));
   t.equal(stdout(), `${a}\n`);
   t.same([readFileSync(a, 'utf8'), statSync(a).mode & 0o777, readFileSync(b, 'utf8')], [FORMATTED, 0o604, broken]);

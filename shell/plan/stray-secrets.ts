@@ -1,0 +1,21 @@
+import { HIDDEN } from '../../cib/options/secrets.js';
+import type { Element } from '../../cib/xml/element.js';
+
+/** crm syntax reads `password= X` and `password X` as an empty password, and a parameter named X. */
+function strayPairs(parent: Element, secret: RegExp): Element[] {
+  const children = parent.elements();
+  const empty = children.filter((each) => each.name === 'nvpair' && each.has('name') && !each.get('value'));
+  const label = empty.find((pair) => secret.test(pair.get('name') ?? ''));
+  if (label) return empty.filter((pair) => pair !== label && !pair.has('value'));
+  return children.flatMap((child) =>
+    child.name === 'status' || child.name === 'nvpair' ? [] : strayPairs(child, secret),
+  );
+}
+
+/** A CIB for display only, in which the passwords that became names are masked. */
+export function withoutStraySecrets(cib: Element, secret: RegExp | undefined): Element {
+  if (!secret || strayPairs(cib, secret).length === 0) return cib;
+  const copy = cib.clone();
+  for (const pair of strayPairs(copy, secret)) pair.set('name', HIDDEN).unset('id');
+  return copy;
+}

@@ -1,0 +1,42 @@
+import t from 'tap';
+import { InputMask, obscuredNames } from '../../shell/input-mask.js';
+
+function hidden(input: string, message = input, option = 'passw* pin'): string {
+  const mask = new InputMask(() => obscuredNames(option));
+  mask.add(input);
+  return mask.hide(message);
+}
+
+t.test('a line without a secret stays as it is', async (t) => {
+  for (const line of [
+    'resource start vault-token website',
+    'resource param website show passwd',
+    'resource secret website show delay',
+    'corosync set totem.token 5000',
+    'cluster config update totem token=5000',
+    'configure set secret-store.meta.priority 1000',
+    'primitive a Dummy password= state=/run/a',
+    'primitive a Dummy password op monitor',
+    'tag secrets: website',
+  ])
+    t.equal(hidden(line), line);
+});
+
+t.test('only the secret is masked', async (t) => {
+  for (const [input, expected] of [
+    ['primitive a Dummy passwd=1 port=1', 'primitive a Dummy passwd=****** port=1'],
+    ['primitive postgres pgsql password=postgres', 'primitive postgres pgsql password=******'],
+    ['primitive a Dummy password=password', 'primitive a Dummy password=******'],
+    ['primitive a Dummy pin=1234 op', 'primitive a Dummy pin=****** op'],
+    ['primitive a Dummy "password=Made\nUp" op', 'primitive a Dummy password=****** op'],
+    ['resource secret a set key MadeUp1', 'resource secret a set key ******'],
+    ['set a.params.passwd=MadeUp1', 'set a.params.passwd=******'],
+    [`xpath set "//nvpair[@name='passwd']" value MadeUp1`, `xpath set "//nvpair[@name='passwd']" value ******`],
+  ] as const)
+    t.equal(hidden(input), expected);
+});
+
+t.test('a message need not name the parameter', async (t) => {
+  t.equal(hidden('primitive a Dummy password=\\\n  MadeUp1', 'near <MadeUp1>'), 'near <******>');
+  t.equal(hidden('password=MadeUp1', 'near <MadeUp1>', ''), 'near <MadeUp1>', 'an empty option turns masking off');
+});
