@@ -36,17 +36,22 @@ export type RuleInput = Pick<Cluster, 'now' | 'clock' | 'find' | 'log' | 'findin
 class RuleEvaluation implements RuleContext {
   readonly resolve: Finder;
   readonly report: ReportFinding;
+  private set: Element | undefined;
 
   constructor(
     private readonly input: RuleInput,
     private readonly criteria: RuleCriteria,
   ) {
     this.resolve = input.find;
-    this.report = ({ level, source, message, minor, isDeprecation }) => {
+    this.report = ({ level, source, message, minor, code, word }) => {
       if (!minor && (level === 'error' || level === 'warning'))
-        noteFinding(input, source, { level, text: message, ...(isDeprecation && { isDeprecation }) });
+        noteFinding(input, source, { level, text: message, code: code ?? 'rule-invalid', id: this.set?.id, word });
       else note(input, level, source, message);
     };
+  }
+
+  enter(set: Element): void {
+    this.set = set;
   }
 
   get now(): DateTime {

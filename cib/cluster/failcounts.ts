@@ -76,7 +76,7 @@ export function failures(resource: Resource, node: Node, query: FailureQuery = {
   if (failCount > 0 && resource.failureTimeoutMs > 0 && blocksOnFailure(resource, node, query.operation)) {
     const timeout = formatInterval(resource.failureTimeoutMs);
     const text = `Ignoring failure timeout (${timeout}) for ${resource.id} because it conflicts with on-fail=block`;
-    configWarning(cluster, 'pe_get_failcount', text);
+    configWarning(cluster, 'pe_get_failcount', text, { code: 'status-invalid' });
     resource.failureTimeoutMs = 0;
   }
   if (query.effective && failCount > 0 && lastFailure > 0 && resource.failureTimeoutMs > 0) {

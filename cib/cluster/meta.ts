@@ -63,7 +63,7 @@ function readMeta(cluster: Cluster, { xml, parent }: WithMeta): Map<string, stri
 function addUnlessDefault(cluster: Cluster, meta: Map<string, string>, name: string, value: string): void {
   if (isExplicitDefault(value)) {
     const text = `Support for setting meta-attributes (such as ${name}) to the explicit value '#default' is deprecated and will be removed in a future release`;
-    warnDeprecated(cluster, 'dup_attr', text);
+    warnDeprecated(cluster, 'dup_attr', text, { word: value, option: name });
   } else if (!meta.has(name)) meta.set(name, value);
 }
 

@@ -17,7 +17,11 @@ export const findNodeBy = (cluster: Cluster, id: string, name: string | undefine
 /** Adds a node to the cluster, sorted by name. */
 export function createNode(cluster: Cluster, id: string, name: string, kind: Node['kind'], score = 0): Node {
   if (findNode(cluster, name)) {
-    configWarning(cluster, 'pe__create_node', `More than one node entry has name '${name}'`);
+    configWarning(cluster, 'pe__create_node', `More than one node entry has name '${name}'`, {
+      code: 'node-duplicate',
+      id,
+      word: name,
+    });
   }
   const node: Node = {
     serial: cluster.nodes.length,
@@ -85,19 +89,19 @@ export function unpackNodes(cluster: Cluster, section: Element | undefined): voi
     const { id } = element;
     const name = element.get('uname');
     if (id === undefined) {
-      configError(cluster, source, 'Ignoring <node> entry in configuration without id');
+      configError(cluster, source, 'Ignoring <node> entry in configuration without id', { code: 'setting-ignored' });
       continue;
     }
     const scoreText = element.get('score');
     const score = scoreText === undefined ? 0 : parseScore(scoreText, cluster.options.healthScores);
     if (score === undefined) {
       const text = `Using 0 as score for node ${name ?? 'without name'} because '${scoreText}' is not a valid score: Bad input value provided`;
-      configWarning(cluster, source, text);
+      configWarning(cluster, source, text, { code: 'setting-ignored', id, word: scoreText });
     }
     const type = element.get('type')?.toLowerCase() ?? 'member';
     if (type !== 'member' && type !== 'remote') {
       const text = `Ignoring node ${name ?? 'without name'} with unrecognized type '${element.get('type')}'`;
-      configError(cluster, 'pe__create_node', text);
+      configError(cluster, 'pe__create_node', text, { code: 'setting-ignored', id, word: element.get('type') });
       // Skip the remaining nodes too, to agree with Pacemaker's `unpack_nodes`.
       return;
     }

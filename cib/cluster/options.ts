@@ -47,7 +47,7 @@ function effectiveOptions(configured: ReadonlyMap<string, string>, logger: Clust
     }
     if (value !== undefined) {
       const text = `Using default value for cluster option '${name}' because '${value}' is invalid`;
-      configError(logger, 'cluster_option_value', text);
+      configError(logger, 'cluster_option_value', text, { code: 'setting-ignored', word: value, option: name });
     }
     values.delete(name);
     if (option.default !== undefined) values.set(name, option.default);
@@ -129,7 +129,7 @@ function warnOfDeprecated(isEnabled: (name: string) => boolean, logger: ClusterL
   for (const [name, advice] of DEPRECATED) {
     if (isEnabled(name)) continue;
     const text = `Support for the ${name} cluster property is deprecated and will be removed (and behave as true) in a future release.`;
-    warnOnce(logger, SOURCE, name, text + advice);
+    warnOnce(logger, SOURCE, name, text + advice, { word: name });
   }
 }
 
@@ -143,7 +143,11 @@ function quorumPolicy(
   if (policy === 'ignore' || policy === 'freeze' || policy === 'demote') return policy;
   if (policy !== 'fence' && policy !== 'suicide') return 'stop';
   if (!fencingEnabled) {
-    configError(logger, SOURCE, "Resetting no-quorum-policy to 'stop' because fencing is disabled");
+    configError(logger, SOURCE, "Resetting no-quorum-policy to 'stop' because fencing is disabled", {
+      code: 'fencing-disabled',
+      word: value,
+      option: 'no-quorum-policy',
+    });
     return 'stop';
   }
   if (quorate || (Number.parseInt(cib.get('no-quorum-panic') ?? '', 10) || 0) !== 0) return 'fence';

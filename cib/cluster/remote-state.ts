@@ -65,10 +65,10 @@ export function unpackRemoteState(cluster: Cluster, node: Node, state: Element):
 function disableProbes(cluster: Cluster, node: Node, source: string): void {
   const deprecated =
     "Support for the resource-discovery-enabled node attribute is deprecated and will be removed (and behave as 'true') in a future release.";
-  warnOnce(cluster, source, 'resource-discovery-enabled', deprecated);
+  warnOnce(cluster, source, 'resource-discovery-enabled', deprecated, { id: node.id });
   if (isRemoteNode(node) && !cluster.options.fencingEnabled) {
     const text = `Ignoring resource-discovery-enabled attribute on Pacemaker Remote node ${node.name} because fencing is disabled`;
-    configWarning(cluster, source, text);
+    configWarning(cluster, source, text, { code: 'status-invalid' });
     return;
   }
   note(cluster, 'info', source, `${node.name} has resource discovery disabled`);

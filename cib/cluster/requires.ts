@@ -14,19 +14,28 @@ export function unpackRequires(resource: Resource, value: string | undefined): R
     case 'quorum':
       return 'quorum';
     case 'fencing':
-      if (!fencingEnabled) configWarning(cluster, SOURCE, `${id} requires fencing but fencing is disabled`);
+      if (!fencingEnabled)
+        configWarning(cluster, SOURCE, `${id} requires fencing but fencing is disabled`, {
+          code: 'fencing-disabled',
+          word: value,
+          option: 'requires',
+        });
       return 'fencing';
     case 'unfencing': {
       if (!fenceDevice && fencingEnabled) return 'unfencing';
       const why = fenceDevice ? 'fencing devices cannot require unfencing' : 'fencing is disabled';
-      configWarning(cluster, SOURCE, `Resetting "requires" for ${id} to "quorum" because ${why}`);
+      configWarning(cluster, SOURCE, `Resetting "requires" for ${id} to "quorum" because ${why}`, {
+        code: 'setting-ignored',
+        word: value,
+        option: 'requires',
+      });
       return 'quorum';
     }
   }
   const defaultValue = defaultFor(resource);
   if (value !== undefined) {
     const text = `Resetting 'requires' for ${id} to '${defaultValue}' because '${value}' is not valid`;
-    configError(cluster, SOURCE, text);
+    configError(cluster, SOURCE, text, { code: 'setting-ignored', word: value, option: 'requires' });
   }
   return defaultValue === 'unfencing' ? unpackRequires(resource, defaultValue) : defaultValue;
 }

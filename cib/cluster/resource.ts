@@ -6,7 +6,7 @@ import { isRemoteConnection } from './implicit.js';
 import { intervalMs } from './interval.js';
 import type { Build } from './kinds/kind.js';
 import { readerOf } from './kinds/kinds.js';
-import { configError, configWarning, warnDeprecated } from './log.js';
+import { attributeFindings, configError, configWarning, warnDeprecated } from './log.js';
 import { metaAttributes, parameters } from './meta.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
@@ -29,16 +29,33 @@ export function unpackResource(
   parent?: Resource,
   instance?: string,
 ): Resource | undefined {
+  const first = cluster.findings.length;
+  const resource = createResource(cluster, original, parent, instance);
+  // The implicit parts of a bundle are not in the configuration.
+  if (original.parent) attributeFindings(cluster, first, original.id);
+  return resource;
+}
+
+function createResource(
+  cluster: Cluster,
+  original: Element,
+  parent?: Resource,
+  instance?: string,
+): Resource | undefined {
   const { id } = original;
   if (id === undefined) {
-    configError(cluster, 'pe__unpack_resource', `Ignoring <${original.name}> configuration without id`);
+    configError(cluster, 'pe__unpack_resource', `Ignoring <${original.name}> configuration without id`, {
+      code: 'resource-ignored',
+    });
     return undefined;
   }
   const xml = expandTemplate(cluster, original);
   if (!xml) return undefined;
   const reader = readerOf(xml.name);
   if (!reader) {
-    configError(cluster, 'pe__unpack_resource', `Ignoring resource '${id}' of unknown type '${xml.name}'`);
+    configError(cluster, 'pe__unpack_resource', `Ignoring resource '${id}' of unknown type '${xml.name}'`, {
+      code: 'resource-ignored',
+    });
     return undefined;
   }
   const meta = metaAttributes(cluster, { xml, parent }, instance);
@@ -120,7 +137,7 @@ function readReconnectInterval(connection: Resource): void {
 
 function warnOfDefault({ cluster }: ResourceBase, name: string, source: string): void {
   const text = `Support for setting ${name} to the explicit value 'default' is deprecated and will be removed in a future release (just leave it unset)`;
-  warnDeprecated(cluster, source, text);
+  warnDeprecated(cluster, source, text, { word: 'default', option: name });
 }
 
 function score(resource: Resource, name: string, defaultValue: number, source: string): number {
@@ -141,6 +158,7 @@ function score(resource: Resource, name: string, defaultValue: number, source: s
     resource.cluster,
     source,
     `Using default ${fallback} ${name} because '${text}' is not a valid value: ${why}`,
+    { code: 'setting-ignored', word: text, option: name },
   );
   return defaultValue;
 }
@@ -168,7 +186,11 @@ function multipleActive({ meta, cluster }: Resource): MultipleActive {
   const known = MULTIPLE_ACTIVE.find((policy) => policy === value.toLowerCase());
   if (known) return known;
   const text = `${value} is not a valid value for multiple-active, using default of "stop_start"`;
-  configWarning(cluster, 'pe__unpack_resource', text);
+  configWarning(cluster, 'pe__unpack_resource', text, {
+    code: 'setting-ignored',
+    word: value,
+    option: 'multiple-active',
+  });
   return 'stop_start';
 }
 

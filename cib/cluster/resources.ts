@@ -17,7 +17,7 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
   for (const element of [...(section?.elements() ?? []), ...connections]) {
     const { id, name } = element;
     if (!id) {
-      configError(cluster, SOURCE, `Ignoring <${name}> resource without ID`);
+      configError(cluster, SOURCE, `Ignoring <${name}> resource without ID`, { code: 'resource-ignored' });
     } else if (name === 'template') {
       if (!cluster.templates.has(id)) cluster.templates.set(id, { id, members: [] });
     } else {
@@ -26,7 +26,10 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
         cluster.resources.push(resource);
         register(cluster, resource);
       } else {
-        configError(cluster, SOURCE, `Ignoring <${name}> resource '${id}' because configuration is invalid`);
+        configError(cluster, SOURCE, `Ignoring <${name}> resource '${id}' because configuration is invalid`, {
+          code: 'resource-ignored',
+          id,
+        });
       }
     }
   }
@@ -36,7 +39,7 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
   }
   cluster.resources.sort((a, b) => b.priority - a.priority);
   if (!cluster.run.locationOnly && cluster.options.fencingEnabled && !cluster.haveFencing) {
-    configError(cluster, SOURCE, NEEDS_FENCING);
+    configError(cluster, SOURCE, NEEDS_FENCING, { code: 'fence-device-missing' });
   }
 }
 
@@ -53,7 +56,12 @@ function findContainer(resource: Resource): void {
   if (id === undefined || id === resource.id) return;
   const container = findResource(resource.cluster, id);
   if (container) contain(container, resource);
-  else configError(resource.cluster, 'unpack_launcher', `Resource ${resource.id}: Unknown container ${id}`);
+  else
+    configError(resource.cluster, 'unpack_launcher', `Resource ${resource.id}: Unknown container ${id}`, {
+      code: 'reference-missing',
+      id: resource.xml.id,
+      word: id,
+    });
 }
 
 /** Links a resource to its container, unless that would create a cycle. */

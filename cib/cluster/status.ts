@@ -52,7 +52,7 @@ function unpackNodeState(cluster: Cluster, state: Element): void {
   const { id } = state;
   const source = 'unpack_node_state';
   if (id === undefined) {
-    configError(cluster, source, 'Ignoring invalid node_state entry without id');
+    configError(cluster, source, 'Ignoring invalid node_state entry without id', { code: 'status-invalid' });
     return;
   }
   const name = state.get('uname');
@@ -90,7 +90,7 @@ function unpackTransientAttributes(cluster: Cluster, node: Node, state: Element)
   const discovery = attributes.get('resource-discovery-enabled');
   if (discovery !== undefined && !isTrue(discovery)) {
     const text = `Ignoring resource-discovery-enabled attribute for ${node.name} because disabling resource discovery is not allowed for cluster nodes`;
-    configWarning(cluster, source, text);
+    configWarning(cluster, source, text, { code: 'status-invalid' });
   }
 }
 

@@ -7,12 +7,15 @@ export function unpackTags(cluster: Cluster, section: Element | undefined): void
   for (const tag of section?.elements('tag') ?? []) {
     const { id } = tag;
     if (id === undefined) {
-      configError(cluster, 'unpack_tags', 'Ignoring <tag> without id');
+      configError(cluster, 'unpack_tags', 'Ignoring <tag> without id', { code: 'setting-ignored' });
       continue;
     }
     for (const reference of tag.elements('obj_ref')) {
       if (reference.id === undefined) {
-        configError(cluster, 'unpack_tags', `Ignoring <obj_ref> for tag '${id}' without id`);
+        configError(cluster, 'unpack_tags', `Ignoring <obj_ref> for tag '${id}' without id`, {
+          code: 'setting-ignored',
+          id,
+        });
         continue;
       }
       const members = cluster.tags.get(id)?.members ?? [];
@@ -26,7 +29,8 @@ const HIGHEST_LEVEL = 9;
 
 /** Only validates the topology; the fencer applies it. */
 export function checkFencingTopology(cluster: Cluster, section: Element | undefined): void {
-  const reportError = (text: string): void => configError(cluster, 'pcmk__validate_fencing_topology', text);
+  const reportError = (text: string): void =>
+    configError(cluster, 'pcmk__validate_fencing_topology', text, { code: 'setting-ignored', id: 'fencing_topology' });
   for (const level of section?.elements('fencing-level') ?? []) {
     const { id } = level;
     if (!id) {

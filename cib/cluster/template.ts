@@ -14,12 +14,14 @@ export function withTemplate(cluster: Cluster, original: Element): Element | und
   if (name === undefined) return original;
   const id = original.id ?? '';
   if (name === id) {
-    configError(cluster, SOURCE, `The resource object '${id}' should not reference itself`);
+    configError(cluster, SOURCE, `The resource object '${id}' should not reference itself`, {
+      code: 'resource-ignored',
+    });
     return undefined;
   }
   const template = cluster.find('template', name);
   if (template?.parent?.name !== 'resources') {
-    configError(cluster, SOURCE, `No template named '${name}'`);
+    configError(cluster, SOURCE, `No template named '${name}'`, { code: 'reference-missing', word: name });
     return undefined;
   }
   const expanded = template.clone();

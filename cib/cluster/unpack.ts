@@ -187,7 +187,10 @@ function warnOfOldRules(cluster: Cluster): void {
     (configuration?.child('op_defaults')?.some(hasNodeExpression) ||
       configuration?.child('resources')?.some((element) => element.name === 'op' && hasNodeExpression(element))) ??
     false;
-  if (cluster.configurationCache.oldRules) warnOnce(cluster, 'check_for_deprecated_rules', 'old rules', text);
+  if (!cluster.configurationCache.oldRules) return;
+  for (const place of configuration?.walk() ?? [])
+    if ((place.name === 'op' || place.parent?.name === 'op_defaults') && hasNodeExpression(place))
+      warnOnce(cluster, 'check_for_deprecated_rules', 'old rules', text, { id: place.id });
 }
 
 /** How many instances of primitives there are, and how many of them are disabled or blocked. */

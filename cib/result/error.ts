@@ -130,6 +130,9 @@ class ErrorList extends CibError {
 export const errorsIn = (error: CibError): readonly CibError[] =>
   error instanceof ErrorList ? error.errors.flatMap(errorsIn) : [error];
 
+/** The most errors of one kind that are reported for one object. */
+export const MAX_ERRORS = 100;
+
 /**
  * Throws the first error, with the others in its details.
  * @throws CibError unless there are none

@@ -6,8 +6,10 @@ export interface Finding {
   readonly message: string;
   /** Only logged; it does not count as a configuration warning. */
   readonly minor?: boolean;
-  /** The configuration uses a feature that a future release will remove. */
-  readonly isDeprecation?: true;
+  /** By default, `rule-invalid`. */
+  readonly code?: 'deprecated' | 'reference-missing' | 'setting-ignored';
+  /** The name or value at fault. */
+  readonly word?: string | undefined;
 }
 
 export type ReportFinding = (finding: Finding) => void;

@@ -20,6 +20,8 @@ export interface RuleContext {
   readonly resolve?: (name: string, id: string) => Element | undefined;
   /** Receives a rule's errors and warnings. An invalid rule counts as not satisfied. */
   readonly report?: ReportFinding;
+  /** Announces the set that the following reports are about. */
+  enter?(set: Element): void;
 }
 
 export interface AgentName {

@@ -84,7 +84,7 @@ function dateOf(expression: Element, name: 'start' | 'end', context: RuleContext
     return parseDate(text, context.clock ?? context.now);
   } catch (error) {
     if (!(error instanceof TimeError)) throw error;
-    reportTimeError(context, error);
+    reportTimeError(context, error, text);
     return 'invalid';
   }
 }

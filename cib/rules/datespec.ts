@@ -38,7 +38,7 @@ export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluatio
     const range = parseRange(text);
     if (!range) {
       const message = `${prefix} '${text}' is not a valid range for date_spec attribute ${name}`;
-      return { verdict: fault(context, 'check_range', message) };
+      return { verdict: fault(context, 'check_range', message, 'unpack_error', text) };
     }
     const verdict = compareToRange(range, fields[name]);
     if (verdict !== 'satisfied') return { verdict };

@@ -45,6 +45,7 @@ export function addNvpairs(
 ): DateTime | undefined {
   let nextChange: DateTime | undefined;
   for (const block of sortedBlocks(parent.children, elementName, context, options)) {
+    context.enter?.(block);
     const rule = block.child('rule');
     if (rule) {
       const result = evaluateRule(rule, context);
@@ -89,6 +90,8 @@ export function scoreOf(block: Element, { report }: Resolver = {}): number {
     level: 'warning',
     source: 'pcmk__cmp_nvpair_blocks',
     message: `Using 0 as ${block.id} score because '${text}' is not a valid score: Bad input value provided`,
+    code: 'setting-ignored',
+    word: text,
   });
   return 0;
 }
@@ -126,7 +129,8 @@ function unpackBlock(block: Element, values: Map<string, string>, context: RuleC
         level: 'warning',
         source: 'unpack_nvpair',
         message: defaultIsDeprecated(name),
-        isDeprecation: true,
+        code: 'deprecated',
+        word: value,
       });
       values.delete(name);
     } else if (!values.has(name)) {

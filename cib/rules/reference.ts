@@ -14,6 +14,8 @@ export function resolveReference(element: Element, context: Resolver): Element |
     level: 'error',
     source: 'pcmk__xe_resolve_idref',
     message: `Ignoring invalid ${element.name} configuration: id-ref '${id}' does not reference a valid object`,
+    code: 'reference-missing',
+    word: id,
   });
   return undefined;
 }

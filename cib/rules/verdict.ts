@@ -43,12 +43,13 @@ export function fault(
   source: string,
   message: string,
   code: ErrorCode = 'unpack_error',
+  word?: string,
 ): CibError {
-  report?.({ level: 'error', source, message });
+  report?.({ level: 'error', source, message, word });
   return new CibError(code, message);
 }
 
 /** Reports why a date could not be parsed, before the resulting rule error. */
-export function reportTimeError({ report }: RuleContext, error: TimeError): void {
-  report?.({ level: 'error', source: error.step, message: error.message });
+export function reportTimeError({ report }: RuleContext, error: TimeError, word: string): void {
+  report?.({ level: 'error', source: error.step, message: error.message, word });
 }

@@ -41,7 +41,7 @@ export class SchedulerService implements Service {
     const deprecations = new Set<string>();
     for (const { level, text: line, legacy, finding } of cluster.log) {
       if (!this.deprecations.has(line) && !deprecations.has(line)) this.log(level, line);
-      if (legacy || finding?.isDeprecation) deprecations.add(line);
+      if (legacy || finding?.code === 'deprecated') deprecations.add(line);
     }
     this.deprecations = deprecations;
     const actions = [...changeLog(cluster.changes)];

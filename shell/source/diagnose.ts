@@ -1,6 +1,8 @@
 /** All that a commit of source files would report, each finding at its place. `check` and `lsp` share this. */
+
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { ignoredAdvice } from '../../lib/command/crm-conf.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { blocks, type CheckFinding, defaultChecks, verifyChange } from '../../lib/editing/checks.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
@@ -85,13 +87,16 @@ async function verify(
 ): Promise<Diagnostic[]> {
   const isRepeated = invalid.size > 0;
   const checks = { ...defaultChecks(env), ignoreMissing: true, keepsRepeats: true };
-  const settings = isRepeated ? { ...checks, frequency: 'never' as const } : checks;
-  const { violations = [], findings } = await verifyChange(workspace, NO_CLUSTER, settings, now());
-  const blame = new Blame(entries, workspace.cib);
+  // Advice could be wrong while statements are missing. A missing monitor is often intended.
+  const advice = errors.length === 0 && { notes: { ignored: [...ignoredAdvice(env), 'resource-unmonitored'] } };
+  const settings = isRepeated ? { ...checks, frequency: 'never' as const } : { ...checks, ...advice };
+  const { violations = [], findings, notes = [] } = await verifyChange(workspace, NO_CLUSTER, settings, now());
+  const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {
     if (finding.code === 'node-unknown' && !knowsNodes) return [];
     const blamed = blame.of(finding);
+    if (!blamed && finding.level === 'note') return [];
     if (blamed && isViolation) invalid.add(keyOf(blamed.entry));
     // A stand-in adds no ordering, so a cycle through it is real.
     const isOnStandIn =
@@ -108,7 +113,10 @@ async function verify(
       entry ? diagnosticAt(entry, blamed?.span, problem, finding.replacement) : { ...pointAt(firstFile), ...problem },
     ];
   };
-  return [...violations.flatMap((each) => place(each, true)), ...findings.flatMap((each) => place(each, false))];
+  return [
+    ...violations.flatMap((each) => place(each, true)),
+    ...[...findings, ...notes].flatMap((each) => place(each, false)),
+  ];
 }
 
 async function testErrors({ text, file }: Source, now: Date): Promise<Diagnostic[]> {

@@ -35,7 +35,7 @@ interface Route {
 function routeOf({ resource, node, xml }: HistoryOperation, end: 'source' | 'target'): Route | undefined {
   const reportError = (text: string): undefined => {
     const message = `Ignoring resource history entry ${xml.id} ${text}`;
-    configError(resource.cluster, 'get_migration_node_names', message);
+    configError(resource.cluster, 'get_migration_node_names', message, { code: 'status-invalid' });
     return undefined;
   };
   const source = xml.get('migrate_source');

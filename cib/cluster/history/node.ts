@@ -39,7 +39,9 @@ export function unpackNodeHistory(cluster: Cluster, node: Node, state: Element, 
 function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded: Resource[]): Resource | undefined {
   const { id } = entry;
   if (id === undefined) {
-    configError(cluster, 'unpack_lrm_resource', 'Ignoring invalid lrm_resource entry: No id');
+    configError(cluster, 'unpack_lrm_resource', 'Ignoring invalid lrm_resource entry: No id', {
+      code: 'status-invalid',
+    });
     return undefined;
   }
   const operations = entry.elements('lrm_rsc_op');

@@ -70,7 +70,9 @@ export function readOperation(resource: Resource, node: Node, xml: Element): His
   const { id } = xml;
   const ignore = (source: string, why: string): undefined => {
     const where = `${id === undefined ? '' : `${id} `}for ${resource.id} on ${node.name}`;
-    configError(resource.cluster, source, `Ignoring resource history entry ${where} ${why}`);
+    configError(resource.cluster, source, `Ignoring resource history entry ${where} ${why}`, {
+      code: 'status-invalid',
+    });
     return undefined;
   };
   if (id === undefined) return ignore('unpack_rsc_op', 'without ID');

@@ -11,7 +11,7 @@ import type { Cluster } from '../model/cluster.js';
 export function compareAge(a: Element, b: Element, logger: ClusterLog): number {
   const sameNode = isSameNode(a, b);
   if (sameNode && a.id === b.id) {
-    configError(logger, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`);
+    configError(logger, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`, { code: 'status-invalid' });
     return 0;
   }
   const callA = int(a.get('call-id'), -1);

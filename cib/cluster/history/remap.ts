@@ -31,7 +31,7 @@ export function remapResult(operation: HistoryOperation, progress: HistoryProgre
 
   if (operation.expected < 0) {
     const text = `Expected result not found for ${operation.key} on ${node.name} (corrupt or obsolete CIB?)`;
-    configWarning(resource.cluster, SOURCE, text);
+    configWarning(resource.cluster, SOURCE, text, { code: 'status-invalid' });
     operation.execution = error;
   } else operation.execution = operation.exit === operation.expected ? done : error;
   remapExit(operation, progress, expired);

@@ -76,7 +76,11 @@ function readPorts(network: Element, logger: ClusterLog): Port[] {
     const source = port ?? mapping.get('range');
     if (source)
       ports.push({ source, target: (port === undefined ? undefined : mapping.get('internal-port')) ?? source });
-    else configError(logger, 'pe__unpack_bundle', `Invalid port directive ${mapping.id}`);
+    else
+      configError(logger, 'pe__unpack_bundle', `Invalid port directive ${mapping.id}`, {
+        code: 'setting-ignored',
+        id: mapping.id,
+      });
   }
   return ports;
 }
@@ -89,7 +93,11 @@ function readMounts(storage: Element | undefined, logger: ClusterLog): Mount[] {
     const target = mapping.get('target-dir');
     if (source !== undefined && target !== undefined) {
       mounts.push({ source, target, options: mapping.get('options'), perReplica: directory === undefined });
-    } else configError(logger, 'pe__unpack_bundle', `Invalid mount directive ${mapping.id}`);
+    } else
+      configError(logger, 'pe__unpack_bundle', `Invalid mount directive ${mapping.id}`, {
+        code: 'setting-ignored',
+        id: mapping.id,
+      });
   }
   return mounts;
 }
@@ -112,7 +120,7 @@ export function hasConnection(settings: BundleSettings, id: string, logger: Clus
   if (settings.controlPort === undefined) return false;
   if (settings.replicasPerHost > 1) {
     const text = `Specifying the 'control-port' for ${id} requires 'replicas-per-host=1'`;
-    configError(logger, 'valid_network', text);
+    configError(logger, 'valid_network', text, { code: 'setting-ignored', word: 'replicas-per-host' });
     settings.replicasPerHost = 1;
   }
   return true;

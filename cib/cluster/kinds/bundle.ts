@@ -39,7 +39,7 @@ export const bundleReader: KindReader<Bundle> = {
     if (primitive) {
       if (!hasConnection(settings, bundle.id, cluster)) {
         const text = `Cannot control ${bundle.id} inside ${primitive.id} without either ip-range-start or control-port`;
-        configError(cluster, SOURCE, text);
+        configError(cluster, SOURCE, text, { code: 'resource-ignored' });
         return false;
       }
       bundle.child = build(bundledClone(bundle, settings, primitive), bundle) as Clone | undefined;
@@ -76,7 +76,7 @@ function makeReplicas(bundle: Bundle, settings: BundleSettings, build: Build): b
   for (const plan of plans) {
     const replica = makeReplica(bundle, settings, hosts, plan, build);
     if (!replica) {
-      configError(bundle.cluster, SOURCE, `Failed unpacking resource ${bundle.id}`);
+      configError(bundle.cluster, SOURCE, `Failed unpacking resource ${bundle.id}`, { code: 'resource-ignored' });
       return false;
     }
     bundle.replicas.push(replica);

@@ -30,7 +30,7 @@ export const cloneReader: KindReader<Clone> = {
     readOptions(clone);
     const cloned = childOf(clone.xml);
     if (!cloned) {
-      configError(clone.cluster, 'clone_unpack', `${clone.id} has nothing to clone`);
+      configError(clone.cluster, 'clone_unpack', `${clone.id} has nothing to clone`, { code: 'resource-ignored' });
       return false;
     }
     clone.childXml = cloned;
@@ -66,7 +66,7 @@ function readOptions(clone: Clone): void {
   clone.interleave = isTrue(meta.get('interleave'));
   if (!clone.unique && clone.cloneNodeMax > 1) {
     const text = `Ignoring clone-node-max of ${clone.cloneNodeMax} for ${clone.id} because anonymous clones support only one instance per node`;
-    configError(cluster, 'clone_unpack', text);
+    configError(cluster, 'clone_unpack', text, { code: 'setting-ignored', word: 'clone-node-max' });
     clone.cloneNodeMax = 1;
   }
 }
@@ -75,7 +75,7 @@ function readLegacyOption({ meta, id, cluster }: Clone, name: string, oldName: s
   const value = meta.get(oldName);
   if (value === undefined) return undefined;
   const text = `Support for the ${oldName} meta-attribute (such as in ${id}) is deprecated and will be removed in a future release. Use the ${name} meta-attribute instead.`;
-  warnOnce(cluster, 'unpack_meta_int', oldName, text);
+  warnOnce(cluster, 'unpack_meta_int', oldName, text, { word: oldName });
   return value;
 }
 

@@ -15,7 +15,7 @@ export const groupReader: KindReader<Group> = {
       if (member) group.children.push(member);
     }
     if (group.children.length > 0) return true;
-    configError(group.cluster, 'group_unpack', `Group ${group.id} has no members`);
+    configError(group.cluster, 'group_unpack', `Group ${group.id} has no members`, { code: 'resource-ignored' });
     return false;
   },
 };
@@ -24,6 +24,6 @@ export const groupReader: KindReader<Group> = {
 function legacyFlag({ meta, cluster }: Group, name: string): boolean {
   if (booleanValue(meta.get(name)) !== false) return true;
   const text = `Support for the '${name}' group meta-attribute is deprecated and will be removed in a future release (use a resource set instead)`;
-  warnOnce(cluster, 'set_group_flag', `group ${name}`, text);
+  warnOnce(cluster, 'set_group_flag', `group ${name}`, text, { word: name });
   return false;
 }

@@ -22,7 +22,7 @@ export const primitiveReader: KindReader<Primitive> = {
     if (!capabilities.unique && primitive.unique && top.kind === 'clone') makeAnonymous(top, primitive, standard);
     if (!capabilities.promotable && top.promotable) {
       const text = `Resource ${primitive.id} is of type ${standard} and therefore cannot be used as a promotable clone resource`;
-      configError(primitive.cluster, 'native_unpack', text);
+      configError(primitive.cluster, 'native_unpack', text, { code: 'resource-ignored' });
       return false;
     }
     return true;
@@ -33,7 +33,11 @@ export const primitiveReader: KindReader<Primitive> = {
 function makeAnonymous(clone: Clone, primitive: Primitive, standard: string | undefined): void {
   const { cluster } = clone;
   const text = `Ignoring globally-unique for ${clone.id} because ${standard} resources such as ${primitive.id} can be used only as anonymous clones`;
-  configWarning(cluster, 'pe__force_anon', text);
+  configWarning(cluster, 'pe__force_anon', text, {
+    code: 'setting-ignored',
+    id: clone.xml.id,
+    word: 'globally-unique',
+  });
   clone.cloneNodeMax = 1;
   clone.cloneMax = Math.min(clone.cloneMax, cluster.nodes.length);
   for (const each of within(clone)) clearUnique(each);

@@ -1,9 +1,33 @@
+/** What a finding is about. */
+export interface Subject {
+  /** The id of the element at fault. `attributeFindings` supplies that of the resource or constraint being unpacked. */
+  id?: string | undefined;
+  /** The name or value at fault. */
+  readonly word?: string | undefined;
+  /** The option that has this value. */
+  readonly option?: string;
+}
+
+export interface Cause extends Subject {
+  /** `lib/editing/checks/codes.ts` describes these. */
+  readonly code:
+    | 'constraint-ignored'
+    | 'deprecated'
+    | 'fence-device-missing'
+    | 'fencing-disabled'
+    | 'node-duplicate'
+    | 'operation-ignored'
+    | 'reference-missing'
+    | 'resource-ignored'
+    | 'rule-invalid'
+    | 'setting-ignored'
+    | 'status-invalid';
+}
+
 /** A configuration problem that crm_verify reports. */
-export interface Finding {
+export interface Finding extends Cause {
   readonly level: 'error' | 'warning';
   readonly text: string;
-  /** The configuration uses a feature that a future release will remove. */
-  readonly isDeprecation?: true;
 }
 
 /** A log message. `source` is the name of Pacemaker's function, which operators filter by. */

@@ -112,7 +112,7 @@ function delayUntilNextInterval(
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     const text = `Ignoring 'interval-origin' for operation '${id ?? '(missing ID)'}' because '${origin}' is not valid`;
-    configError(cluster, 'unpack_interval_origin', text);
+    configError(cluster, 'unpack_interval_origin', text, { code: 'setting-ignored', id, word: origin });
     return undefined;
   }
   const seconds = toSeconds(interval);

@@ -32,7 +32,12 @@ export function validateOnFail(
   const value = meta.get('on-fail');
   const reset = (operation: string, why: string): void => {
     const text = `Resetting 'on-fail' for ${resource.id} ${operation} action to default value because ${why}`;
-    configError(resource.cluster, 'validate_on_fail', text);
+    configError(resource.cluster, 'validate_on_fail', text, {
+      code: 'setting-ignored',
+      id: resource.xml.id,
+      word: value,
+      option: 'on-fail',
+    });
     meta.delete('on-fail');
   };
   if (name === 'stop' && value !== undefined && /^(?:standby|demote|stop)$/i.test(value)) {
@@ -86,7 +91,12 @@ function configuredOnFail(resource: Resource, name: string, value: string): OnFa
     case 'fence': {
       if (cluster.options.fencingEnabled) return 'fence';
       const text = `Resetting 'on-fail' for ${name} of ${id} to 'stop' because 'fence' is not valid when fencing is disabled`;
-      configError(cluster, source, text);
+      configError(cluster, source, text, {
+        code: 'fencing-disabled',
+        id: resource.xml.id,
+        word: value,
+        option: 'on-fail',
+      });
       return 'stop';
     }
     case 'restart-container':
@@ -94,7 +104,12 @@ function configuredOnFail(resource: Resource, name: string, value: string): OnFa
   }
   const named = Object.hasOwn(POLICIES_BY_NAME, key) ? POLICIES_BY_NAME[key] : undefined;
   if (!named) {
-    configError(cluster, source, `Using default 'on-fail' for ${name} of ${id} because '${value}' is not valid`);
+    configError(cluster, source, `Using default 'on-fail' for ${name} of ${id} because '${value}' is not valid`, {
+      code: 'setting-ignored',
+      id: resource.xml.id,
+      word: value,
+      option: 'on-fail',
+    });
   }
   return named;
 }

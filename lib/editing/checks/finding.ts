@@ -30,6 +30,8 @@ export interface CheckFinding extends Culprit {
   readonly serious?: boolean;
   /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
+  /** The constraints that cause it. */
+  readonly constraints?: readonly string[];
 }
 
 /** A finding that is more than advice. */

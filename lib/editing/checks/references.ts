@@ -2,6 +2,7 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf, targetsOf } from '../../../cib/references/names.js';
+import { MAX_ERRORS } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
@@ -64,10 +65,11 @@ const idsIn = ({ objects }: Workspace): string[] => objects.map(({ id }) => id);
 
 /** A tag may refer to any kind of object. */
 const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[] =>
-  tag.elements('obj_ref').flatMap((reference) => {
-    const named = reference.get('id') ?? '';
-    return workspace.find(named) ? [] : [missing(id, 'object', named, idsIn(workspace))];
-  });
+  tag
+    .elements('obj_ref')
+    .filter((reference) => !workspace.find(reference.id ?? ''))
+    .slice(0, MAX_ERRORS)
+    .map((reference) => missing(id, 'object', reference.id ?? '', idsIn(workspace)));
 
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];

@@ -1,12 +1,13 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { LogEntry } from '../../../cib/cluster/model/finding.js';
-import { NEEDS_FENCING } from '../../../cib/cluster/resources.js';
+import type { Finding as ClusterFinding, LogEntry } from '../../../cib/cluster/model/finding.js';
+import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Finding } from '../../../cib/schema/finding.js';
 import { LATEST_SCHEMA } from '../../../cib/schema/versions.js';
 import { remarkText } from '../../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import { Element } from '../../../cib/xml/element.js';
+import { enclosingObject } from '../objects/configured.js';
 import { type CheckFinding, finding } from './finding.js';
 
 /** Receives the results of a verification as they are found. */
@@ -53,23 +54,28 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   const noop = (): void => {};
   const verifier = new Verifier({
     invalid: noop,
-    fault: (finding) => findings.push(finding),
+    fault: (found) => findings.push(found),
     remark: noop,
     notice: noop,
     log: noop,
   });
   const root = await verifier.upgrade(cib);
-  const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
-    import('../../scheduler/actions/recurring.js'),
-    import('../../../cib/cluster/kinds/status.js'),
-  ]);
-  // Check recurring operations explicitly: crm_verify does so while scheduling actions, which needs a status.
-  const checkOperations = ({ resources }: Cluster): void => {
-    const primitives = resources.flatMap((resource) => [...primitivesIn(resource)]);
-    new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
-  };
-  if (root) await verifier.schedule(root, now, true, checkOperations);
-  return [...new Map(findings.map((finding) => [finding.text, finding])).values()];
+  if (root) await verifier.unpack(root, now);
+  return [...new Map(findings.map((found) => [`${found.object} ${found.text}`, found])).values()];
+}
+
+/** Names the object that each finding's element is part of. */
+function withObjects(findings: readonly ClusterFinding[], cib: Element): CheckFinding[] {
+  const ids = new Set(findings.flatMap(({ id }) => id ?? []));
+  const owners = new Map<string | undefined, string | undefined>();
+  for (const element of ids.size > 0 ? (cib.child('configuration')?.walk() ?? []) : []) {
+    if (ids.has(ownId(element) ?? '')) owners.set(element.id, enclosingObject(element)?.id);
+  }
+  return findings.map(({ id, option, ...found }) => ({
+    ...found,
+    object: owners.get(id) ?? id,
+    after: option ? [option] : [],
+  }));
 }
 
 /** The scheduler's findings, as `crm_verify` reports them. Its errors always block a commit. */
@@ -149,30 +155,46 @@ class Verifier {
       this.listener.log({ level: 'notice', source: 'log_list_item', text: `Actions: ${text}` });
   }
 
+  /** Reports each use of a deprecated feature, of which the log has only the first. */
+  async unpack(root: Element, now: number): Promise<void> {
+    const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
+      import('../../scheduler/actions/recurring.js'),
+      import('../../../cib/cluster/kinds/status.js'),
+    ]);
+    await this.run(root, now, true, (cluster) => {
+      // crm_verify checks recurring operations while scheduling actions, which needs a status.
+      const primitives = cluster.resources.flatMap((resource) => [...primitivesIn(resource)]);
+      new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
+      for (const found of withObjects(cluster.findings, root)) this.fault(found);
+    });
+  }
+
   /** @param validateOnly skip the passes that need a status */
-  async schedule(root: Element, now: number, validateOnly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
+  schedule(root: Element, now: number, validateOnly: boolean): Promise<void> {
+    return this.run(root, now, validateOnly, (cluster) => {
+      for (const entry of cluster.log) {
+        if (entry.finding) this.fault(entry.finding);
+        // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
+        else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
+      }
+    });
+  }
+
+  private async run(
+    root: Element,
+    now: number,
+    validateOnly: boolean,
+    report: (cluster: Cluster) => void,
+  ): Promise<void> {
     const [{ schedule }, { orderingCycles }] = await Promise.all([
       import('../../scheduler/schedule.js'),
       import('../../scheduler/orderings/cycles.js'),
     ]);
     try {
       const cluster = schedule(root, { now, noCounts: true, validateOnly });
-      check?.(cluster);
-      for (const entry of cluster.log) {
-        if (entry.finding)
-          this.fault({
-            code: entry.finding.isDeprecation
-              ? 'deprecated'
-              : entry.text === NEEDS_FENCING
-                ? 'fence-device-missing'
-                : 'setting-ignored',
-            ...entry.finding,
-          });
-        // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
-        else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
-      }
-      for (const { text, resources } of orderingCycles(cluster))
-        this.fault({ ...finding('ordering-cycle', text), resources });
+      report(cluster);
+      for (const { text, resources, constraints } of orderingCycles(cluster))
+        this.fault({ ...finding('ordering-cycle', text), resources, constraints });
       if (!validateOnly) await this.logActions(cluster);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

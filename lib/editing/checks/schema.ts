@@ -2,7 +2,7 @@
 
 import { ownId } from '../../../cib/references/names.js';
 import { referrersIn } from '../../../cib/references/tree.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, MAX_ERRORS } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
@@ -27,12 +27,16 @@ export async function violationsIn(workspace: Pick<Workspace, 'cib'>): Promise<C
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];
-  return explained.length > 0
-    ? explained
-    : findings.map(({ path, message }) => ({
-        ...finding('schema-violation', `${path}: ${message}`),
-        detail: `${path} ${message}`,
-      }));
+  if (explained.length > 0) return explained;
+  const owners = new Map([...(workspace.cib.child('configuration')?.walk() ?? [])].map((part) => [pathOf(part), part]));
+  return findings.map(({ path, message }) => {
+    const element = owners.get(path);
+    return {
+      ...finding('schema-violation', `${path}: ${message}`),
+      object: element && enclosingObject(element)?.id,
+      detail: message,
+    };
+  });
 }
 
 /**
@@ -63,10 +67,14 @@ async function duplicateIds(cib: Element): Promise<CheckFinding[]> {
 /** References that the schema would report as unknown IDREFs. */
 function missingTargets(cib: Element): CheckFinding[] {
   const ids = new Set([...cib.walk()].map(ownId));
-  return [...referrersIn(cib)].flatMap(([id, referrers]) =>
+  const counts = new Map<string, number>();
+  const found = [...referrersIn(cib)].flatMap(([id, referrers]) =>
     referrers.flatMap((referrer) => {
       const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
       if (!object) return [];
+      const count = counts.get(object.id) ?? 0;
+      counts.set(object.id, count + 1);
+      if (count >= MAX_ERRORS) return [];
       return {
         ...finding('reference-missing', `${objectName(object)} refers to '${id}', which does not exist`),
         object: object.id,
@@ -75,4 +83,11 @@ function missingTargets(cib: Element): CheckFinding[] {
       };
     }),
   );
+  const omitted = [...counts]
+    .filter(([, count]) => count > MAX_ERRORS)
+    .map(([object, count]) => ({
+      ...finding('reference-missing', `${object} refers to ${count - MAX_ERRORS} more missing objects`),
+      object,
+    }));
+  return [...found, ...omitted];
 }

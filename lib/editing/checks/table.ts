@@ -25,6 +25,8 @@ export interface Check {
    * makes it a warning. To find those problems, the check also runs on the base.
    */
   readonly existing?: 'omit' | 'demote';
+  /** Some of its messages name no object, so equal ones are shown once, unless each gets its place in a file. */
+  readonly isDistinct?: true;
   readonly run: (scope: Scope) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
 }
 
@@ -56,6 +58,7 @@ export const CHECKS: readonly Check[] = [
     run: ({ workspace, now }) => schedulerFindings(workspace.cib, now.getTime()),
     when: ({ schema }) => schema === 'valid',
     existing: 'omit',
+    isDistinct: true,
   },
   {
     run: ({ workspace, client, now, settings, changes }) =>

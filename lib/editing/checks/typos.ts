@@ -8,6 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { correction, INTEGER, nearestValue, optionsIn } from '../../command/option-values.js';
 import { nearest } from '../../command/suggest.js';
 import { type ConfiguredObject, objectAt } from '../objects/configured.js';
+import type { FindingCode } from './codes.js';
 import { type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
 import { isRefused } from './retired.js';
 import type { Scope } from './scope.js';
@@ -35,12 +36,12 @@ export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
   return visit(element).map((found) => ({ ...found, object: id }));
 }
 
+const SCHEDULER_CODES: readonly FindingCode[] = ['setting-ignored', 'rule-invalid', 'deprecated'];
+
 /** The scheduler reports some typos itself. */
 export function unreportedTypos({ objects, reported }: Scope): Typo[] {
-  const quoted = new Set(
-    reported.flatMap(({ code, text }) => (code === 'setting-ignored' && text.match(/'[^']*'/g)) || []),
-  );
-  return objects.flatMap(checkTypos).filter(({ word }) => !quoted.has(`'${word}'`));
+  const words = new Set(reported.flatMap(({ code, word }) => (SCHEDULER_CODES.includes(code) ? [word] : [])));
+  return objects.flatMap(checkTypos).filter(({ word }) => !words.has(word));
 }
 
 function checkPair(subject: string, pair: Element): Typo[] {

@@ -78,7 +78,9 @@ async function runChecks(input: Omit<Scope, 'reported'>): Promise<CheckFinding[]
   for (const check of CHECKS) {
     if (check.when?.(scope) === false) continue;
     const found = await check.run(scope);
-    results.push(scope.isWhole ? found : await comparedWithBase(check, found, scope));
+    const shown = scope.isWhole ? found : await comparedWithBase(check, found, scope);
+    const isMerged = check.isDistinct && !scope.settings.keepsRepeats;
+    results.push(isMerged ? [...new Map(shown.map((each) => [each.text, each])).values()] : shown);
     for (const each of found) reported.push(each);
   }
   return results.flat();

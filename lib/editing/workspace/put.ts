@@ -1,6 +1,6 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import { hasNoEffect, isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { CibError, throwAll } from '../../../cib/result/error.js';
+import { CibError, MAX_ERRORS, throwAll } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions } from '../objects/competing-sets.js';
 import { type ConfiguredObject, type DraftObject, idOf, REFERENCE } from '../objects/configured.js';
@@ -102,7 +102,15 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, dest
 function checkConstraint(editor: ConfigurationEditor, id: string, constraint: Element): void {
   const missing = resourcesOf(constraint).filter((resource) => !editor.findResource(resource));
   const problem = (name: string): string => `constraint ${id} references a resource ${name} which doesn't exist`;
-  throwAll(missing.map((word) => new CibError('ENXIO', problem(word), { object: id, word })));
+  refuseMissing(id, missing, problem);
+}
+
+function refuseMissing(id: string, missing: readonly string[], problem: (name: string) => string): void {
+  const errors = missing.slice(0, MAX_ERRORS).map((word) => new CibError('ENXIO', problem(word), { object: id, word }));
+  const [word, more] = [missing[MAX_ERRORS], missing.length - MAX_ERRORS];
+  if (word !== undefined)
+    errors.push(new CibError('ENXIO', `${id} refers to ${more} more missing objects`, { object: id, word }));
+  throwAll(errors);
 }
 
 /** Move the resources that a container names into it. @returns their ids */
@@ -114,9 +122,7 @@ function gatherMembers(
 ): Set<string> {
   const references = container.elements(REFERENCE);
   const missing = references.map((reference) => reference.id ?? '').filter((name) => !editor.findResource(name));
-  throwAll(
-    missing.map((word) => new CibError('ENXIO', `${id} refers to missing object ${word}`, { object: id, word })),
-  );
+  refuseMissing(id, missing, (name) => `${id} refers to missing object ${name}`);
   const named = references.map((reference) => {
     const member = memberNamed(editor, container, reference.id ?? '');
     checkFree(container, member, old);

@@ -30,7 +30,7 @@ export function scheduleNodeActions(cluster: Cluster): void {
       if (node.remoteReset && hasManaged && canFence(cluster, node)) fenceGuest(node, node.remote, cluster);
     } else if (!fenceOrShutDown(node, cluster, hasManaged, scheduled) && node.unclean) {
       hasUnfenced = true;
-      configWarning(cluster, SOURCE, `Node ${node.name} is unclean but cannot be fenced`);
+      configWarning(cluster, SOURCE, `Node ${node.name} is unclean but cannot be fenced`, { code: 'fencing-disabled' });
     }
   }
   if (hasUnfenced) warnOfUnfencedNodes(cluster);
@@ -80,7 +80,7 @@ function warnOfUnfencedNodes(cluster: Cluster): void {
   if (!cluster.options.fencingEnabled) {
     const text =
       'Resource functionality and data integrity cannot be guaranteed (configure, enable, and test fencing to correct this)';
-    configWarning(cluster, SOURCE, text);
+    configWarning(cluster, SOURCE, text, { code: 'fencing-disabled' });
   } else if (!cluster.quorate) {
     const text = 'Unclean nodes will not be fenced until quorum is attained or no-quorum-policy is set to ignore';
     note(cluster, 'notice', SOURCE, text);

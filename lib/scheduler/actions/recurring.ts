@@ -51,7 +51,7 @@ function readRecurring(resource: Resource, config: OperationConfig): Recurring |
   const { id } = config.xml;
   if (intervalMs === 0) return undefined;
   const ignore = (source: string, text: string): undefined => {
-    configError(resource.cluster, source, text);
+    configError(resource.cluster, source, text, { code: 'operation-ignored', id, word: name, option: 'op' });
     return undefined;
   };
   const source = 'is_recurring_history';
@@ -63,7 +63,7 @@ function readRecurring(resource: Resource, config: OperationConfig): Recurring |
     const text = `Operation ${second} is duplicate of ${first} (do not use same name and interval combination more than once per resource)`;
     return ignore('is_op_dup', text);
   }
-  const role = configuredRole(resource.cluster, config.role);
+  const role = configuredRole(resource.cluster, config.role, id);
   if (config.role !== undefined && role === Role.unknown) {
     return ignore(source, `Ignoring ${id} role because ${config.role} is not a valid role`);
   }

@@ -76,6 +76,6 @@ function probeMode({ cluster }: Resource, discovery: string | undefined): Probe 
   const mode = discovery?.toLowerCase() ?? 'always';
   if (mode === 'always' || mode === 'never' || mode === 'exclusive') return mode;
   const text = `Invalid resource-discovery value ${discovery} in location constraint`;
-  configError(cluster, 'pcmk__new_location', text);
+  configError(cluster, 'pcmk__new_location', text, { code: 'setting-ignored', word: discovery });
   return 'always';
 }

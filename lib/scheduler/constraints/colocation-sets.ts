@@ -23,7 +23,7 @@ export function colocateMembers(rule: ColocationRule, set: Element): void {
   const score = text === undefined ? rule.score : parseScore(text, cluster.options.healthScores);
   if (score === undefined) {
     const problem = `Ignoring colocation '${id}' for set '${setId}' because '${text}' is not a valid score`;
-    configError(cluster, SOURCE, problem);
+    configError(cluster, SOURCE, problem, { code: 'constraint-ignored', word: text });
     return;
   }
   if (score === 0) return;
@@ -37,7 +37,10 @@ export function colocateMembers(rule: ColocationRule, set: Element): void {
   for (const member of members) {
     const resource = constrained(cluster, member);
     if (!resource) {
-      configError(cluster, SOURCE, `Ignoring ${member} and later resources in set ${setId}: No such resource`);
+      configError(cluster, SOURCE, `Ignoring ${member} and later resources in set ${setId}: No such resource`, {
+        code: 'constraint-ignored',
+        word: member,
+      });
       return;
     }
     if (score < 0) {
@@ -63,7 +66,7 @@ const SOURCE = 'unpack_colocation_set';
 
 function warnOfOrdering(cluster: Cluster, setId: string): void {
   const text = `Support for 'ordering' other than 'group' in resource_set (such as ${setId}) is deprecated and will be removed in a future release`;
-  warnOnce(cluster, SOURCE, 'set ordering', text);
+  warnOnce(cluster, SOURCE, 'set ordering', text, { word: 'ordering' });
 }
 
 /** Colocates two sets. A sequential set is represented by its first member, or by its last if it is the primary. */
@@ -96,7 +99,7 @@ function endOfSet(
     if (resource) return [resource];
     const because = `${which} resource ${id} not found`;
     const text = `Ignoring colocation of set ${first.id} with set ${second.id} because ${because}`;
-    configError(cluster, 'colocate_rsc_sets', text);
+    configError(cluster, 'colocate_rsc_sets', text, { code: 'constraint-ignored', word: id });
     return undefined;
   }
   return everyMember(rule, first, second, members);
@@ -116,7 +119,7 @@ function everyMember(
       continue;
     }
     const text = `Ignoring colocation of set ${first.id} resource ${id} with set ${second.id}: No such resource`;
-    configError(cluster, 'colocate_rsc_sets', text);
+    configError(cluster, 'colocate_rsc_sets', text, { code: 'constraint-ignored', word: id });
   }
   return found;
 }
@@ -134,7 +137,10 @@ export function colocate(
   const [dependentRole, primaryRole] = roles.map((role) => constraintRole(cluster, role));
   if (dependentRole === undefined || primaryRole === undefined) {
     const bad = dependentRole === undefined ? roles[0] : roles[1];
-    configError(cluster, 'pcmk__parse_constraint_role', `Ignoring constraint ${id}: Invalid role '${bad}'`);
+    configError(cluster, 'pcmk__parse_constraint_role', `Ignoring constraint ${id}: Invalid role '${bad}'`, {
+      code: 'constraint-ignored',
+      word: bad,
+    });
     return;
   }
   addColocation({ id, dependent, primary, score, dependentRole, primaryRole, attribute, influence, explicit: true });
@@ -146,7 +152,7 @@ export function hasInfluence({ cluster, id, influence }: ColocationRule, depende
     const value = booleanValue(influence);
     if (value !== undefined) return value;
     const text = `Constraint '${id}' has invalid value for influence (using default)`;
-    configError(cluster, 'unpack_influence', text);
+    configError(cluster, 'unpack_influence', text, { code: 'setting-ignored', word: influence });
   }
   return dependent.critical;
 }

@@ -11,7 +11,9 @@ import { expandTags, setsOf } from './sets.js';
 export function unpackColocation(cluster: Cluster, constraint: Element): void {
   const { id = '' } = constraint;
   if (id === '') {
-    configError(cluster, 'pcmk__unpack_colocation', 'Ignoring rsc_colocation without id');
+    configError(cluster, 'pcmk__unpack_colocation', 'Ignoring rsc_colocation without id', {
+      code: 'constraint-ignored',
+    });
     return;
   }
   const places = [
@@ -24,7 +26,7 @@ export function unpackColocation(cluster: Cluster, constraint: Element): void {
   const score = text === undefined ? 0 : parseScore(text, cluster.options.healthScores);
   if (score === undefined) {
     const problem = `Ignoring colocation ${id} because '${text}' is not a valid score`;
-    configError(cluster, 'pcmk__unpack_colocation', problem);
+    configError(cluster, 'pcmk__unpack_colocation', problem, { code: 'constraint-ignored', word: text });
     return;
   }
   const rule = { cluster, id, score, influence: expanded.get('influence') };
@@ -32,7 +34,9 @@ export function unpackColocation(cluster: Cluster, constraint: Element): void {
   for (const set of setsOf(cluster, expanded)) {
     if (!set) return;
     if (!set.id) {
-      configError(cluster, 'pcmk__unpack_colocation', 'Ignoring resource_set without id');
+      configError(cluster, 'pcmk__unpack_colocation', 'Ignoring resource_set without id', {
+        code: 'constraint-ignored',
+      });
       continue;
     }
     colocateMembers(rule, set);
@@ -49,12 +53,12 @@ function unpackPair(rule: ColocationRule, constraint: Element): void {
   if (!dependent || !primary) {
     const missing = constraint.get(dependent ? 'with-rsc' : 'rsc');
     const text = `Ignoring constraint '${id}' because resource '${missing}' does not exist`;
-    configError(cluster, 'unpack_simple_colocation', text);
+    configError(cluster, 'unpack_simple_colocation', text, { code: 'constraint-ignored', word: missing });
     return;
   }
   if (booleanValue(constraint.get('symmetrical')) === true) {
     const text = "The colocation constraint 'symmetrical' attribute has been removed";
-    configWarning(cluster, 'unpack_simple_colocation', text);
+    configWarning(cluster, 'unpack_simple_colocation', text, { code: 'setting-ignored', word: 'symmetrical' });
   }
   const roles = [constraint.get('rsc-role'), constraint.get('with-rsc-role')] as const;
   const influence = hasInfluence(rule, dependent);

@@ -32,7 +32,7 @@ export function addLocationRule(
   const fault = errorOf(rule, role);
   if (fault !== undefined || role === undefined || rule.id === undefined) {
     const text = `Ignoring location constraint '${constraint.id}' because ${fault}`;
-    configError(cluster, 'generate_location_rule', text);
+    configError(cluster, 'generate_location_rule', text, { code: 'constraint-ignored' });
     return;
   }
   const attribute = rule.get('score-attribute');
@@ -103,13 +103,15 @@ function fixedScore({ cluster }: Resource, rule: Element): number | undefined {
   const text = rule.get('score');
   const ignoring = `Ignoring location constraint rule ${rule.id} because`;
   if (text === undefined) {
-    configError(cluster, 'score_from_rule', `${ignoring} neither score nor score-attribute was specified`);
+    configError(cluster, 'score_from_rule', `${ignoring} neither score nor score-attribute was specified`, {
+      code: 'constraint-ignored',
+    });
     return undefined;
   }
   const score = parseScore(text, cluster.options.healthScores);
   if (score === undefined) {
     const problem = `'${text}' is not a valid score: Bad input value provided`;
-    configError(cluster, 'score_from_rule', `${ignoring} ${problem}`);
+    configError(cluster, 'score_from_rule', `${ignoring} ${problem}`, { code: 'constraint-ignored' });
   }
   return score;
 }

@@ -36,14 +36,19 @@ export function unpackLocation(cluster: Cluster, constraint: Element): void {
 
 function unpackSet(cluster: Cluster, constraint: Element, set: Element): boolean {
   if (set.id === undefined) {
-    configError(cluster, 'unpack_location_set', `Ignoring resource_set without id in constraint '${constraint.id}'`);
+    configError(cluster, 'unpack_location_set', `Ignoring resource_set without id in constraint '${constraint.id}'`, {
+      code: 'constraint-ignored',
+    });
     return false;
   }
   const overrides = { role: set.get('role'), score: set.get('score') };
   for (const id of membersOf(set)) {
     const resource = constrained(cluster, id);
     if (!resource) {
-      configError(cluster, 'unpack_location_set', `${set.id}: No resource found for ${id}`);
+      configError(cluster, 'unpack_location_set', `${set.id}: No resource found for ${id}`, {
+        code: 'constraint-ignored',
+        word: id,
+      });
       return false;
     }
     unpackOne(cluster, constraint, resource, overrides);
@@ -56,7 +61,7 @@ function unpackPattern(cluster: Cluster, constraint: Element, pattern: string): 
   const regex = posixPattern(invert ? pattern.slice(1) : pattern);
   if (!regex) {
     const text = `Ignoring constraint '${constraint.id}' because rsc-pattern has invalid value '${invert ? pattern.slice(1) : pattern}'`;
-    configError(cluster, 'unpack_simple_location', text);
+    configError(cluster, 'unpack_simple_location', text, { code: 'constraint-ignored', word: pattern });
     return;
   }
   for (const resource of cluster.resources) {
@@ -75,7 +80,7 @@ function unpackOne(
   const { id = '' } = constraint;
   if (!resource) {
     const text = `Ignoring constraint '${id}' because resource '${constraint.get('rsc')}' does not exist`;
-    configWarning(cluster, SOURCE, text);
+    configWarning(cluster, SOURCE, text, { code: 'constraint-ignored', word: constraint.get('rsc') });
     return;
   }
   const name = constraint.get('node');
@@ -92,13 +97,19 @@ function unpackOne(
   }
   const parsed = parseScore(score, cluster.options.healthScores);
   if (parsed === undefined) {
-    configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${score}' is not a valid score`);
+    configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${score}' is not a valid score`, {
+      code: 'constraint-ignored',
+      word: score,
+    });
     return;
   }
   const roleText = overrides.role ?? constraint.get('role');
   const role = locationRole(cluster, roleText);
   if (role === undefined) {
-    configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${roleText}' is not a valid role`);
+    configError(cluster, SOURCE, `Ignoring location constraint ${id} because '${roleText}' is not a valid role`, {
+      code: 'constraint-ignored',
+      word: roleText,
+    });
     return;
   }
   addLocation(id, resource, [candidate(node, parsed)], role, constraint.get('resource-discovery'));

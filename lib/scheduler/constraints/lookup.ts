@@ -25,7 +25,10 @@ export const isTag = (found: Resource | Tag): found is Tag => 'members' in found
 function tagOf(cluster: Cluster, id: string): Tag | undefined {
   const tag = cluster.templates.get(id) ?? cluster.tags.get(id);
   if (!tag) {
-    configWarning(cluster, SOURCE, `No resource, template, or tag named '${id}'`);
+    configWarning(cluster, SOURCE, `No resource, template, or tag named '${id}'`, {
+      code: 'constraint-ignored',
+      word: id,
+    });
     return undefined;
   }
   if (tag.members.length > 0) return tag;

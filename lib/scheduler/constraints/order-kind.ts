@@ -23,7 +23,7 @@ export function orderKind(cluster: Cluster, element: Element): OrderKind {
   if (kind === 'Optional' || kind === 'Mandatory' || kind === 'Serialize') return kind;
   if (kind !== undefined) {
     const problem = `Resetting 'kind' for constraint ${element.id ?? 'missing ID'} to 'Mandatory'`;
-    configError(cluster, SOURCE, `${problem} because '${kind}' is not valid`);
+    configError(cluster, SOURCE, `${problem} because '${kind}' is not valid`, { code: 'setting-ignored', word: kind });
     return 'Mandatory';
   }
   const score = element.get('score');
@@ -53,7 +53,7 @@ export function symmetryOf(
   if (!symmetrical) return 'none';
   if (kind !== 'Serialize') return 'forward';
   const text = `Ignoring symmetrical for '${element.id}' because not valid with kind of 'Serialize'`;
-  configWarning(cluster, 'get_ordering_symmetry', text);
+  configWarning(cluster, 'get_ordering_symmetry', text, { code: 'setting-ignored', word: 'symmetrical' });
   return 'none';
 }
 
@@ -90,7 +90,10 @@ const INVERSE: Readonly<Record<string, string>> = {
 export function inverseOf(cluster: Cluster, action: string): string | undefined {
   const inverse = INVERSE[action];
   if (inverse === undefined) {
-    configWarning(cluster, 'invert_action', `Unknown action '${action}' specified in order constraint`);
+    configWarning(cluster, 'invert_action', `Unknown action '${action}' specified in order constraint`, {
+      code: 'setting-ignored',
+      word: action,
+    });
   }
   return inverse;
 }

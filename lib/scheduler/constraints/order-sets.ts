@@ -42,7 +42,10 @@ function resourcesOf(cluster: Cluster, name: string, ids: readonly (string | und
   for (const id of ids) {
     const resource = constrained(cluster, id);
     if (!resource) {
-      configError(cluster, 'unpack_order_set', `${name}: No resource found for ${id}`);
+      configError(cluster, 'unpack_order_set', `${name}: No resource found for ${id}`, {
+        code: 'constraint-ignored',
+        word: id,
+      });
       return undefined;
     }
     found.push(resource);

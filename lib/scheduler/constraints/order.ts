@@ -63,7 +63,10 @@ function orderedResource(cluster: Cluster, constraint: Element, attribute: strin
   const resource = constrained(cluster, id);
   if (resource) return resource;
   const problem = id === undefined ? `without ${attribute}` : `because resource '${id}' does not exist`;
-  configError(cluster, 'get_ordering_resource', `Ignoring constraint '${constraint.id}' ${problem}`);
+  configError(cluster, 'get_ordering_resource', `Ignoring constraint '${constraint.id}' ${problem}`, {
+    code: 'constraint-ignored',
+    word: id,
+  });
   return undefined;
 }
 
@@ -76,7 +79,7 @@ function minimumInstances(first: Resource, constraint: Element): number {
   if (requireAll === undefined) return 0;
   const text =
     'Support for require-all in ordering constraints is deprecated and will be removed in a future release (use clone-min clone meta-attribute instead)';
-  warnOnce(first.cluster, 'get_minimum_first_instances', 'require-all', text);
+  warnOnce(first.cluster, 'get_minimum_first_instances', 'require-all', text, { word: 'require-all' });
   return booleanValue(requireAll) === true ? 0 : 1;
 }
 
@@ -112,7 +115,7 @@ function orderInverse(
   const thenInverse = inverseOf(cluster, thenAction);
   if (firstInverse === undefined || thenInverse === undefined) {
     const text = `Cannot invert constraint '${id}' (please specify inverse manually)`;
-    configWarning(cluster, 'inverse_ordering', text);
+    configWarning(cluster, 'inverse_ordering', text, { code: 'setting-ignored' });
     return;
   }
   orderResourceActions(then, thenInverse, first, firstInverse, orderFlags(kind, firstInverse, 'inverse'));

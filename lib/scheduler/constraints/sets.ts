@@ -33,7 +33,7 @@ export function expandTags(
     const found = constrainedOrTag(cluster, id);
     if (!found) {
       const text = `Ignoring constraint '${constraint.id}' because '${id}' is not a valid resource or tag`;
-      configError(cluster, SOURCES[constraint.name] ?? '', text);
+      configError(cluster, SOURCES[constraint.name] ?? '', text, { code: 'constraint-ignored', word: id });
       return undefined;
     }
     if (isTag(found)) tags++;
@@ -41,7 +41,7 @@ export function expandTags(
   if (tags === 0) return constraint;
   if (constraint.name === 'rsc_colocation' && tags > 1) {
     const text = `Ignoring constraint '${constraint.id}' because two templates or tags cannot be colocated`;
-    configError(cluster, 'unpack_colocation_tags', text);
+    configError(cluster, 'unpack_colocation_tags', text, { code: 'constraint-ignored' });
     return undefined;
   }
   const expanded = constraint.clone();
@@ -85,7 +85,7 @@ function expandSets(cluster: Cluster, constraint: Element): Element | undefined 
       const found = constrainedOrTag(cluster, reference.id);
       if (!found) {
         const text = `Ignoring resource sets for constraint '${constraint.id}' because '${reference.id}' is not a valid resource or tag`;
-        configError(cluster, 'pcmk__expand_tags_in_sets', text);
+        configError(cluster, 'pcmk__expand_tags_in_sets', text, { code: 'constraint-ignored', word: reference.id });
         return undefined;
       }
       if (!isTag(found)) continue;

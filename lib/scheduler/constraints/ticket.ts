@@ -16,7 +16,9 @@ export function unpackTicketConstraint(cluster: Cluster, constraint: Element): v
   const { id = '' } = constraint;
   const name = constraint.get('ticket');
   if (name === undefined) {
-    configError(cluster, 'pcmk__unpack_rsc_ticket', `Ignoring constraint '${id}' without ticket`);
+    configError(cluster, 'pcmk__unpack_rsc_ticket', `Ignoring constraint '${id}' without ticket`, {
+      code: 'constraint-ignored',
+    });
     return;
   }
   if (name === '') return;
@@ -35,19 +37,25 @@ export function unpackTicketConstraint(cluster: Cluster, constraint: Element): v
   if (resource) requireTicket(ticket, resource, id, constraint.get('rsc-role'), policy);
   else {
     const problem = rsc === undefined ? 'without resource' : `because resource '${rsc}' does not exist`;
-    configError(cluster, 'unpack_simple_rsc_ticket', `Ignoring constraint '${id}' ${problem}`);
+    configError(cluster, 'unpack_simple_rsc_ticket', `Ignoring constraint '${id}' ${problem}`, {
+      code: 'constraint-ignored',
+      word: rsc,
+    });
   }
 }
 
 function unpackSet(cluster: Cluster, set: Element, ticket: Ticket, policy: string | undefined): boolean {
   if (set.id === undefined) {
-    configError(cluster, 'unpack_rsc_ticket_set', 'Ignoring <resource_set> without id');
+    configError(cluster, 'unpack_rsc_ticket_set', 'Ignoring <resource_set> without id', { code: 'constraint-ignored' });
     return false;
   }
   for (const id of membersOf(set)) {
     const resource = constrained(cluster, id);
     if (!resource) {
-      configError(cluster, 'unpack_rsc_ticket_set', `${set.id}: No resource found for ${id}`);
+      configError(cluster, 'unpack_rsc_ticket_set', `${set.id}: No resource found for ${id}`, {
+        code: 'constraint-ignored',
+        word: id,
+      });
       return false;
     }
     requireTicket(ticket, resource, set.id, set.get('role'), policy);
@@ -65,7 +73,7 @@ function requireTicket(
   const role = constraintRole(resource.cluster, roleText);
   if (role === undefined) {
     const text = `Ignoring constraint ${id}: Invalid role '${roleText}'`;
-    configError(resource.cluster, 'pcmk__parse_constraint_role', text);
+    configError(resource.cluster, 'pcmk__parse_constraint_role', text, { code: 'constraint-ignored', word: roleText });
     return;
   }
   const lossPolicy = policyOf(ticket, resource, role, policy?.toLowerCase());
@@ -82,7 +90,7 @@ function policyOf(
 ): TicketConstraint['lossPolicy'] {
   if (policy === 'fence' && !cluster.options.fencingEnabled) {
     const text = `Resetting 'loss-policy' for ticket '${ticket.id}' to 'stop' because fencing is not configured`;
-    configError(cluster, 'rsc_ticket_new', text);
+    configError(cluster, 'rsc_ticket_new', text, { code: 'fencing-disabled', word: policy });
     return 'stop';
   }
   if (policy === 'fence' || policy === 'freeze' || policy === 'demote' || policy === 'stop') return policy;

@@ -102,7 +102,7 @@ function isInvalid(cluster: Cluster, action: Action, input: RelatedAction): bool
     launchesGuest(resource, node.remote)
   ) {
     const text = `Invalid ordering constraint between ${before.id} and ${resource.id}`;
-    configWarning(cluster, 'ordering_is_invalid', text);
+    configWarning(cluster, 'ordering_is_invalid', text, { code: 'constraint-ignored' });
     return true;
   }
   // Two resources that swap nodes by migration cannot both wait for the other to free capacity.

@@ -131,7 +131,10 @@ function interleaves({ dependent, primary }: Colocation): boolean {
   if (!isTrue(dependent.meta.get('interleave'))) return false;
   if (maxPerNode(dependent) === maxPerNode(primary)) return true;
   const why = 'because they do not support the same number of instances per node';
-  configError(dependent.cluster, 'can_interleave', `Cannot interleave ${dependent.id} and ${primary.id} ${why}`);
+  configError(dependent.cluster, 'can_interleave', `Cannot interleave ${dependent.id} and ${primary.id} ${why}`, {
+    code: 'setting-ignored',
+    id: dependent.xml.id,
+  });
   return false;
 }
 

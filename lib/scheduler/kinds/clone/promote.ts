@@ -76,7 +76,10 @@ function setPriority(instance: Resource, clone: Clone): void {
   const nodes = assignedNodes(instance);
   const [node] = nodes;
   if (nodes.length > 1) {
-    configError(clone.cluster, 'set_instance_priority', `Cannot promote non-colocated child ${instance.id}`);
+    configError(clone.cluster, 'set_instance_priority', `Cannot promote non-colocated child ${instance.id}`, {
+      code: 'constraint-ignored',
+      id: clone.xml.id,
+    });
     return;
   }
   if (!node) return;

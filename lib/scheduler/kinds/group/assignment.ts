@@ -85,7 +85,7 @@ export const assignment: AssignmentMethods<Group> = {
     }
     if (mandatory) {
       const text = `${dependent.id}: Cannot perform mandatory colocation with non-colocated group ${group.id}`;
-      configError(group.cluster, 'colocate_with_group', text);
+      configError(group.cluster, 'colocate_with_group', text, { code: 'constraint-ignored', id: colocation.id });
       return 0;
     }
     let delta = 0;
@@ -150,7 +150,7 @@ function colocateMembersWith(group: Group, primary: Resource, colocation: Coloca
   if (group.colocated) return kindOf(first).applyAsDependent(first, primary, colocation);
   if (colocation.score >= INFINITY_SCORE) {
     const text = `${group.id}: Cannot perform mandatory colocation between non-colocated group and ${primary.id}`;
-    configError(group.cluster, 'colocate_group_with', text);
+    configError(group.cluster, 'colocate_group_with', text, { code: 'constraint-ignored', id: colocation.id });
     return 0;
   }
   let delta = 0;
