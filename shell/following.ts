@@ -2,9 +2,8 @@
 import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
-import { Reconciler } from '../lib/editing/commit.js';
 import { revisionIn } from '../lib/editing/journal.js';
-import { Conflicting, type Edits, editable, readCurrent, Workspace } from '../lib/editing/workspace.js';
+import { Conflicting, type Edits, editable, Reconciler, readCurrent, Workspace } from '../lib/editing/workspace.js';
 import type { Message } from './level.js';
 import { conflictPolicy } from './levels/review.js';
 import type { Session } from './session.js';

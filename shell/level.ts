@@ -9,6 +9,9 @@ import type { Session } from './session.js';
 export interface Message {
   readonly level: 'error' | 'warning' | 'info';
   readonly text: string;
+  /** For a finding of verification: its code, and the id of its object. */
+  readonly code?: string | undefined;
+  readonly object?: string | undefined;
 }
 
 /** A command's result, before rendering. */
@@ -54,8 +57,6 @@ export interface Command<Input = any, Value = any> {
   readonly raw?: boolean;
   /** Split the arguments again, where shell quoting does not fit their syntax. */
   split?(words: readonly Word[], line: string): readonly Word[];
-  /** The command may start a transition, so --wait applies. */
-  readonly waits?: boolean;
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
   /** Overrides the level's `actsLive`. */

@@ -95,6 +95,7 @@ async function executeLine(session: Session, text: string): Promise<LineResult> 
   session.command = '';
   session.commandArguments = [];
   session.errors = [];
+  session.hasCommitted = false;
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
@@ -240,7 +241,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   await show(session, command, result);
   const given = words.slice(1).map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);
-  if (result.failed || !command.waits || !session.options.wait) return result;
+  if (result.failed || !session.hasCommitted || !session.options.wait) return result;
   return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
 }
 
@@ -291,7 +292,7 @@ export async function show(
   command: Pick<Command, 'render' | 'output'>,
   { messages = [], value }: CommandResult,
 ): Promise<void> {
-  for (const { level, text } of messages) session.say(level, text);
+  for (const message of messages) session.tell(message);
   if (value !== undefined && session.options.format === 'text') {
     const text = command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));
     await print(session, text);

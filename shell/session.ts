@@ -3,13 +3,13 @@ import { SECRET_NAMES } from '../cib/options/secrets.js';
 import type { Sleep } from '../lib/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
 import { forced, noting } from '../lib/clients/cib/forced.js';
-import { type Daemons, localDaemons } from '../lib/command/daemons.js';
+import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/command/daemons.js';
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import type { Draft } from './drafts/draft.js';
-import { NO_DAEMONS, Previews, refuseOutside } from './dry-run/previews.js';
+import { Previews } from './dry-run/previews.js';
 import type { StagedConflict } from './following.js';
 import { InputMask, obscuredNames } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
@@ -104,6 +104,8 @@ export class Session implements SetupContext {
   commitWithheld: 'failed' | 'was a dry run' | 'was not run for them' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
+  /** The current line has committed to the cluster, or found nothing left to commit. So `--wait` applies. */
+  hasCommitted = false;
   /** The current line was given inside `configure`, as opposed to entering it. */
   wasConfiguring = false;
   /** Collects the current line's output for JSON or XML. */
@@ -197,7 +199,7 @@ export class Session implements SetupContext {
     const first = await open();
     if (first.backend !== 'live') return first;
     const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
-    const { watchingTrials } = await import('../lib/editing/commit.js');
+    const { watchingTrials } = await import('../lib/editing/transaction.js');
     const client = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
     // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
     const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
@@ -419,6 +421,14 @@ export class Session implements SetupContext {
     // Informational messages must not mix with output that a program parses.
     if (level === 'info') this.narrate(`${label}: ${line}${text}\n`);
     else this.console.err(`${label}: ${line}${text}\n`);
+  }
+
+  /** Like `say`. JSON also lists a finding with its code. */
+  tell({ level, text, code, object }: Message): void {
+    const { messages } = this.answer ?? {};
+    const at = messages?.length ?? 0;
+    this.say(level, text);
+    if (code !== undefined && messages?.[at]) messages[at] = { ...messages[at], code, object };
   }
 
   debug(text: string): void {

@@ -72,11 +72,11 @@ export async function showTool(
   session: Session,
   name: string,
   args: readonly string[],
-  reasons: Readonly<Record<number, string>> = {},
+  { reasons = {}, ...given }: ToolInput & { readonly reasons?: Readonly<Record<number, string>> } = {},
 ): Promise<boolean> {
   const { answer } = session;
   if (!answer) {
-    const { status, output, errorOutput } = await runTool(session, name, args);
+    const { status, output, errorOutput } = await runTool(session, name, args, given);
     const reason = reasons[status];
     if (reason !== undefined) session.say('error', reason);
     else if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
@@ -84,7 +84,7 @@ export async function showTool(
     if (output !== '') session.console.out(session.previews?.isReading === false ? session.mask.hide(output) : output);
     return status === 0;
   }
-  const { status, elements, errorOutput } = await askTool(session, name, args);
+  const { status, elements, errorOutput } = await askTool(session, name, args, given);
   const reason = reasons[status];
   for (const line of reason === undefined ? errorOutput : [reason]) {
     session.say(status === 0 ? 'warning' : 'error', line);

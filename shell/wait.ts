@@ -1,5 +1,6 @@
 import type { Cluster } from '../cib/cluster/model/cluster.js';
 import { CibError } from '../cib/result/error.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
 import type { Goal, Waiter } from '../lib/editing/live.js';
 import { onCancel, throwIfInterrupted } from './interruption.js';
 import { report } from './report.js';
@@ -22,12 +23,15 @@ export async function waiterOf(session: Session): Promise<Waiter> {
 /** @throws WaitTimeout, NoDc */
 export async function idleCluster(session: Session): Promise<Cluster> {
   const { waitForIdle } = await import('../lib/editing/live.js');
-  return waitForIdle(await session.cib(), await waiterOf(session), { needsDc: true });
+  const wait = async (client: CibClient) => waitForIdle(client, await waiterOf(session), { needsDc: true });
+  if (!session.env['CIB_shadow']) return wait(await session.cib());
+  return (await import('./levels/cib/shadow.js')).withCluster(session, wait);
 }
 
 /** `--wait`. @returns whether the cluster became idle with all goals reached; if not, the reason was shown */
 export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
-  if ((await session.cib()).backend !== 'live') return true;
+  if (!session.hasCommitted) return true;
+  session.hasCommitted = false;
   const { missedGoal, NoDc, startDeferredBy } = await import('../lib/editing/live.js');
   try {
     const cluster = await idleCluster(session);

@@ -119,6 +119,25 @@ t.test('lib/editing is used through the entry files at its top', async (t) => {
   t.ok(all.filter(({ path }) => isEntry(path)).length <= 10);
 });
 
+/** Why these write the configuration without verifying it. */
+const UNVERIFIED: Readonly<Record<string, string>> = {
+  'lib/attributes/write.ts': 'agents call crm_attribute',
+  'lib/hosts/steps/cib.ts': 'the host driver checks its own steps',
+  'lib/live-test/changes.ts': "a scenario's edits are its faults",
+  'lib/setup/bootstrap/remove.ts': 'the host driver checks its own steps',
+  'lib/setup/configure.ts': 'the configuration is still incomplete',
+  'tools/cibsecret/parameter.ts': 'a low-level tool',
+  'tools/crm_resource/attributes/holds.ts': 'a low-level tool',
+  'tools/crm_shadow.ts': "--commit --force replaces, as Pacemaker's does",
+  'tools/pcs/quorum/unblock.ts': 'it restores the option at once',
+};
+
+t.test('front ends write through a transaction that verifies', async (t) => {
+  const writes = /\b(?:changeCib|deleteNode)\((?!await committingCib|dryRunning)|checks: 'none'|shadow, 'none'/;
+  const writers = all.filter(({ path, text }) => !path.startsWith('lib/editing/') && writes.test(text));
+  t.same(writers.map(({ path }) => path).sort(), Object.keys(UNVERIFIED));
+});
+
 t.test('static imports form no cycle', async (t) => {
   const needs = new Map(all.map((source) => [source.path, staticImports(source)]));
   t.same(cyclesOf(needs), []);

@@ -18,18 +18,10 @@ import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { quoteWords } from '../lib/command/quote.js';
-import type { ConflictPolicy } from '../lib/editing/commit.js';
 import { EXIT_CHANGES, impactText } from '../lib/editing/impact.js';
 import { maskedPatch } from '../lib/editing/objects.js';
-import {
-  Branch,
-  commitByMerge,
-  commitByReplace,
-  createShadow,
-  type Shadow,
-  ShadowStore,
-} from '../lib/editing/shadow.js';
-import { readCurrent } from '../lib/editing/workspace.js';
+import { Branch, createShadow, type Shadow, ShadowStore } from '../lib/editing/shadow.js';
+import type { Transaction, TransactionSettings } from '../lib/editing/transaction.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -270,61 +262,79 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   }
   run.mustExist();
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
-  const { warnings } = await run.withRealCib(async (client) =>
-    commitByReplace(await run.readWithBase(), client, {
-      whole: run.args.has('all'),
-      removal: { waiter: run.context, force: true },
-    }).catch(fail),
-  );
+  const { warnings } = await run.withRealCib(async (client) => {
+    const shadow = await run.readWithBase();
+    // As in Pacemaker, a replacement is not verified.
+    return replacement(run, client, shadow, 'none')
+      .then((transaction) => transaction.commit())
+      .catch(fail);
+  });
   return committed(run, warnings);
+}
+
+const settingsFor = ({ context, args, instance }: Run, checks: TransactionSettings['checks']): TransactionSettings => ({
+  now: () => context.now(),
+  checks,
+  acceptsErrors: args.has('force'),
+  removal: { waiter: context, force: args.has('force') && !args.has('merge') },
+  secret: configuredSecrets(),
+  advice: `Resolve the conflicts with: crm cib rebase ${instance}`,
+});
+
+async function replacement(
+  run: Run,
+  client: CibClient,
+  shadow: Shadow,
+  checks: TransactionSettings['checks'],
+): Promise<Transaction> {
+  const { Transaction } = await import('../lib/editing/transaction.js');
+  return Transaction.replacing(client, shadow, settingsFor(run, checks), run.args.has('all'));
+}
+
+/** The commit that the options select; without --force, a merge. */
+async function verifiedCommit(run: Run, client: CibClient): Promise<Transaction> {
+  const [{ Transaction }, { defaultChecks }] = await Promise.all([
+    import('../lib/editing/transaction.js'),
+    import('../lib/editing/checks.js'),
+  ]);
+  const [shadow, checks] = [await run.readWithBase(), defaultChecks(run.context.env)];
+  if (run.args.has('force') && !run.args.has('merge')) return replacement(run, client, shadow, checks);
+  return Transaction.merging(await Branch.require(shadow, client), settingsFor(run, checks));
 }
 
 async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const { defaultChecks } = await import('../lib/editing/checks.js');
-  const { context } = run;
   let lines: string[] = [];
   const { warnings } = await run.withRealCib(async (client) =>
-    commitByMerge(await Branch.require(await run.readWithBase(), client), {
-      ...mergePolicy(run),
-      reviewer: {
-        checks: defaultChecks(context.env),
-        removal: { waiter: context },
-        now: () => context.now(),
-        verified({ errors, findings, accepted }) {
-          lines = [...errors, ...findings.map(({ text }) => text)];
-          if (accepted || run.args.has('force')) return;
-          throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
-        },
-        planned: (impact) => context.warn(impactText(impact)),
+    (await verifiedCommit(run, client)).commit({
+      verified({ errors, findings }) {
+        lines = [...errors, ...findings.map(({ text }) => text)];
       },
+      overrides() {
+        throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
+      },
+      planned: (impact) => run.context.warn(impactText(impact)),
     }),
   );
   return committed(run, [...lines, ...warnings]);
 }
 
-/** Preview the commit that the other options select; without --force, a merge. */
 async function plan(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const { context, args } = run;
-  const [{ defaultChecks }, { planCommit, Review, replacing }] = await Promise.all([
-    import('../lib/editing/checks.js'),
-    import('../lib/editing/commit.js'),
-  ]);
-  const [shadow, call] = [await run.readWithBase(), { dryRun: true }];
-  const removal = { waiter: context, force: args.has('force') };
-  const settings = { checks: defaultChecks(context.env), removal, now: () => context.now() };
-  const { edits, verdict, impact, refusal } = await run.withRealCib((client) =>
-    planCommit(settings, async (reviewer) => {
-      if (args.has('merge') || !args.has('force'))
-        return commitByMerge(await Branch.require(shadow, client), { ...mergePolicy(run), call, reviewer });
-      await new Review(client, reviewer).run(replacing((await readCurrent(client)).cib, shadow.cib));
-      return committed(run, (await commitByReplace(shadow, client, { call, removal })).warnings);
-    }),
+  const { context } = run;
+  const {
+    diff: patch,
+    verdict,
+    warnings,
+    impact,
+    refusal,
+  } = await run.withRealCib(async (client) =>
+    (await verifiedCommit(run, client)).plan(({ base, cib }) =>
+      diff(configurationOf(base), configurationOf(cib), { ignoreVersion: true }),
+    ),
   );
-  committed(run, [...verdict.errors, ...verdict.findings.map(({ text }) => text)]);
-  const patch = edits && diff(configurationOf(edits.base), configurationOf(edits.cib), { ignoreVersion: true });
-  const errors = refusal && [`${context.program}: the commit would be refused: ${refusal.located}`, ...refusal.details];
+  committed(run, [...warnings, ...verdict.errors, ...verdict.findings.map(({ text }) => text)]);
+  const errors = refusal && [`${context.program}: the commit would be refused: ${refusal.message}`, ...refusal.details];
   if (!patch?.changes.length)
     return errors
       ? { exit: 'ERROR', errors }
@@ -340,11 +350,6 @@ async function plan(run: Run): Promise<CommandResult<Value>> {
   };
   return errors ? { value, exit: 'ERROR', errors } : { value, exit: EXIT_CHANGES };
 }
-
-const mergePolicy = (run: Run): ConflictPolicy => ({
-  secret: configuredSecrets(),
-  advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
-});
 
 function committed({ context }: Run, warnings: readonly string[]): CommandResult<Value> {
   for (const warning of warnings) context.warn(`${context.program}: warning: ${warning}\n`);

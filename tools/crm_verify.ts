@@ -6,7 +6,7 @@ import { serializePretty } from '../cib/xml/serialize.js';
 import { command } from '../lib/command/command.js';
 import { type Context, LOG_LEVELS } from '../lib/command/context.js';
 import { firstListedWins } from '../lib/command/exclusive.js';
-import { defaultChecks, heuristicsWarnings, type Verdict, verify, verifyCib } from '../lib/editing/checks.js';
+import { defaultChecks, heuristicsWarnings, type Verdict, verifyCib } from '../lib/editing/checks.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -109,15 +109,15 @@ async function commitVerdict(
   args: Args<Name>,
   context: Context,
 ): Promise<Verdict> {
-  const [{ documentClient }, { Workspace }] = await Promise.all([
+  const [{ documentClient }, { Transaction }] = await Promise.all([
     import('../lib/clients/cib/document.js'),
-    import('../lib/editing/workspace.js'),
+    import('../lib/editing/transaction.js'),
   ]);
   const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
   const client = isLive ? await context.cib() : documentClient(root.clone(), context.now().getTime());
   // A snapshot has the metadata of its agents.
   const env = file === undefined ? context.env : { ...context.env, CIB_file: file };
-  return verify(await Workspace.open(client), client, defaultChecks(env), context.now());
+  return (await Transaction.open(client, { checks: defaultChecks(env), now: () => context.now() })).verifyAll();
 }
 
 const VERDICTS = { invalid: 'invalid', doubtful: 'may need attention', 'no CIB': '' } as const;

@@ -1,4 +1,4 @@
-import { ignoreCibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Attributes } from '../clients/attributes/attributes.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import type { ControllerClient } from '../clients/controller/controller.js';
@@ -25,3 +25,10 @@ export const localDaemons = (env: ClientEnvironment, program: string): Daemons =
 export async function controllerNodeName(daemons: Daemons): Promise<string | undefined> {
   return (await withClient(daemons.controller(), (controller) => controller.nodes()).catch(ignoreCibError))?.self.name;
 }
+
+export async function refuseOutside(): Promise<never> {
+  throw new CibError('ENOTSUP', 'a dry run cannot act on daemons or hosts');
+}
+
+/** The daemons of a dry run. */
+export const NO_DAEMONS: Daemons = { attributes: refuseOutside, controller: refuseOutside, fencer: refuseOutside };

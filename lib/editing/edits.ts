@@ -1,6 +1,5 @@
 /** The edits that commands make in a workspace, and their side effects. */
 export { sideEffectWarnings } from './effects/warnings.js';
-export { configure } from './workspace/configure.js';
 export { constraintsOn } from './workspace/constraints.js';
 export type { OnForceable } from './workspace/dangling.js';
 export { mayBeMask, ownerOf, restoreSecrets } from './workspace/hidden.js';

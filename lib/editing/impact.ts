@@ -3,4 +3,4 @@ export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
 export { effectOf, predict, predictTransition, scheduleConfigured } from './impact/predict.js';
-export { editedCopy, preview } from './impact/preview.js';
+export { editedCopy } from './impact/preview.js';

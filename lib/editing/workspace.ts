@@ -1,9 +1,18 @@
-/** Stages edits of a configuration, merges them and writes them. */
+/** Stages edits of a configuration and merges them. */
+
+export { replacing } from './transaction/change.js';
+export {
+  type Chooser,
+  type ConflictPolicy,
+  discardWarnings,
+  type Question,
+  Reconciler,
+} from './transaction/conflicts.js';
 export { changeCib, deleteNode } from './workspace/change.js';
 export { Configuration, ConfigurationEditor } from './workspace/configuration.js';
 export { readCurrent } from './workspace/current.js';
 export { existingOf } from './workspace/drafts.js';
-export type { Edits } from './workspace/merge.js';
+export type { CommitEdits, Edits } from './workspace/merge.js';
 export {
   type AttributedConflict,
   Conflicting,
@@ -13,4 +22,4 @@ export {
 } from './workspace/merge-conflict.js';
 export { removedIds } from './workspace/removed-ids.js';
 export { Workspace } from './workspace/workspace.js';
-export { commit, editable, reapplyEdits, writeOver } from './workspace/write.js';
+export { editable, reapplyEdits } from './workspace/write.js';

@@ -2,6 +2,7 @@
  * The changes that a live test has made, and must take back. Each is saved before it is made, so that the next run can
  * take it back after a kill. The file is root's: a record in the CIB would let other users choose what root writes.
  */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
 import { revertChange } from '../../cib/merge/revert.js';
@@ -9,10 +10,10 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { retrying } from '../clients/cib/retry.js';
 import { NODE_PATHS } from '../clients/node/access.js';
 import { changesSince, revisionIn } from '../editing/journal.js';
-import { commit, readCurrent, writeOver } from '../editing/workspace.js';
+import { Transaction } from '../editing/transaction.js';
+import { readCurrent } from '../editing/workspace.js';
 import { isText, listOf, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
 import { isUp } from '../patching/nodes.js';
@@ -93,7 +94,13 @@ export class OwnChanges {
     const edit = { text, before: serialize(configurationOf(base)), after: serialize(cib) };
     this.live.setup.interruption.check();
     await this.save({ edits: [...this.saved.edits, edit] });
-    await commit(await this.live.setup.context.cib(), { base, cib }, { note: { comment: `${COMMENT}${text}` } });
+    const { context } = this.live.setup;
+    const note = { comment: `${COMMENT}${text}` };
+    await Transaction.of(
+      await context.cib(),
+      { base, cib },
+      { now: () => context.now(), checks: 'none', note },
+    ).commit();
   }
 
   willCrash(crash: Crash): Promise<void> {
@@ -148,16 +155,13 @@ export class OwnChanges {
     if (edits.length === 0) return;
     const client = await this.live.setup.context.cib();
     const note = { comment: `${COMMENT}take back ${edits.map(({ text }) => text).join('; ')}`.slice(0, 200) };
-    await retrying(
-      () => readCurrent(client),
-      async (current) => {
-        const cib = edits.reduceRight(
-          (later, { before, after }) => revertChange(parseXml(before), parseXml(after), later).cib,
-          current.cib,
-        );
-        return () => writeOver(client, current, { cib, renames: [] }, { note });
-      },
+    const { cib: base } = await readCurrent(client);
+    const cib = edits.reduceRight(
+      (later, { before, after }) => revertChange(parseXml(before), parseXml(after), later).cib,
+      base,
     );
+    const now = (): Date => this.live.setup.context.now();
+    await Transaction.of(client, { base, cib }, { now, checks: 'none', note, prefer: 'theirs' }).commit();
     await this.save({ edits: [] });
   }
 

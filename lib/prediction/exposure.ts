@@ -1,4 +1,5 @@
 /** Finds the lasting outages that the loss of a node would cause after a change, but not before it. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -9,6 +10,7 @@ import { ResourceNames } from './audit-text.js';
 import { baseline, type Outcome } from './engine/predict.js';
 import { relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
+import { type PredictionContext, votesOf } from './start.js';
 
 /** A new single point of failure: after the change, losing this node would cause a lasting outage. */
 export interface Exposure {
@@ -23,6 +25,11 @@ export interface ScheduledChange {
   before(): Cluster;
   readonly after: Cluster;
 }
+
+export const exposureFinder =
+  (context: PredictionContext) =>
+  async (change: ScheduledChange): Promise<Exposure[]> =>
+    addedExposures(change, await votesOf(context, change.after));
 
 export function addedExposures({ base, before, after }: ScheduledChange, votes: QuorumVotes | undefined): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.

@@ -31,11 +31,13 @@ export class Answer {
   json(code: number, ok: boolean, compact: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
     const result = this.value ?? (this.elements.length > 0 ? asData(this.elements) : undefined);
+    const findings = this.messages.filter(({ code }) => code !== undefined);
     const document = {
       'api-version': API_VERSION,
       request: this.request,
       ...(result === undefined ? {} : { result }),
       ...(remarks.length === 0 ? {} : { messages: remarks.map(({ level, text }) => ({ level, text })) }),
+      ...(findings.length === 0 ? {} : { findings }),
       status: { code, message: messageOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
     };
     return `${JSON.stringify(document, null, compact ? 0 : 2)}\n`;

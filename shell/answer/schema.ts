@@ -29,6 +29,19 @@ export function documentSchema(command: string, summary: string, output: Shape |
           description: 'Informational messages and warnings',
           items: record({ level: { enum: ['warning', 'info'] }, text: { type: 'string' } }, ['level', 'text']),
         },
+        findings: {
+          type: 'array',
+          description: 'Those of the messages and errors that verification has found',
+          items: record(
+            {
+              level: { enum: ['error', 'warning', 'info'] },
+              text: { type: 'string' },
+              code: { type: 'string' },
+              object: { type: 'string', description: 'The id of the object at fault' },
+            },
+            ['level', 'text', 'code'],
+          ),
+        },
         status: {
           ...record(
             {

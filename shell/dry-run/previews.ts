@@ -1,7 +1,5 @@
-import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import type { Daemons } from '../../lib/command/daemons.js';
 
 /** The state of a dry run: a copy in memory of each CIB that the session has opened. */
 export class Previews {
@@ -29,9 +27,3 @@ export class Previews {
     for (const { original } of this.copies.values()) await original.close();
   }
 }
-
-export async function refuseOutside(): Promise<never> {
-  throw new CibError('ENOTSUP', 'a dry run cannot act on daemons or hosts');
-}
-
-export const NO_DAEMONS: Daemons = { attributes: refuseOutside, controller: refuseOutside, fencer: refuseOutside };

@@ -1,16 +1,12 @@
 /** The result of a dry run: what its commands did to the copies, and what the cluster would do about it. */
-import { isSameConfiguration } from '../../cib/merge/configuration.js';
-import { diff } from '../../cib/patch/diff.js';
-import { writePatchset } from '../../cib/patch/patchset.js';
-import { CibError } from '../../cib/result/error.js';
+
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import { mayBeOutdated } from '../../lib/clients/cib/retry.js';
-import { type Impact, predictEdits } from '../../lib/editing/impact.js';
-import { readCurrent, writeOver } from '../../lib/editing/workspace.js';
+import { type Plan, Transaction } from '../../lib/editing/transaction.js';
+import type { Edits } from '../../lib/editing/workspace.js';
 import { impactOfCopy } from '../levels/cib/present.js';
+import { describeEdits } from '../levels/plans.js';
 import { exposureFinder, warnIfRestricted } from '../levels/schedule.js';
 import { secretNames } from '../levels/secrets.js';
-import { planOf } from '../plan/plan.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
 import { type LineResult, show } from '../run.js';
 import type { Session } from '../session.js';
@@ -29,45 +25,25 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   if (changed.length === 0 && !result.ok) return result;
   // If a copy was edited and then committed, the cluster's changes say it all.
   const [shadow = '', copy] = changed.find(([name]) => name === '') ?? changed[0] ?? [];
-  const refusal = copy && (await refusalOf(copy));
-  await show(session, PREVIEW, { value: copy ? await previewOf(session, copy, shadow) : { changes: [] } });
-  if (refusal) session.say('error', `the change would be refused: ${refusal.located}`);
+  const plan = copy && (await planOf(session, copy, shadow));
+  const { diff, impact, warnings = [], refusal } = plan ?? {};
+  for (const text of warnings) session.say('warning', text);
+  await show(session, PREVIEW, { value: { changes: [], ...diff, ...(impact && { impact }) } });
+  if (refusal) session.say('error', `the change would be refused: ${refusal.message}`);
   session.narrate('Dry run: nothing was changed.\n');
   return refusal ? { ...result, ok: false, status: 1 } : result;
 }
 
-async function previewOf(session: Session, copy: PreviewClient, shadow: string): Promise<Preview> {
-  const { base, cib } = copy;
-  const secret = await secretNames(session);
-  const status = statusChanges(base, cib, secret);
+async function planOf(session: Session, copy: PreviewClient, shadow: string): Promise<Plan<Preview>> {
   await warnIfRestricted(session, copy);
-  const schema = cib.get('validate-with');
-  const impact: Impact =
-    (shadow === '' ? undefined : await impactOfCopy(session, { cib }, shadow)) ??
-    (await predictEdits({ base, cib }, copy, session.now().getTime(), exposureFinder(session)));
-  return {
-    changes: await planOf(base, cib, secret),
-    ...(status.length > 0 && { status }),
-    ...(schema !== undefined && schema !== base.get('validate-with') && { schema }),
-    ...(shadow !== '' && { shadow }),
-    impact,
-  };
-}
-
-/** Only the original knows the user's rights. */
-async function refusalOf({ original, base, cib, wasForced }: PreviewClient): Promise<CibError | undefined> {
-  const options = { dryRun: true, withoutQuorum: wasForced };
-  try {
-    const current = await readCurrent(original);
-    if (isSameConfiguration(base, current.cib))
-      await writeOver(original, current, { cib, renames: [] }, { call: options });
-    const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) =>
-      path.startsWith('/cib/status'),
-    );
-    if (changes.length > 0) await original.call({ operation: 'patch', input: writePatchset({ changes }), options });
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    return mayBeOutdated(error) ? undefined : error;
-  }
+  const impactOf = shadow === '' ? undefined : (edits: Edits) => impactOfCopy(session, edits, shadow);
+  const settings = { now: session.now, findExposures: exposureFinder(session), impactOf };
+  return Transaction.planPreview(copy, settings, async (edits) => {
+    const status = statusChanges(edits.base, edits.cib, await secretNames(session));
+    return {
+      ...(await describeEdits(session, edits)),
+      ...(status.length > 0 && { status }),
+      ...(shadow !== '' && { shadow }),
+    };
+  });
 }

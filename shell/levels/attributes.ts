@@ -7,13 +7,13 @@ import { type Expectation, oneOf } from '../grammar/expectation.js';
 import type { Command, CommandResult } from '../level.js';
 import { succeeded } from '../result.js';
 import type { Session } from '../session.js';
-import { askTool, showTool } from '../tool.js';
+import { askTool, showTool, type ToolInput } from '../tool.js';
+import { changing } from './edits.js';
 
 /** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
 
-interface AttributeCommand
-  extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'waits' | 'previews'> {
+interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'previews'> {
   readonly owner: Expectation;
   readonly attribute: Expectation;
   /** The kind of set that the attribute is in, if its values can be listed. */
@@ -65,8 +65,9 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         );
       }
       const args = line(id, name, value ?? '');
-      if (session.answer) return attributeFrom(session, tool, args, name);
-      return succeeded(await showTool(session, tool, args));
+      const input = ['show', 'get', 'check'].includes(action) ? {} : changing(session);
+      if (session.answer) return attributeFrom(session, tool, args, input, name);
+      return succeeded(await showTool(session, tool, args, input));
     },
   };
 }
@@ -78,9 +79,10 @@ export async function attributeFrom(
   session: Session,
   tool: string,
   args: readonly string[],
+  input: ToolInput,
   name?: string,
 ): Promise<CommandResult> {
-  const { status, elements, errorOutput } = await askTool(session, tool, args);
+  const { status, elements, errorOutput } = await askTool(session, tool, args, input);
   for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
   const value = status === 0 ? extractValue(elements) : undefined;
   const known = name ?? elements[0]?.get('name');

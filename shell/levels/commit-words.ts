@@ -1,11 +1,9 @@
 /** The options that `configure commit` and `cib commit` share. */
 import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
-import { CibError } from '../../cib/result/error.js';
 import { parseSpan } from '../../cib/time/span.js';
 import { whyMissing } from '../../lib/clients/cib/capabilities.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { FILE, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { Session } from '../session.js';
@@ -51,25 +49,10 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
   }
 }
 
-/**
- * Warns of a comment that will not be recorded.
- * @throws CibError if `confirm` is requested but rollback is unavailable
- */
-export async function checkCommitWords(session: Session, client: CibClient, words: CommitWords): Promise<void> {
-  const { confirmWithin, note } = words;
-  const inShadow = (hint: string): string => (client.backend === 'shadow' ? `; ${hint}` : '');
-  const noRollback = confirmWithin !== undefined && whyMissing(client, 'rollback');
-  if (noRollback) throw new CibError('ENOTSUP', noRollback + inShadow('for a shadow copy, use `cib commit confirm`'));
-  const trial = confirmWithin === undefined ? undefined : await pendingTrial(client);
-  if (trial) {
-    const pending = `commit ${trial.revision} by ${trial.user}`;
-    throw new CibError(
-      'EBUSY',
-      `another change is awaiting confirmation (${pending}); wait until it is confirmed or rolled back`,
-    );
-  }
-  const noComment = note && whyMissing(client, 'comments');
-  if (noComment) session.say('warning', noComment + inShadow('give it to `cib commit`'));
+/** Warns of a comment that will not be recorded. */
+export function warnOfLostComment(session: Session, client: CibClient, { note }: Pick<CommitWords, 'note'>): void {
+  const reason = note && whyMissing(client, 'comments');
+  if (reason) session.say('warning', reason + (client.backend === 'shadow' ? '; give it to `cib commit`' : ''));
 }
 
 export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {

@@ -1,8 +1,8 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
 import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
 import { type Element, rootOf } from '../../cib/xml/element.js';
-import type { Chooser, Question } from '../../lib/editing/commit.js';
 import { type ConfiguredObject, enclosingObject, kindOf, objectKey } from '../../lib/editing/objects.js';
+import type { Chooser, Question } from '../../lib/editing/workspace.js';
 import {
   type AttributedConflict,
   conflictHeadline,

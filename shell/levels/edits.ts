@@ -1,9 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Impact } from '../../lib/editing/impact.js';
-import type { Workspace } from '../../lib/editing/workspace.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Edits, Workspace } from '../../lib/editing/workspace.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { exposureFinder } from './schedule.js';
+import { showTool, type ToolInput } from '../tool.js';
+import { checkSettings, noteCommit } from './review.js';
 
 /**
  * Change the configuration and commit at once. If edits are already staged, the change is only staged too.
@@ -29,13 +31,8 @@ export async function editNow(
 }
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
-  const { commit } = await import('../../lib/editing/workspace.js');
-  const { sideEffectWarnings } = await import('../../lib/editing/edits.js');
   try {
-    const client = await session.cib();
-    const warnings = await sideEffectWarnings(workspace, client, session.now(), workspace.changed);
-    for (const text of warnings) session.say('warning', text);
-    await commit(client, workspace);
+    await commitNow(session, workspace, { named: workspace.changed });
     return true;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
@@ -44,17 +41,47 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
   }
 }
 
+interface Immediate {
+  /** The objects that the command names. What happens to others is a side effect. */
+  readonly named?: ReadonlySet<string> | undefined;
+  readonly withoutQuorum?: boolean | undefined;
+}
+
+/** A command that writes at once warns of the problems that it adds, and asks nothing. */
+async function immediately(
+  session: Session,
+  { named, withoutQuorum }: Immediate,
+): Promise<[TransactionSettings, Reviewer]> {
+  noteCommit(session, await session.cib());
+  const checks = { ...(await checkSettings(session)), named, onlyNew: true };
+  const verified: Reviewer['verified'] = ({ findings }) => {
+    for (const each of findings) session.tell({ ...each, level: 'warning' });
+  };
+  return [{ now: session.now, checks, acceptsErrors: true, withoutQuorum }, { verified }];
+}
+
+/** Commit the edits of a command that writes at once. */
+export async function commitNow(session: Session, edits: Edits, options: Immediate = {}): Promise<Committed> {
+  const { Transaction } = await import('../../lib/editing/transaction.js');
+  const [settings, reviewer] = await immediately(session, options);
+  return Transaction.of(await session.cib(), edits, settings).commit(reviewer);
+}
+
+/** The session's CIB for a command that writes by requests. Each is committed as by `commitNow`. */
+export async function committingCib(session: Session): Promise<CibClient> {
+  const { Transaction } = await import('../../lib/editing/transaction.js');
+  return Transaction.perRequest(await session.cib(), ...(await immediately(session, {})));
+}
+
+/** The input of a tool that changes the cluster, through its CIB or a daemon. */
+export function changing(session: Session): ToolInput {
+  session.hasCommitted ||= !session.env['CIB_shadow'] && !session.env['CIB_file'] && !session.previews;
+  return { cib: () => committingCib(session) };
+}
+
+/** Run a tool that changes the cluster, and show its output. @returns whether it succeeded */
+export const changeByTool = (session: Session, name: string, args: readonly string[]): Promise<boolean> =>
+  showTool(session, name, args, changing(session));
+
 /** The command was typed at the prompt of `configure`, where users expect every edit to be staged. */
 export const isAtPrompt = ({ prompter, wasConfiguring }: Session): boolean => prompter !== undefined && wasConfiguring;
-
-/** The impact of committing the staged edits now; in a shadow copy, of committing the copy with them. */
-export async function impactNow(session: Session): Promise<Impact> {
-  const { impactOfEdits } = await import('../../lib/editing/impact.js');
-  const edits = await (await import('../following.js')).pendingCommit(session);
-  if (session.env['CIB_shadow']) {
-    const impact = await (await import('./cib/present.js')).impactOfCopy(session, edits);
-    if (impact) return impact;
-    session.say('warning', 'this covers only the staged edits, with the status in the shadow copy; see `cib plan`');
-  }
-  return impactOfEdits(edits, await session.cib(), session.now().getTime(), undefined, exposureFinder(session));
-}

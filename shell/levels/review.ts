@@ -1,14 +1,16 @@
-/** Interactive commit review: shows findings, impact and conflicts, and prompts the user. */
+/** crm's side of a transaction: its settings, and a review that shows findings, impact and conflicts, and asks. */
 
 import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentCatalog } from '../../lib/agents/catalog.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
-import type { CommitRequest, ConflictPolicy, Reviewer } from '../../lib/editing/commit.js';
 import { type Impact, impactText } from '../../lib/editing/impact.js';
+import type { Committed, Reviewer, Transaction, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { CommitEdits, ConflictPolicy } from '../../lib/editing/workspace.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
-import type { CommitWords } from './commit-words.js';
+import { type CommitWords, warnOfLostComment } from './commit-words.js';
 import { exposureFinder } from './schedule.js';
 import { secretNames } from './secrets.js';
 
@@ -34,7 +36,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
   canAsk && !force && !options.regression && !options.dryRun;
 
-export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
+export interface ReviewOptions extends CommitWords {
   /** The user has accepted whatever the change interrupts. */
   readonly acceptsInterruption?: boolean | undefined;
   /** Print the impact on stderr when there is no prompt. */
@@ -45,20 +47,58 @@ export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   readonly question?: string | undefined;
 }
 
-export async function reviewerFor(session: Session, options: ReviewOptions): Promise<Reviewer> {
-  const shouldAsk = isInteractive(session, options) && !options.acceptsInterruption;
-  const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
+/** @param line as for `conflictPolicy`; without it, conflicts cannot be resolved */
+export async function transactionSettings(
+  session: Session,
+  options: ReviewOptions,
+  line?: string,
+): Promise<TransactionSettings> {
+  const force = options.force || session.options.force;
   return {
-    checks: await checkSettings(session),
-    removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
+    ...(line === undefined
+      ? { secret: await secretNames(session) }
+      : await conflictPolicy(session, line, options.prefer)),
     now: session.now,
-    verified: (verdict) => reviewVerdict(session, verdict, options.force),
+    checks: await checkSettings(session),
+    acceptsErrors: force,
+    withoutQuorum: force,
+    removal: { waiter: await waiterOf(session), force },
+    confirmWithin: options.confirmWithin,
+    note: options.note,
     test: await testGateFor(session, options.test),
-    findExposures: shouldAsk ? exposureFinder(session) : undefined,
-    alwaysPlans: options.question !== undefined,
+    findExposures: isInteractive(session, options) ? exposureFinder(session) : undefined,
     impactOf: options.isShadow
       ? async (edits) => (await import('./cib/present.js')).impactOfCopy(session, edits)
       : undefined,
+  };
+}
+
+/** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
+export function commitReviewed(session: Session, transaction: Transaction, options: ReviewOptions): Promise<Committed> {
+  warnOfLostComment(session, transaction.client, options);
+  noteCommit(session, transaction.client);
+  return transaction.commit(reviewerFor(session, options));
+}
+
+/** Makes `--wait` apply to the current line, if the CIB is a running cluster's. */
+export function noteCommit(session: Session, { backend }: CibClient): void {
+  session.hasCommitted ||= backend === 'live';
+}
+
+function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
+  const shouldAsk = isInteractive(session, options) && !options.acceptsInterruption;
+  const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
+  return {
+    verified(verdict) {
+      showVerdict(session, verdict);
+      if (!verdict.accepted && (options.force || session.options.force)) session.say('info', 'commit forced');
+    },
+    async overrides() {
+      if (session.options.dryRun) throw new Declined('EINVAL', 'verification failed');
+      if (await session.ask('Do you still want to commit?')) return true;
+      throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
+    },
+    alwaysPlans: options.question !== undefined,
     planned: shouldAsk
       ? (impact) => confirmImpact(session, impact, options)
       : shouldLog
@@ -67,23 +107,13 @@ export async function reviewerFor(session: Session, options: ReviewOptions): Pro
   };
 }
 
-export const testGateFor = async (session: Session, file: string | undefined): Promise<Reviewer['test']> =>
+export const testGateFor = async (session: Session, file: string | undefined): Promise<TransactionSettings['test']> =>
   file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
-async function reviewVerdict(session: Session, { errors, findings, accepted }: Verdict, force: boolean): Promise<void> {
-  for (const text of errors) session.say('error', text);
-  for (const { level, text } of findings) session.say(level, text);
-  if (session.env['METRONOME_LAB'] && findings.length > 0) {
-    const { NEEDS_FENCING } = await import('../../cib/cluster/resources.js');
-    if (findings.some(({ text }) => text === NEEDS_FENCING))
-      session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
-  }
-  if (accepted) return;
-  if (force) session.say('info', 'commit forced');
-  else if (session.options.dryRun && !session.options.force) throw new Declined('EINVAL', 'verification failed');
-  else if (!(await session.ask('Do you still want to commit?'))) {
-    throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
-  }
+export function showVerdict(session: Session, { violations = [], findings }: Verdict): void {
+  for (const each of [...violations, ...findings]) session.tell(each);
+  if (session.env['METRONOME_LAB'] && findings.some(({ code }) => code === 'fence-device-missing'))
+    session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
 }
 
 /** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
@@ -117,18 +147,14 @@ export async function conflictPolicy(
   };
 }
 
-/** How the commands of the `cib` level commit to the cluster. @param line as for `conflictPolicy` */
-export async function commitRequest(
-  session: Session,
-  line: string,
-  words: CommitWords,
-  question?: string,
-): Promise<CommitRequest> {
-  return {
-    ...(await conflictPolicy(session, line, words.prefer)),
-    confirmWithin: words.confirmWithin,
-    note: words.note,
-    call: { withoutQuorum: words.force },
-    reviewer: await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true, question }),
+/** How the commands on the history commit to the cluster. @param line as for `conflictPolicy` */
+export const historyCommit =
+  (session: Session, line: string, options: ReviewOptions, advice?: string): CommitEdits =>
+  async (edits) => {
+    const { Transaction } = await import('../../lib/editing/transaction.js');
+    const settings = { ...(await transactionSettings(session, options, line)), ...(advice && { advice }) };
+    return commitReviewed(session, Transaction.of(await session.cib(), edits, settings), {
+      ...options,
+      logsImpact: true,
+    });
   };
-}

@@ -24,7 +24,7 @@ export async function stagedCib(session: Session): Promise<Element> {
 /** An edited configuration with the cluster's current status and quorum, in a schema that the scheduler works with. */
 export async function withCurrentStatus(client: CibClient, edited: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
-  const { replacing } = await import('../../lib/editing/commit.js');
+  const { replacing } = await import('../../lib/editing/workspace.js');
   const { cib } = replacing(await queryCib(client), edited);
   const schema = edited.get('validate-with');
   if (schema !== undefined) cib.set('validate-with', schema);
@@ -33,11 +33,8 @@ export async function withCurrentStatus(client: CibClient, edited: Element): Pro
 
 export const exposureFinder =
   (session: Session): ExposureFinder =>
-  async (change) => {
-    const { addedExposures } = await import('../../lib/prediction/exposure.js');
-    const { votesOf } = await import('../../lib/prediction/start.js');
-    return addedExposures(change, await votesOf(session, change.after));
-  };
+  async (change) =>
+    (await import('../../lib/prediction/exposure.js')).exposureFinder(session)(change);
 
 export async function warnIfUnreliable(session: Session, client: CibClient): Promise<void> {
   const { schedulerWarning } = await import('../../lib/scenarios/start.js');

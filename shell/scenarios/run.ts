@@ -2,7 +2,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { Reviewer } from '../../lib/editing/commit.js';
+import type { TransactionSettings } from '../../lib/editing/transaction.js';
 import { fencingWarnings } from '../../lib/prediction/engine/fencing-warnings.js';
 import { runScenarios, type ScenarioResult } from '../../lib/scenarios/run.js';
 import type { TestFile } from '../../lib/scenarios/scenario.js';
@@ -40,7 +40,7 @@ export async function runTests(
 }
 
 /** A pre-commit check that `force` does not override. It reruns after a concurrent change, but reads the file once. */
-export async function testGate(session: Session, file: string): Promise<NonNullable<Reviewer['test']>> {
+export async function testGate(session: Session, file: string): Promise<NonNullable<TransactionSettings['test']>> {
   const tests = await loadTests(session, file);
   return async (cib, client) => {
     const results = await runTests(session, tests, await withCurrentStatus(client, cib), client);

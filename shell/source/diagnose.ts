@@ -4,7 +4,8 @@ import { CibError, errorsIn } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { ignoredAdvice } from '../../lib/command/crm-conf.js';
 import { nearest } from '../../lib/command/suggest.js';
-import { blocks, type CheckFinding, defaultChecks, verifyChange } from '../../lib/editing/checks.js';
+import { blocks, type CheckFinding, defaultChecks } from '../../lib/editing/checks.js';
+import { Transaction } from '../../lib/editing/transaction.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import { Blame } from './blame.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
@@ -90,7 +91,8 @@ async function verify(
   // Advice could be wrong while statements are missing. A missing monitor is often intended.
   const advice = errors.length === 0 && { notes: { ignored: [...ignoredAdvice(env), 'resource-unmonitored'] } };
   const settings = isRepeated ? { ...checks, frequency: 'never' as const } : { ...checks, ...advice };
-  const { violations = [], findings, notes = [] } = await verifyChange(workspace, NO_CLUSTER, settings, now());
+  const transaction = Transaction.of(NO_CLUSTER, workspace, { checks: settings, now });
+  const { violations = [], findings, notes = [] } = await transaction.verify();
   const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {

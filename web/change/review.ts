@@ -1,4 +1,4 @@
-/** Reviews and commits changes from the web UI. The preview is a dry run of the commit. */
+/** Reviews and commits changes from the web UI. */
 
 import { createHash } from 'node:crypto';
 import { configurationOf } from '../../cib/merge/configuration.js';
@@ -10,13 +10,12 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { pendingTrialContent } from '../../lib/clients/cib/trial.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verdict } from '../../lib/editing/checks.js';
-import { commitReviewed, overlapWarning, type Reviewer } from '../../lib/editing/commit.js';
 import type { Impact } from '../../lib/editing/impact.js';
 import { maskedPatch } from '../../lib/editing/objects.js';
+import { errorOf, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
@@ -40,7 +39,9 @@ export class OutcomeChanged extends CibError {
 
 export const digestOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
-const reviewerAt = (now: () => number): Pick<Reviewer, 'checks' | 'now' | 'removal'> => ({
+/** `applyChange` demands the user's consent to errors. */
+const settingsAt = (now: () => number): TransactionSettings => ({
+  acceptsErrors: true,
   checks: defaultChecks(process.env),
   now: () => new Date(now()),
   removal: { waiter: { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) } },
@@ -49,23 +50,10 @@ const reviewerAt = (now: () => number): Pick<Reviewer, 'checks' | 'now' | 'remov
 /** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */
 export async function review(client: CibClient, draft: Draft, now: () => number): Promise<Reviewed> {
   const { commands, edits } = draft;
-  let merged: Edits | undefined;
-  let verdict: Verdict = { errors: [], findings: [], accepted: true };
-  let impact: Impact = { effects: [], interrupts: false };
-  const reviewer: Reviewer = {
-    ...reviewerAt(now),
-    merged(result) {
-      merged = result;
-    },
-    verified(found) {
-      verdict = found;
-      if (found.errors.length > 0) throw new CibError('schema_validation', undefined, {}, found.errors);
-    },
-    planned(found) {
-      impact = found;
-    },
-  };
-  await commitReviewed(client, edits, { reviewer, call: { dryRun: true } });
+  const planned = await Transaction.of(client, edits, settingsAt(now)).plan(changesOf);
+  const { diff: changes = [], verdict, warnings, impact = { effects: [], interrupts: false }, refusal } = planned;
+  if (verdict.errors.length > 0) throw new CibError('schema_validation', undefined, {}, verdict.errors);
+  if (refusal) throw errorOf(refusal);
   const textsOf = (isError: boolean): string[] =>
     verdict.findings
       .filter(({ level, serious = false }) => (serious || level === 'error') === isError)
@@ -73,11 +61,12 @@ export async function review(client: CibClient, draft: Draft, now: () => number)
   const contents = [edits.base, edits.cib].map((cib) => cib.elements('configuration').map((each) => serialize(each)));
   const plan: Plan = {
     commands,
-    remarks: draft.remarks,
+    // pcs has printed some of the findings already.
+    remarks: draft.remarks.filter((remark) => !verdict.findings.some(({ text }) => text === remark)),
     errors: textsOf(true),
-    warnings: [...textsOf(false), ...(merged ? await overlapWarnings(client, merged, now()) : [])],
+    warnings: [...textsOf(false), ...warnings],
     needsForce: !verdict.accepted,
-    changes: merged ? changesOf(merged) : [],
+    changes,
     ...impact,
     digest: digestOf([commands, contents, verdict, impact]),
   };
@@ -96,14 +85,8 @@ export async function commitApproved(
     (found: unknown): void => {
       if (digestOf(found) !== digestOf(wanted)) throw new OutcomeChanged();
     };
-  const reviewer = { ...reviewerAt(now), verified: expect(approved.verdict), planned: expect(approved.impact) };
-  return commitReviewed(client, edits, { reviewer });
-}
-
-async function overlapWarnings(client: CibClient, { base, cib }: Edits, now: number): Promise<string[]> {
-  const trial = await pendingTrialContent(client);
-  const warning = trial && overlapWarning(trial, { before: base, after: cib }, now);
-  return warning === undefined ? [] : [warning];
+  const reviewer = { verified: expect(approved.verdict), planned: expect(approved.impact) };
+  return (await Transaction.of(client, edits, settingsAt(now)).commit(reviewer)).version;
 }
 
 function changesOf({ base, cib }: Edits): string[] {

@@ -27,6 +27,8 @@ export interface CibClient {
   readonly missing?: Missing | undefined;
   /** Every query transfers the whole CIB, so one full query is cheaper than two partial queries. */
   readonly readsWholeCib?: boolean | undefined;
+  /** It verifies each change, and reports the findings itself. */
+  readonly verifies?: boolean | undefined;
   /** The scheduler that acts on this CIB, or will once it is committed; undefined for metronome's scheduler. */
   installedScheduler?(): Promise<InstalledScheduler | undefined>;
   /** Perform one request. @throws CibError with the daemon's or the operation's return code */

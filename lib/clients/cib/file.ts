@@ -83,13 +83,18 @@ export class FileClient implements CibClient {
 
   private async change(request: Request): Promise<Reply> {
     for (const { input } of [request, ...(request.requests ?? [])]) if (input) assertWellFormed(input);
-    if (this.backend === 'shadow' && !request.options?.dryRun) markEdited(this.location);
+    if (request.options?.dryRun) {
+      // A plan needs no lock, and so works on a file that is read-only.
+      await this.refresh();
+      return { version: (await this.perform(request)).version };
+    }
+    if (this.backend === 'shadow') markEdited(this.location);
     try {
       return await withLock(this.location, async () => {
         if (stampOf(this.location) !== this.loaded.stamp) this.loaded = await read(this.location);
         const upgrade: UpgradeStep[] = [];
         const { version } = await this.perform(request, upgrade);
-        if (!request.options?.dryRun) await this.save();
+        await this.save();
         return { version, upgrade };
       });
     } catch (error) {

@@ -1,12 +1,16 @@
 import type { Note } from '../../../cib/operations/request.js';
 import { type CibClient, liveSource } from './client.js';
 
-/** Wraps a client, replacing its `call` method. */
-export const withCall = <Client extends CibClient>(client: Client, call: CibClient['call']): Client =>
+/** Wraps a client, replacing its `call` method and any `others` of its members. */
+export const withCall = <Client extends CibClient>(
+  client: Client,
+  call: CibClient['call'],
+  others: Partial<CibClient> = {},
+): Client =>
   new Proxy(client, {
     get(target, name) {
       if (name === 'call') return call;
-      const value: unknown = Reflect.get(target, name);
+      const value: unknown = Reflect.get(Object.hasOwn(others, name) ? others : target, name);
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });

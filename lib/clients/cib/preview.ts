@@ -12,8 +12,8 @@ import { queryCib } from './find.js';
 /** A copy of a CIB in memory, for a dry run. It sends no request to the original once it is made. */
 export class PreviewClient implements CibClient {
   readonly backend = 'preview';
-  /** A change was requested with the option to do without quorum. */
-  wasForced = false;
+  /** The configuration was changed by a request that does not override a lack of quorum. */
+  needsQuorum = false;
   private readonly copy: Cib;
 
   /** @param base the whole CIB as it was read */
@@ -48,8 +48,8 @@ export class PreviewClient implements CibClient {
       if (await this.isBaseValid()) await environment.validate?.(...args);
     };
     const options = { ...request.options, noModificationTime: true };
-    const { output, version } = await perform(this.copy, { ...request, options }, { ...environment, validate });
-    if (request.operation !== 'query' && request.options?.withoutQuorum) this.wasForced = true;
+    const { output, version, edits } = await perform(this.copy, { ...request, options }, { ...environment, validate });
+    if (edits?.changesConfiguration && !request.options?.withoutQuorum) this.needsQuorum = true;
     return { output: output?.clone(), version, upgrade };
   }
 

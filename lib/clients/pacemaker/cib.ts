@@ -111,7 +111,8 @@ export class PacemakerCib implements LiveClient {
 
   private async change(request: Request): Promise<Reply> {
     const now = Date.now();
-    const environment = request.options?.dryRun ? fileEnvironment(now, [], undefined) : { now };
+    const { dryRun, ...options } = request.options ?? {};
+    const environment = dryRun ? fileEnvironment(now, [], undefined) : { now };
     let known = this.baseOf(request);
     const read = async () => {
       const before = known ?? (await this.snapshot());
@@ -121,11 +122,12 @@ export class PacemakerCib implements LiveClient {
     };
     return retrying(read, async ({ before }) => {
       const cib = new Cib(before.clone());
-      const { from, version } = await perform(cib, { ...request, origin: undefined }, environment);
+      const { from, version } = await perform(cib, { ...request, options, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
       return async () => {
-        if (!patch) return { version: request.options?.dryRun ? version : from };
+        if (dryRun) return { version };
+        if (!patch) return { version: from };
         await this.send(patch);
         // Our copy's epoch increases for each request of a transaction, but Pacemaker's only once per patch.
         return { version: { ...version, epoch: Math.min(version.epoch, from.epoch + 1) } };

@@ -18,6 +18,8 @@ export interface CheckSettings {
   readonly refusesRunning?: boolean;
   /** Omit the findings that crmsh's regression tests do not expect. */
   readonly isRegression?: boolean;
+  /** Omit all problems that a changed object had before, for a command that changes only one of its values. */
+  readonly onlyNew?: boolean;
   /** Report a warning for each object, even if many share it. */
   readonly keepsRepeats?: boolean;
   /** The ids that the command names; by default those of all changed objects. Changes to others are side effects. */

@@ -68,7 +68,7 @@ export const CHECKS: readonly Check[] = [
   { run: ({ workspace, now }) => heuristicsFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace, client, settings, now }) => watchdogFindings(workspace, client, settings.env, now.getTime()) },
   { run: checkObjects, when: checksObjects, existing: 'demote' },
-  { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope) },
+  { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),

@@ -87,11 +87,12 @@ async function runChecks(input: Omit<Scope, 'reported'>): Promise<CheckFinding[]
 }
 
 async function comparedWithBase(
-  { existing, run }: Check,
+  { existing: usual, run }: Check,
   found: readonly CheckFinding[],
   scope: Scope,
 ): Promise<readonly CheckFinding[]> {
   const { changes, settings } = scope;
+  const existing = usual && settings.onlyNew ? 'omit' : usual;
   const isCompared = (each: CheckFinding): boolean => existing === 'omit' || blocks(each, settings);
   if (!existing || !found.some(isCompared)) return found;
   const workspace = new Workspace(scope.workspace.base);

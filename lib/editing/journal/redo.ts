@@ -6,8 +6,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
-import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
-import type { Edits } from '../workspace/merge.js';
+import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { droppedChanges, storedEntry } from './dropped.js';
 import { isStatusChange } from './gaps.js';
@@ -17,7 +16,7 @@ import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf, 
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
  * @throws CibError `ENXIO` if this node does not have it
  */
-export async function redoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
+export async function redoChange(client: CibClient, revision: string, commit: CommitEdits): Promise<void> {
   const journal = await readJournal(client);
   const announced = (await droppedChanges(client)).filter((change) => isNamed(change, revision));
   const notices = announced.filter(({ scope }) => !scope);
@@ -30,11 +29,11 @@ export async function redoChange(client: CibClient, revision: string, request: C
     const entry = journal.entries.find(({ to }) => revisionOf(to) === revision);
     if (!entry) throw notInHistory(revision, journal.entries);
     if (isStatusChange(entry)) await writeChange(client, readPatchset(parseXml(entry.patch)), () => []);
-    else await commitReviewed(client, redoEdits(journal, entry), request);
+    else await commit(redoEdits(journal, entry));
     return;
   }
   const entry = await storedEntry(client, notices);
-  await commitReviewed(client, droppedEdits(journal, entry), request);
+  await commit(droppedEdits(journal, entry));
   await client.call(resolveRequest([entry.id], 'redone'));
 }
 

@@ -4,9 +4,7 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
-import { type CommitRequest, commitReviewed } from '../commit/reviewed.js';
-import type { Edits } from '../workspace/merge.js';
-import { Conflicting } from '../workspace/merge-conflict.js';
+import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { isStatusChange } from './gaps.js';
 import { entryOf, type Journal, lastGap, notInHistory, readJournal, versionsAround } from './past.js';
@@ -37,16 +35,15 @@ export function undoable({ entries }: Journal, revision: string): JournalEntry {
 
 /**
  * Revert the change that led to a revision; later ones stay.
+ * @returns false if nothing was left to revert
  * @throws CibError `old_data` if a later change conflicts with that, `ENXIO` if there is no such revision
  */
-export async function undoChange(client: CibClient, revision: string, request: CommitRequest): Promise<void> {
+export async function undoChange(client: CibClient, revision: string, commit: CommitEdits): Promise<boolean> {
   const journal = await readJournal(client);
   const entry = undoable(journal, revision);
-  if (isStatusChange(entry)) {
-    const later = journal.entries.slice(journal.entries.indexOf(entry) + 1);
-    const patches = later.map(({ patch }) => readPatchset(parseXml(patch)));
-    await writeChange(client, readPatchset(parseXml(entry.undo as string)), () => patches);
-  } else if (!(await commitReviewed(client, undoEdits(journal, revision), request)) && !request.prefer) {
-    throw new Conflicting(`conflict with a concurrent CIB change: later changes have already reverted ${revision}`);
-  }
+  if (!isStatusChange(entry)) return (await commit(undoEdits(journal, revision))).version !== undefined;
+  const later = journal.entries.slice(journal.entries.indexOf(entry) + 1);
+  const patches = later.map(({ patch }) => readPatchset(parseXml(patch)));
+  await writeChange(client, readPatchset(parseXml(entry.undo as string)), () => patches);
+  return true;
 }

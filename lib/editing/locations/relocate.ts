@@ -10,7 +10,7 @@ import { withStatus } from '../impact/edits.js';
 import { type Placement, placementOf } from '../live/goals.js';
 import { lookup } from '../live/resource-lookup.js';
 import { currentState } from '../live/state.js';
-import { commit } from '../workspace/write.js';
+import type { CommitEdits } from '../workspace/merge.js';
 import { removedConstraints } from './constrain.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan, type State } from './plan.js';
 
@@ -34,10 +34,15 @@ export interface Relocated extends RelocationPlan {
  * Move, ban or clear as one change, so that the scheduler never sees the old constraint gone and the new one missing.
  * @throws CibError `ENXIO` for an unknown resource or node, and the errors of the planners
  */
-export async function relocate(client: CibClient, relocation: Relocation, now: Date): Promise<Relocated> {
+export async function relocate(
+  client: CibClient,
+  relocation: Relocation,
+  now: Date,
+  commit: CommitEdits,
+): Promise<Relocated> {
   const state = await currentState(client, now);
   const relocated = await relocateCopy(state, relocation, now);
-  await commit(client, { base: state.cib, cib: relocated.cib });
+  await commit({ base: state.cib, cib: relocated.cib });
   return relocated;
 }
 

@@ -1,45 +1,34 @@
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
-import type { Request } from '../../../cib/operations/request.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { validateMerge } from '../checks/schema.js';
-import { type ConflictPolicy, discardWarnings } from '../commit/conflicts.js';
-import { needsStop, type RemovalPolicy } from '../commit/removal.js';
-import { replacing } from '../commit/review.js';
-import { type CommitRequest, commitInOrder, commitReviewed } from '../commit/reviewed.js';
 import { revisionOf } from '../journal/past.js';
 import { changedObjects } from '../objects/changes.js';
 import { objectKey, objectName } from '../objects/configured.js';
+import { type Change, replacing } from '../transaction/change.js';
+import { type ConflictPolicy, discardWarnings } from '../transaction/conflicts.js';
+import type { TransactionSettings } from '../transaction/settings.js';
+import { readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
-import { Workspace } from '../workspace/workspace.js';
-import type { WriteOptions } from '../workspace/write.js';
 import { Branch } from './branch.js';
 import type { Shadow } from './store.js';
 
-export interface Committed {
-  /** The cluster's new revision; undefined if it needed no change. */
-  readonly revision: string | undefined;
-  readonly warnings: readonly string[];
-}
-
-/** Merge a copy's edits into the cluster as one change. @throws CibError, with nothing changed */
-export async function commitByMerge(branch: Branch, request: CommitRequest): Promise<Committed> {
-  if (!branch.hasEdits) return { revision: undefined, warnings: [] };
-  const note = { ...request.note, shadow: branch.shadow.store.name };
+/** The change that merges a copy's edits into the cluster. */
+export function mergeOf(branch: Branch, { note, confirmWithin }: TransactionSettings): Change {
   let resolved: Edits | undefined;
   const keep = (edits: Edits): void => {
     resolved = edits;
   };
-  const policy = branch.naming({ ...request, note, keep });
-  const version = await commitReviewed(branch.client, branch.edits, policy).catch(async (error: unknown) => {
-    if (resolved && branch.client.backend !== 'preview') await keepResolution(branch, resolved);
-    throw error;
-  });
-  if (request.call?.dryRun) return { revision: undefined, warnings: [] };
-  const revision = version && revisionOf(version);
-  return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
+  return {
+    edits: branch.edits,
+    settings: branch.naming({ note: { ...note, shadow: branch.shadow.store.name }, keep }),
+    committed: (version) => branch.markCommitted(confirmWithin && version ? revisionOf(version) : undefined),
+    async failed() {
+      if (resolved && branch.client.backend !== 'preview') await keepResolution(branch, resolved);
+    },
+  };
 }
 
 /** After a failed or declined commit, save the user's conflict resolution by rebasing the copy. */
@@ -48,48 +37,37 @@ async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
   await writeRebased(branch, resolved, branch.shadow.cib.elements('status')).catch(ignoreCibError);
 }
 
-export interface ReplaceRequest extends WriteOptions {
-  /** Replace the status too. */
-  readonly whole?: boolean;
-  readonly removal: RemovalPolicy;
-}
-
-/** Replace the cluster's configuration with a copy's. The warnings name what that overwrote. */
-export async function commitByReplace(shadow: Shadow, client: CibClient, request: ReplaceRequest): Promise<Committed> {
-  const { whole, confirmWithin } = request;
+/** The change that replaces the cluster's configuration with a copy's. The warnings name what that overwrites. */
+export async function replacementBy(
+  shadow: Shadow,
+  client: CibClient,
+  { note, confirmWithin, removal }: TransactionSettings,
+  isWhole: boolean,
+): Promise<Change> {
   const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
   const branch = isUsable ? await Branch.open(shadow, client) : undefined;
-  const { base: current } = await Workspace.open(client);
+  const { cib: current } = await readCurrent(client);
   const cib = withoutStaleHolds(shadow.cib, current);
-  const replacement: Request = {
-    operation: 'replace',
-    section: whole ? undefined : 'configuration',
-    input: whole ? cib : cib.child('configuration'),
-    confirmWithin,
-    note: { ...request.note, shadow: shadow.store.name },
-  };
   const overwritten = overwrittenBy(cib, branch?.base.cib, current).join(', ');
   const lost = overwritten && `${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten}`;
-  if (request.call?.dryRun || client.backend === 'preview') {
-    await client.call({ ...replacement, options: request.call });
-    return {
-      revision: undefined,
-      warnings: lost ? [`the commit replaces the configuration, and overwrites ${lost}`] : [],
-    };
-  }
-  const edits = replacing(current, cib);
-  // A whole CIB brings its own status, and its version would be outdated after a stop.
-  const version =
-    isUsable && !whole && (await needsStop(client, edits, request.removal))
-      ? await commitInOrder(client, edits, request.removal, { confirmWithin, note: replacement.note })
-      : (await client.call(replacement)).version;
-  const revision = !version || String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
-  const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
-  if (lost) {
-    warnings.push(`overwrote ${lost}`);
-    if (client.backend === 'live') warnings.push(`to revert this commit: crm cib undo ${revision}`);
-  }
-  return { revision, warnings };
+  const warnings = lost ? [`the commit replaces the configuration, and overwrites ${lost}`] : [];
+  return {
+    edits: replacing(current, cib),
+    request: isWhole
+      ? { operation: 'replace', input: cib }
+      : { operation: 'replace', section: 'configuration', input: cib.child('configuration') },
+    // A whole CIB brings its own status, and its version would be outdated after a stop.
+    settings: { note: { ...note, shadow: shadow.store.name }, removal: isWhole ? undefined : removal },
+    warnings,
+    async committed(version) {
+      if (client.backend === 'preview') return warnings;
+      const revision = version && revisionOf(version);
+      const problems = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
+      if (!lost) return problems;
+      const remedy = client.backend === 'live' ? [`to revert this commit: crm cib undo ${revision}`] : [];
+      return [...problems, `overwrote ${lost}`, ...remedy];
+    },
+  };
 }
 
 /**
@@ -105,7 +83,10 @@ export function overwrittenBy(copy: Element, base: Element | undefined, current:
 }
 
 /** Bring the cluster's changes and status into a copy, keeping its edits. The revision is that of the new base. */
-export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<Committed> {
+export async function rebaseShadow(
+  branch: Branch,
+  policy: ConflictPolicy,
+): Promise<{ revision: string; warnings: string[] }> {
   const { output, version } = await branch.client.call({ operation: 'query' });
   const current = output as Element;
   const result = await branch.reconciler(policy).merge(current);

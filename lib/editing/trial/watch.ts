@@ -1,19 +1,12 @@
 import { recordedAround } from '../../../cib/merge/recorded.js';
-import type { Request } from '../../../cib/operations/request.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
 import { pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
+import { mayChangeConfiguration } from '../transaction/change.js';
 import { readCurrent } from '../workspace/current.js';
-
-const WRITING: ReadonlySet<Request['operation']> = new Set([
-  ...(['create', 'modify', 'replace', 'delete', 'erase', 'upgrade', 'patch', 'transaction'] as const),
-]);
-
-const mayChangeConfiguration = ({ operation, section, options }: Request): boolean =>
-  WRITING.has(operation) && section !== 'status' && !options?.dryRun;
 
 /**
  * Wraps a client to warn about writes that overlap a pending `commit confirm`. If no commit is pending,

@@ -6,7 +6,8 @@ import { nodesOf } from './nodes.js';
 import { writeChange } from './write.js';
 
 /**
- * Edit the whole CIB, including the status, in one write. Concurrent changes are kept.
+ * Edit the whole CIB, including the status, in one write. Concurrent changes are kept. Nothing is verified: this is
+ * for the low-level tools and for steps on hosts. A user's edits go through a `Transaction`.
  * @param edit is given a copy of the CIB to change, and a new copy if a concurrent change touched the same elements
  * @returns false if there was nothing to write
  */

@@ -3,6 +3,7 @@ import type { Conflict, Side } from '../../../cib/merge/conflict.js';
 import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
+import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { changesSince, revisionIn } from '../journal/past.js';
@@ -23,6 +24,9 @@ export interface Edits {
   /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;
 }
+
+/** Commits edits in the front end's transaction. The result has no version if there was nothing to write. */
+export type CommitEdits = (edits: Edits) => Promise<{ readonly version: Version | undefined }>;
 
 /** The configuration that edits are merged with. */
 export interface Theirs {

@@ -10,8 +10,8 @@ import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { mayBeOutdated, rejectAsOutdated, retrying } from '../../clients/cib/retry.js';
-import { type Current, readCurrent } from './current.js';
-import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
+import type { Current } from './current.js';
+import { mergeConfigurations } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
@@ -31,7 +31,7 @@ const pathsOf = ({ changes }: Patchset): string[] =>
     return node.kind === 'element' ? [`${path}/${node.name}[@id='${node.get('id') ?? ''}']`] : [];
   });
 
-export interface WriteOptions {
+interface WriteOptions {
   /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
   readonly confirmWithin?: number | undefined;
   readonly call?: CallOptions;
@@ -57,22 +57,6 @@ export async function writeOver(
     await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
   }
   return written;
-}
-
-/**
- * Write the edits of a single command, merged with concurrent changes. Unlike `commitReviewed`, this leaves
- * verification to the command and the schema.
- * @returns the new version, or undefined if there was nothing to write
- * @throws MergeConflict if a concurrent change conflicts with the edits
- */
-export function commit(client: CibClient, edits: Edits, options: WriteOptions = {}): Promise<Version | undefined> {
-  return retrying(
-    () => readCurrent(client),
-    async (current) => {
-      const merged = await mergeConfigurations(edits, await theirsFor(client, edits, current.cib));
-      return () => writeOver(client, current, merged, options);
-    },
-  );
 }
 
 /**

@@ -4,8 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { type Definition, resourceView, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { retrying } from '../../clients/cib/retry.js';
-import { readCurrent, writeOver } from '../../editing/workspace.js';
+import { changeCib } from '../../editing/workspace.js';
 import { diskParameter, SBD_AGENTS, splitDisks } from '../../protection/sbd-devices.js';
 import type { HostEngine } from '../hosts.js';
 
@@ -48,12 +47,5 @@ export async function editCib({ hosts }: HostEngine, edit: CibEdit): Promise<boo
     if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
     throw new CibError('ENOTCONN', 'Cannot edit the CIB: start the cluster on this node, or use a node where it runs');
   });
-  return retrying(
-    () => readCurrent(client),
-    async (current) => {
-      const cib = current.cib.clone();
-      edit(cib);
-      return async () => (await writeOver(client, current, { cib, renames: [] }, {})) !== undefined;
-    },
-  );
+  return changeCib(client, edit);
 }

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { valuesAt } from '../../corosync/document.js';
-import { configure } from '../../editing/edits.js';
 import { group, pairsOf, primitive } from '../../editing/objects.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
@@ -12,6 +11,7 @@ import { namesInConfiguration } from '../../hosts/members.js';
 import { hasProgram, runOrThrow, type Setup } from '../../hosts/setup.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
+import { configure } from '../configure.js';
 import { localCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 
@@ -186,7 +186,7 @@ async function configureSite({ context }: Setup, clusters: Geo['clusters']): Pro
     monitor: { interval: '10s' },
   });
   const boothGroup = group('g-booth', ['booth-ip', 'booth-site'], { 'target-role': 'Stopped' });
-  await configure(await context.cib(), [address, site, boothGroup]);
+  await configure(context, [address, site, boothGroup]);
 }
 
 /** Instance attributes that apply only in the named cluster. */

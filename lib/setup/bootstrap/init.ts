@@ -4,7 +4,6 @@ import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { backUp, eraseCib } from '../../clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../corosync/document.js';
-import { configure } from '../../editing/edits.js';
 import { defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
@@ -19,6 +18,7 @@ import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { reportBackup } from '../../hosts/steps/join.js';
 import { shellLine } from '../../os/processes/shell-line.js';
+import { configure } from '../configure.js';
 import { checkRunning, firstStartSteps, requireCib } from './cluster.js';
 import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
@@ -211,7 +211,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
       const configuration = (await requireCib(setup)).child('configuration');
       return ['op_defaults', 'resources'].some((name) => configuration?.child(name)?.elements().length);
     },
-    run: async () => configure(await context.cib(), INITIAL_CONFIGURATION),
+    run: async () => configure(context, INITIAL_CONFIGURATION),
   });
   if (sbd)
     steps.push({
@@ -223,10 +223,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   const monitor = { interval: '10', timeout: '20' };
   const address = primitive('admin-ip', 'ocf:heartbeat:IPaddr2', { parameters: { ip: adminAddress }, monitor });
   const title = `Configuring virtual IP (${adminAddress})`;
-  return [
-    ...steps,
-    { name: 'admin', title, effect: 'none', run: async () => configure(await context.cib(), [address]) },
-  ];
+  return [...steps, { name: 'admin', title, effect: 'none', run: async () => configure(context, [address]) }];
 }
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */

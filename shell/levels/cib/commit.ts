@@ -1,25 +1,22 @@
-import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { forced } from '../../../lib/clients/cib/forced.js';
-import { type CommitRequest, Review, replacing } from '../../../lib/editing/commit.js';
-import {
-  Branch,
-  type Committed,
-  commitByMerge,
-  commitByReplace,
-  overwrittenBy,
-  rebaseShadow,
-  type Shadow,
-} from '../../../lib/editing/shadow.js';
-import { Workspace } from '../../../lib/editing/workspace.js';
+import { Branch, overwrittenBy, rebaseShadow, type Shadow } from '../../../lib/editing/shadow.js';
+import { Transaction, type TransactionSettings } from '../../../lib/editing/transaction.js';
+import type { Edits } from '../../../lib/editing/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { cancelled, commitRequest, conflictPolicy, isInteractive } from '../review.js';
+import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import {
+  cancelled,
+  commitReviewed,
+  conflictPolicy,
+  isInteractive,
+  noteCommit,
+  transactionSettings,
+} from '../review.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */
@@ -56,16 +53,21 @@ export const COMMIT = command({
     '[merge|replace] [mine|theirs] [force] [confirm [<minutes>]] [comment <text>] [test <file>]',
     ['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test'],
   ),
-  waits: true,
   previews: true,
   async run(words, session) {
     if (!words.name && !session.env['CIB_shadow']) throw new CibError('EINVAL', 'There is nothing to commit');
     const shadow = await readShadow(session, words.name);
     const { name } = shadow.store;
-    const request = await commitRequest(session, `cib commit ${name}`, words);
-    const committed = await withCluster(session, (client) =>
-      commitShadow(session, shadow, words.force ? forced(client) : client, words, request),
-    );
+    const settings = await transactionSettings(session, words, `cib commit ${name}`);
+    warnOfStaged(session, shadow);
+    const committed = await withCluster(session, async (client) => {
+      noteCommit(session, client);
+      const branch = await branchToMerge(session, shadow, client, words);
+      if (branch && !branch.hasEdits) return undefined;
+      const transaction = await transactionOn(shadow, branch, client, settings);
+      if (!branch && isInteractive(session, words)) await confirmReplacement(session, shadow, transaction.edits, words);
+      return commitReviewed(session, transaction, { ...words, logsImpact: true });
+    });
     if (!committed) {
       const hint = `\`cib commit ${name} replace\` restores the copy as it is`;
       session.say('warning', `${session.command}: '${name}' has no uncommitted edits; ${hint}`);
@@ -80,7 +82,7 @@ export const COMMIT = command({
     }
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);
-    if (committed.revision !== undefined) reportDeadline(session, words);
+    if (committed.version) reportDeadline(session, words);
     return undefined;
   },
 });
@@ -90,48 +92,41 @@ const isInUse = ({ env }: Session, { store }: Shadow): boolean => env['CIB_shado
 const hasStagedEdits = (session: Session, shadow: Shadow): boolean =>
   isInUse(session, shadow) && session.openWorkspace?.isChanged === true;
 
-/** @returns undefined if the copy has nothing to merge */
-export async function commitShadow(
-  session: Session,
-  shadow: Shadow,
-  client: CibClient,
-  words: CommitWords,
-  request: CommitRequest,
-): Promise<Committed | undefined> {
-  await checkCommitWords(session, client, words);
-  const isStaged = hasStagedEdits(session, shadow);
-  if (isStaged) session.say('warning', 'staged edits are not in the shadow copy until `configure commit`');
-  if (words.mode === 'replace' && words.prefer === 'theirs') {
-    throw new CibError('EINVAL', "'theirs' cannot be combined with 'replace', which discards the cluster's changes");
-  }
-  if (words.mode === 'replace') return replace(session, shadow, client, words, request);
-  const mustMerge = words.mode === 'merge' || words.prefer !== undefined;
-  const branch = await (mustMerge ? Branch.require(shadow, client) : Branch.open(shadow, client));
-  // With staged edits, the user means to commit those, not to restore a snapshot.
-  if (!branch || (branch.isSnapshot && !mustMerge && !isStaged))
-    return replace(session, shadow, client, words, request);
-  if (!branch.hasEdits) return undefined;
-  return commitByMerge(branch, request);
+export function warnOfStaged(session: Session, shadow: Shadow): void {
+  if (hasStagedEdits(session, shadow))
+    session.say('warning', 'staged edits are not in the shadow copy until `configure commit`');
 }
 
-async function replace(
+/** @returns undefined if the copy replaces the cluster's configuration instead */
+export async function branchToMerge(
   session: Session,
   shadow: Shadow,
   client: CibClient,
-  words: CommitWords,
-  { reviewer, call = {} }: CommitRequest,
-): Promise<Committed> {
-  const { base: current } = await Workspace.open(client);
-  const cib = withoutStaleHolds(shadow.cib, current);
-  const overwritten =
-    isInteractive(session, words) && !call.dryRun ? overwrittenBy(cib, shadow.base?.cib, current) : [];
-  if (overwritten.length > 0) {
-    session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
-    const isRequested = words.mode === 'replace' || !shadow.base;
-    if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
-  }
-  if (cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, cib));
-  return commitByReplace(shadow, client, { ...words, call, removal: reviewer.removal });
+  { mode, prefer }: CommitWords,
+): Promise<Branch | undefined> {
+  if (mode === 'replace' && prefer === 'theirs')
+    throw new CibError('EINVAL', "'theirs' cannot be combined with 'replace', which discards the cluster's changes");
+  if (mode === 'replace') return undefined;
+  if (mode === 'merge' || prefer !== undefined) return Branch.require(shadow, client);
+  const branch = await Branch.open(shadow, client);
+  // With staged edits, the user means to commit those, not to restore a snapshot.
+  return branch?.isSnapshot && !hasStagedEdits(session, shadow) ? undefined : branch;
+}
+
+export const transactionOn = (
+  shadow: Shadow,
+  branch: Branch | undefined,
+  client: CibClient,
+  settings: TransactionSettings,
+): Promise<Transaction> =>
+  branch ? Transaction.merging(branch, settings) : Transaction.replacing(client, shadow, settings);
+
+async function confirmReplacement(session: Session, shadow: Shadow, edits: Edits, words: CommitWords): Promise<void> {
+  const overwritten = overwrittenBy(edits.cib, shadow.base?.cib, edits.base);
+  if (overwritten.length === 0) return;
+  session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
+  const isRequested = words.mode === 'replace' || !shadow.base;
+  if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
 }
 
 export const REBASE = command({

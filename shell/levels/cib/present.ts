@@ -3,11 +3,10 @@ import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { chainRenames } from '../../../cib/merge/recorded.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { replacing } from '../../../lib/editing/commit.js';
 import { type Impact, impactOfEdits } from '../../../lib/editing/impact.js';
 import { revisionIn } from '../../../lib/editing/journal.js';
 import { Branch, type Shadow } from '../../../lib/editing/shadow.js';
-import { type Edits, readCurrent } from '../../../lib/editing/workspace.js';
+import { type Edits, readCurrent, replacing } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { exposureFinder } from '../schedule.js';
 import { secretNames } from '../secrets.js';
@@ -33,18 +32,22 @@ export async function editsOfCommit(
   return { base: current, cib: merged.cib, renames: merged.renames };
 }
 
+/** A copy as it would be after a commit of staged edits. */
+export function withStaged(stored: Shadow, { cib, renames = [] }: Pick<Edits, 'cib' | 'renames'>): Shadow {
+  const base = stored.base && { ...stored.base, renames: chainRenames([stored.base.renames ?? [], renames]) };
+  return { ...stored, cib, base };
+}
+
 /**
  * The actions that `cib commit` would cause now, if the copy had this configuration.
  * @returns undefined if the copy was not made from a CIB that is within reach
  */
 export async function impactOfCopy(
   session: Session,
-  { cib, renames = [] }: Pick<Edits, 'cib' | 'renames'>,
+  staged: Pick<Edits, 'cib' | 'renames'>,
   name?: string,
 ): Promise<Impact | undefined> {
-  const stored = await readShadow(session, name);
-  const base = stored.base && { ...stored.base, renames: chainRenames([stored.base.renames ?? [], renames]) };
-  const shadow = { ...stored, cib, base };
+  const shadow = withStaged(await readShadow(session, name), staged);
   return withCluster(session, async (client) => {
     const branch = await Branch.open(shadow, client);
     if (!branch) return undefined;

@@ -2,8 +2,7 @@ import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
-import { checkCommitWords } from '../commit-words.js';
-import { commitRequest } from '../review.js';
+import { historyCommit } from '../review.js';
 import { journalOf } from './log.js';
 import { REVISION_AND_OPTIONS } from './undo.js';
 
@@ -14,12 +13,10 @@ export const REDO = command({
   help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. If two changes in the history have the same revision, the older one is redone. The change is merged, verified and confirmed as in `commit`.',
   examples: ['redo 0.12.0'],
   grammar: REVISION_AND_OPTIONS,
-  waits: true,
   async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
-    await checkCommitWords(session, client, words);
-    await redoChange(client, revision, await commitRequest(session, `cib redo ${revision}`, words));
+    await redoChange(client, revision, historyCommit(session, `cib redo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },
 });

@@ -1,5 +1,4 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { commitReviewed } from '../../../lib/editing/commit.js';
 import {
   configurationAt,
   droppedConfiguration,
@@ -15,8 +14,8 @@ import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
 import { type Restored, restored } from '../../plan/restored.js';
 import { remarks } from '../../result.js';
-import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { commitRequest } from '../review.js';
+import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { REVISION_OR_TIME, revisionFor, TIME_HELP, utcText } from './revision.js';
@@ -41,11 +40,9 @@ export const RESTORE = command({
   help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nA name such as 0.12.0@node3 stands for a dropped configuration that \`status\` lists; run the command on that node. 0.12.0 alone also does, unless the cluster has had that revision too: then write 0.12 for the cluster's.`,
   examples: ['restore 0.12.0', 'restore "1 hour ago"', 'restore 0.12.0 --dry-run'],
   grammar: GRAMMAR,
-  waits: true,
   previews: true,
   async run({ when, ...words }, session) {
     const client = await journalOf(session);
-    await checkCommitWords(session, client, words);
     const journal = await readJournal(client);
     const dropped = await droppedConfiguration(client, journal, when);
     const revision = dropped ? when : await revisionFor(session, journal, when);
@@ -62,10 +59,15 @@ export const RESTORE = command({
         `Restoring ${dropped ? 'the dropped ' : ''}revision ${revision}${date} makes these changes:\n${planText(changes, session.console.paint)}`,
       );
     }
-    const request = await commitRequest(session, `cib restore ${revision}`, words, 'Do you want to restore it?');
+    const options = { ...words, question: 'Do you want to restore it?' };
     const renames = dropped ? undefined : renamesSince(journal, revision);
     const edits = { base: journal.cib, cib, renames, purpose: 'undo' } as const;
-    const version = await commitReviewed(client, edits, { ...request, advice: 'run the command again' });
+    const { version } = await historyCommit(
+      session,
+      `cib restore ${revision}`,
+      options,
+      'run the command again',
+    )(edits);
     if (!session.previews) await dropped?.markRestored();
     if (!version) return remarks(`the configuration is already that of revision ${revision}`);
     reportDeadline(session, words);

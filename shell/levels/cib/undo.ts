@@ -2,8 +2,8 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkCommitWords, commitWords } from '../commit-words.js';
-import { commitRequest } from '../review.js';
+import { type CommitWords, commitWords } from '../commit-words.js';
+import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { latestChanges, REVISION } from './revision.js';
@@ -71,15 +71,17 @@ export const UNDO = command({
       return reader.done ? { revision: undefined, force: false } : REVISION_AND_OPTIONS.read(reader, session);
     },
   } as Grammar<CommitWords & { revision: string | undefined }>,
-  waits: true,
   async run({ revision: given, ...words }, session) {
     const { knownRevision, readJournal, undoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
     const revision =
       given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
     if (given !== undefined) await confirmCombined(session, revision, words.force);
-    await checkCommitWords(session, client, words);
-    await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));
+    if (!(await undoChange(client, revision, historyCommit(session, `cib undo ${revision}`, words))) && !words.prefer)
+      throw new CibError(
+        'old_data',
+        `conflict with a concurrent CIB change: later changes have already reverted ${revision}`,
+      );
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },
 });

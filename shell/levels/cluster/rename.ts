@@ -1,6 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
-import { configure } from '../../../lib/editing/edits.js';
 import { properties } from '../../../lib/editing/objects.js';
 import { deviceUsesTls } from '../../../lib/hosts/corosync/device.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
@@ -9,6 +8,7 @@ import { nodesWhere } from '../../../lib/hosts/fanout.js';
 import { namesInConfiguration } from '../../../lib/hosts/members.js';
 import { configurationStep } from '../../../lib/hosts/steps/configuration.js';
 import { checkRunning } from '../../../lib/setup/bootstrap/cluster.js';
+import { configure } from '../../../lib/setup/configure.js';
 import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -28,8 +28,7 @@ export const RENAME = command({
     if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `invalid cluster name '${name}'`);
     const nodes = namesInConfiguration(session);
     const parseClusterName = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];
-    const setProperty = async (value: string) =>
-      configure(await session.cib(), [properties({ 'cluster-name': value })]);
+    const setProperty = async (value: string) => configure(session, [properties({ 'cluster-name': value })]);
     const plan = async (): Promise<Step[]> => {
       const pending = await nodesWhere(
         nodes,

@@ -1,17 +1,25 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Reviewer } from '../../../lib/editing/commit.js';
 import { EXIT_CHANGES, type Impact, impactText } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
-import { type CommandResult, command, type Message } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
 import { unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
-import { impactNow, isAtPrompt } from '../edits.js';
-import { checkSettings, Declined, isInteractive, reviewerFor, testGateFor } from '../review.js';
+import { isAtPrompt } from '../edits.js';
+import {
+  commitReviewed,
+  Declined,
+  isInteractive,
+  noteCommit,
+  type ReviewOptions,
+  testGateFor,
+  transactionSettings,
+} from '../review.js';
+import { warnIfRestricted } from '../schedule.js';
 import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
 import { IMPACT_OUTPUT } from './impact.js';
@@ -42,7 +50,7 @@ export const APPLY = command({
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
     'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
     'leaves them in place, and lists them.\n\n' +
-    '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them. ' +
+    '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
     'With --test, the result must also pass the failover tests in that file.',
   examples: [
     'apply cluster.crm',
@@ -116,9 +124,9 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
     );
   const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
-  const gate = await testGateFor(session, test);
   if (!changed) {
-    await gate?.(workspace.cib, await session.cib());
+    await (await testGateFor(session, test))?.(workspace.cib, await session.cib());
+    if (!plan) noteCommit(session, await session.cib());
     return { value: { changes: [], ...listed, applied: false } };
   }
   // A saved file's record has the whole configuration, so it says nothing about one of several files.
@@ -128,7 +136,8 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
-  const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, gate);
+  const options = { force: session.options.force, isShadow: session.env['CIB_shadow'] !== undefined, test };
+  const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, options);
   // With selectors, the result still has others' changes that the files lack.
   if (result.value?.applied && selectors.length === 0)
     for (const each of files) await rememberApplied(session, each, workspace.cib);
@@ -149,35 +158,31 @@ async function planChanges(
   session: Session,
   workspace: Workspace,
   changes: PlannedChange[],
-  test: Reviewer['test'],
+  options: ReviewOptions,
 ): Promise<Result> {
-  const { verifyChange } = await import('../../../lib/editing/checks.js');
-  const [client, settings] = [await session.cib(), await checkSettings(session)];
-  const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
-  const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
-  // The CIB refuses what the schema does not allow, even with --force.
-  if (errors.length > 0) return { value: { changes, applied: false }, messages, failed: true };
-  if (accepted || session.options.force) await test?.(workspace.cib, client);
-  const value = { changes, impact: await impactNow(session), applied: false };
-  return accepted || session.options.force
-    ? { value, messages, status: EXIT_CHANGES }
-    : { value, messages, failed: true };
+  const { Transaction } = await import('../../../lib/editing/transaction.js');
+  const { planResult, planSettings } = await import('../plans.js');
+  const transaction = Transaction.of(await session.cib(), workspace, await planSettings(session, options));
+  await warnIfRestricted(session, transaction.client);
+  const plan = await transaction.plan(() => ({ changes }));
+  const { failed } = planResult(session, plan);
+  const value = { changes, ...(plan.impact && { impact: plan.impact }), applied: false };
+  return failed ? { value, failed } : { value, status: EXIT_CHANGES };
 }
 
 async function commitChanges(
   session: Session,
   workspace: Workspace,
   changes: PlannedChange[],
-  test: Reviewer['test'],
+  options: ReviewOptions,
 ): Promise<Result> {
-  const { commitReviewed } = await import('../../../lib/editing/commit.js');
-  const isShadow = session.env['CIB_shadow'] !== undefined;
+  const { Transaction } = await import('../../../lib/editing/transaction.js');
   const question = isAtPrompt(session) ? '`apply` is not staged. Do you want to commit the file now?' : undefined;
-  const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow, question })), test };
+  const transaction = Transaction.of(await session.cib(), workspace, await transactionSettings(session, options));
   // Before any question.
   if (isInteractive(session, session.options)) session.narrate(planText(changes, session.console.paint));
   try {
-    await commitReviewed(await session.cib(), workspace, { secret: await secretNames(session), reviewer });
+    await commitReviewed(session, transaction, { ...options, question });
   } catch (error) {
     if (error instanceof Declined) return { failed: true };
     throw error;

@@ -4,8 +4,8 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkCommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { conflictPolicy, Declined, isInteractive, reviewerFor } from '../review.js';
+import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import { commitReviewed, Declined, isInteractive, noteCommit, transactionSettings } from '../review.js';
 
 interface CommitRequest extends CommitWords {
   /** The user has already accepted any interruption of resources. */
@@ -18,24 +18,23 @@ interface CommitRequest extends CommitWords {
  */
 export async function commitEdits(session: Session, request: CommitRequest): Promise<boolean> {
   const workspace = await session.workspace({ showsConflicts: false });
-  if (!workspace.isChanged) {
+  if (!workspace.isChanged && request.confirmWithin === undefined) {
     session.say('info', 'apparently there is nothing to commit');
     session.say('info', 'try changing something first');
+    noteCommit(session, await session.cib());
     return true;
   }
-  const { commitReviewed } = await import('../../../lib/editing/commit.js');
+  const { Transaction } = await import('../../../lib/editing/transaction.js');
   const { adopt } = await import('../../following.js');
   let version: Version | undefined;
   try {
-    version = await commitReviewed(await session.cib(), workspace, {
-      ...(await conflictPolicy(session, 'commit', request.prefer)),
+    const options = { ...request, isShadow: session.env['CIB_shadow'] !== undefined };
+    const transaction = Transaction.of(await session.cib(), workspace, {
+      ...(await transactionSettings(session, options, 'commit')),
       advice: undefined,
       keep: (resolved) => adopt(session, workspace, resolved),
-      confirmWithin: request.confirmWithin,
-      note: request.note,
-      call: { withoutQuorum: request.force },
-      reviewer: await reviewerFor(session, { ...request, isShadow: session.env['CIB_shadow'] !== undefined }),
     });
+    ({ version } = await commitReviewed(session, transaction, options));
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     await reportFailure(session, error);
@@ -82,9 +81,7 @@ export const COMMIT = command({
     'commit comment "longer timeouts"',
   ],
   grammar: REQUEST,
-  waits: true,
   async run(request, session) {
-    await checkCommitWords(session, await session.cib(), request);
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },
 });

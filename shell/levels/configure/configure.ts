@@ -23,6 +23,7 @@ import { LOAD } from './load.js';
 import { MODGROUP } from './modgroup.js';
 import { MONITOR } from './monitor.js';
 import { OBJECTS } from './objects.js';
+import { PLAN } from './plan.js';
 import { REBASE } from './rebase.js';
 import { REFRESH } from './refresh.js';
 import { RENAME } from './rename.js';
@@ -70,6 +71,7 @@ export const CONFIGURE = level({
     SIMULATE,
     RSCTEST,
     GRAPH,
+    PLAN,
     IMPACT,
     AUDIT,
     TEST,

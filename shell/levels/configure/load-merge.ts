@@ -5,7 +5,6 @@ import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView, sectionIn } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
-import { discardWarnings, Reconciler } from '../../../lib/editing/commit.js';
 import { revisionIn } from '../../../lib/editing/journal.js';
 import {
   type ConfiguredObject,
@@ -15,7 +14,14 @@ import {
   objectsOf,
 } from '../../../lib/editing/objects.js';
 import { overwrittenBy } from '../../../lib/editing/shadow.js';
-import { ConfigurationEditor, type Edits, editable, Workspace } from '../../../lib/editing/workspace.js';
+import {
+  ConfigurationEditor,
+  discardWarnings,
+  type Edits,
+  editable,
+  Reconciler,
+  Workspace,
+} from '../../../lib/editing/workspace.js';
 import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
 import type { Session } from '../../session.js';
 import { conflictPolicy } from '../review.js';

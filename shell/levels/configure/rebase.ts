@@ -13,7 +13,7 @@ export const REBASE = command({
   async run(prefer, session) {
     const [{ adopt }, { Reconciler, discardWarnings }, { revisionIn }] = await Promise.all([
       import('../../following.js'),
-      import('../../../lib/editing/commit.js'),
+      import('../../../lib/editing/workspace.js'),
       import('../../../lib/editing/journal.js'),
     ]);
     const workspace = await session.workspace({ showsConflicts: false });

@@ -13,24 +13,16 @@ export const VERIFY = command({
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
-    const { verify } = await import('../../../lib/editing/checks.js');
+    const { Transaction } = await import('../../../lib/editing/transaction.js');
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
-    const settings = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
-    const {
-      violations = [],
-      findings,
-      notes = [],
-      accepted,
-    } = await verify(workspace, client, settings, session.now());
+    const checks = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
+    const transaction = Transaction.of(client, workspace, { checks, now: session.now });
+    const { violations = [], findings, notes = [], accepted } = await transaction.verifyAll();
     // A missing monitor is often intended.
     const advice = notes.map(
       (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,
     );
-    const messages: Message[] = [...violations, ...findings, ...advice].map(({ level, text, code }) => ({
-      level,
-      text,
-      code,
-    }));
+    const messages: Message[] = [...violations, ...findings, ...advice];
     return { messages, failed: !accepted || session.conflict !== undefined };
   },
 });

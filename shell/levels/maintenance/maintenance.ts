@@ -9,11 +9,10 @@ import { choice, optional, sequence } from '../../grammar/argument.js';
 import { type Command, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
 import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
-import { editNow } from '../edits.js';
+import { changeByTool, editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
 import type { ActionRun } from './action.js';
 
@@ -49,7 +48,7 @@ const switchCommand = (name: 'on' | 'off', summary: string): Command<string | un
       const value = name === 'on' ? 'true' : 'false';
       if (id === undefined) return succeeded(await setMaintenanceMode(session, value));
       const change = ['-r', id, '--meta', '-p', 'maintenance', '-v', value];
-      return succeeded(await showTool(session, 'crm_resource', change));
+      return succeeded(await changeByTool(session, 'crm_resource', change));
     },
   });
 

@@ -15,7 +15,7 @@ const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Rec
 
 const namesIn = (set: 'instance_attributes' | 'utilization') =>
   fromSources('<attr>', (sources) => sources.nodeAttributes(set));
-const commonFields = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute', waits: true };
+const commonFields = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute' };
 
 export const ATTRIBUTE: Command = attributeCommand({
   ...commonFields,

@@ -4,9 +4,8 @@ import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edi
 import { optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';
-import { showTool } from '../../tool.js';
 import { node } from '../arguments.js';
-import { editNow } from '../edits.js';
+import { changeByTool, editNow } from '../edits.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
 import { nodeName } from './names.js';
 
@@ -17,7 +16,6 @@ export const MAINTENANCE = command({
     'No resource is started, stopped or monitored on the node. Defaults to the local node. Prompts for resources ' +
     'that have their own maintenance setting.',
   grammar: optional(node),
-  waits: true,
   async run(given, session) {
     const name = await nodeName(session, given);
     const ok = await editNow(session, async (workspace) => {
@@ -49,10 +47,9 @@ export const READY = command({
   summary: 'Take a node out of maintenance mode',
   help: 'Defaults to the local node.',
   grammar: optional(node),
-  waits: true,
   run: async (name, session) =>
     succeeded(
-      await showTool(session, 'crm_attribute', [
+      await changeByTool(session, 'crm_attribute', [
         '-t',
         'nodes',
         '-N',

@@ -8,8 +8,9 @@ import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
-import { showTool } from '../../tool.js';
 import { node } from '../arguments.js';
+import { changeByTool, committingCib } from '../edits.js';
+import { noteCommit } from '../review.js';
 import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
@@ -44,7 +45,7 @@ export const DELETE = command({
       client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
     if (problem !== undefined) session.say('warning', problem);
     for (const line of rest) session.say('info', line);
-    await deleteNode(client, name);
+    await deleteNode(await committingCib(session), name);
     return remarks(`node ${name} deleted`);
   },
 });
@@ -55,7 +56,6 @@ export const CLEARSTATE = command({
   summary: 'Confirm that a node is down, and clear its state',
   help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost.',
   grammar: optional(node),
-  waits: true,
   async run(given, session) {
     const name = await nodeName(session, given);
     if (!session.options.force && !(await session.ask(`Do you really want to drop state for node ${name}?`))) {
@@ -68,7 +68,7 @@ export const CLEARSTATE = command({
     const state = stateOf(cib, name);
     // A remote node has no controller: it is online while it is connected.
     if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
-      return succeeded(await showTool(session, 'crm_resource', ['--cleanup', '--node', name]));
+      return succeeded(await changeByTool(session, 'crm_resource', ['--cleanup', '--node', name]));
     }
     // Refuse a Corosync member, as crmsh does. A node that was lost unexpectedly is exempt: it may have rebooted and
     // started only Corosync.
@@ -93,6 +93,7 @@ async function runFencerCommand(
   what: string,
 ): Promise<CommandResult<never> | undefined> {
   const { status, output, errorOutput } = await askFencer(session, args, what);
+  noteCommit(session, await session.cib());
   const message = (errorOutput || output).trim();
   return status === 0 ? undefined : failure(message || `the fencer returned status ${status}`);
 }
@@ -105,7 +106,6 @@ export const FENCE = command({
   summary: 'Fence a node',
   help: 'Its resources are then recovered on other nodes. Requires a running fence device. Asks for confirmation on a terminal; otherwise --force is required.',
   grammar: node,
-  waits: true,
   async run(given, session) {
     const name = await nodeName(session, given);
     const found = nodeNamed(await wholeCib(session), name);
@@ -127,6 +127,6 @@ export const FENCE = command({
     if (isRemote(found)) return runFencerCommand(session, ['-F', name], 'fencing a remote node');
     // The scheduler fences a node that has the `terminate` attribute.
     const request = ['-t', 'status', '-N', name, '-n', 'terminate', '-v', 'true'];
-    return succeeded(await showTool(session, 'crm_attribute', request));
+    return succeeded(await changeByTool(session, 'crm_attribute', request));
   },
 });

@@ -17,6 +17,7 @@ import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { committingCib } from '../edits.js';
 import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
@@ -66,7 +67,7 @@ async function editNodes(
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
-  await changeCib(client, (cib) => {
+  await changeCib(await committingCib(session), (cib) => {
     const value = String(verb === 'standby');
     overrides = editEach(cib, targets, edit).flatMap(({ node, after }) =>
       after === undefined ? overridesOf({ owner: node, kind: 'instance_attributes', name: 'standby', value }) : [],
@@ -126,7 +127,6 @@ export const STANDBY = command({
   help: 'Defaults to the local node; `--all` selects all nodes. With `reboot`, standby lasts until the node restarts.',
   examples: ['standby alpha', 'standby alpha reboot', 'standby --all'],
   grammar: { ...NODES, usage: `${NODES.usage} [reboot|forever]` },
-  waits: true,
   run(words, session) {
     const lifetime = LIFETIMES.includes(words.at(-1) ?? '') ? words.at(-1) : undefined;
     const nodes = lifetime === undefined ? words : words.slice(0, -1);
@@ -161,7 +161,6 @@ export const ONLINE = command({
     ...many(word({ ...found('<node>', ({ session }) => standbyNodes(session)), options: ['--all'] })),
     usage: NODES.usage,
   },
-  waits: true,
   run: (words, session) =>
     editNodes(session, words, 'online', false, (cib, node, usedIds) => {
       for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {

@@ -4,8 +4,8 @@ import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import { succeeded } from '../../result.js';
-import { showTool } from '../../tool.js';
 import { NODE, RESOURCE } from '../arguments.js';
+import { changeByTool } from '../edits.js';
 
 const TARGETS: Grammar<string[]> = {
   usage: '[<rsc>] [<node>] [force]',
@@ -26,7 +26,6 @@ const cleanupCommand = (
     ...about,
     name,
     grammar: TARGETS,
-    waits: true,
     output: CHECK_OUTPUT,
     async run(words, session) {
       const [id, node, extra] = words.filter((text) => text !== 'force');
@@ -37,7 +36,7 @@ const cleanupCommand = (
         ...(node === undefined ? [] : ['--node', node]),
         ...(words.includes('force') ? ['--force'] : []),
       ];
-      return succeeded(await showTool(session, 'crm_resource', args));
+      return succeeded(await changeByTool(session, 'crm_resource', args));
     },
   });
 

@@ -11,6 +11,7 @@ import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { node, resource } from '../arguments.js';
 import { ATTRIBUTE_OUTPUT, attributeFrom } from '../attributes.js';
+import { changeByTool, changing } from '../edits.js';
 
 const USAGE = 'Usage: failcount <rsc> set <node> <value> [operation] [interval]';
 
@@ -51,7 +52,6 @@ export const FAILCOUNT = command({
     }),
     usage: '<rsc> set <node> <value> [<operation> [<interval>]] | <rsc> {delete|show} <node>',
   },
-  waits: true,
   output: ATTRIBUTE_OUTPUT,
   async run(given: FailcountArguments, session) {
     const workspace = await session.workspace();
@@ -65,8 +65,9 @@ export const FAILCOUNT = command({
     if (given.action === 'set') return set(session, found.element, { ...given, node: name });
     const flag = given.action === 'delete' ? '-D' : '-G';
     const args = [flag, '-r', given.id, '-N', name];
-    if (session.answer) return attributeFrom(session, 'crm_failcount', args);
-    return succeeded(await showTool(session, 'crm_failcount', args));
+    const input = given.action === 'delete' ? changing(session) : {};
+    if (session.answer) return attributeFrom(session, 'crm_failcount', args, input);
+    return succeeded(await showTool(session, 'crm_failcount', args, input));
   },
 });
 
@@ -100,7 +101,7 @@ async function set(session: Session, element: Element, given: FailcountArguments
     ? named
     : [`fail-count-${id}#${operation}_${toMilliseconds(interval as string)}`]) {
     const change = ['-t', 'status', '-n', attribute, '-N', given.node, '-v', value];
-    if (!(await showTool(session, 'crm_attribute', change))) return { failed: true };
+    if (!(await changeByTool(session, 'crm_attribute', change))) return { failed: true };
   }
   return undefined;
 }

@@ -25,7 +25,6 @@ export const MAINTENANCE = command({
   help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`.',
   examples: ['maintenance vip', 'maintenance vip off'],
   grammar: sequence({ id: resource, state: optional(choice('on', 'off', 'true', 'false')) }),
-  waits: true,
   run: async ({ id, state = 'on' }, session) =>
     succeeded(await setMeta(session, [id], 'maintenance', ['on', 'true'].includes(state) ? 'true' : 'false')),
 });

@@ -1,13 +1,14 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseSpan } from '../../../cib/time/span.js';
-import { forced } from '../../../lib/clients/cib/forced.js';
 import { banLines, type Relocated, type Relocation, relocate } from '../../../lib/editing/locations.js';
+import type { CommitEdits } from '../../../lib/editing/workspace.js';
 import { type Grammar, optional, sequence } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node as nodeArgument, resource } from '../arguments.js';
+import { commitNow } from '../edits.js';
 
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
@@ -91,8 +92,8 @@ async function constrain(
 }
 
 async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {
-  const client = await session.cib();
-  return relocate(relocation.force ? forced(client) : client, relocation, session.now());
+  const commit: CommitEdits = (edits) => commitNow(session, edits, { withoutQuorum: relocation.force });
+  return relocate(await session.cib(), relocation, session.now(), commit);
 }
 
 export const MOVE = command({
@@ -103,7 +104,6 @@ export const MOVE = command({
   examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
   grammar: GRAMMAR,
   skill: 'administrator',
-  waits: true,
   run: (request, session) => constrain(session, 'move', request),
 });
 
@@ -116,7 +116,6 @@ export const BAN = command({
   examples: ['ban vip alpha', 'ban vip alpha P1D'],
   grammar: GRAMMAR,
   skill: 'administrator',
-  waits: true,
   run: (request, session) => constrain(session, 'ban', request),
 });
 
@@ -127,7 +126,6 @@ export const CLEAR = command({
   help: 'With a node, clears only those that name it.',
   grammar: sequence({ id: resource, node: optional(nodeArgument) }),
   skill: 'administrator',
-  waits: true,
   async run({ id, node }, session) {
     const { removed } = await relocateNow(session, { action: 'clear', id, node });
     return remarks(

@@ -6,8 +6,8 @@ import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
-import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
+import { changeByTool } from '../edits.js';
 import { resourcesOf, setMeta } from './meta.js';
 
 const RESOURCES = many(resource, 1);
@@ -27,7 +27,6 @@ export const START = command({
   help: 'Sets target-role to Started. A group member gets its own setting only if it must differ from the group.',
   examples: ['start vip', 'start vip web'],
   grammar: RESOURCES,
-  waits: true,
   run: (words, session) => startOrStop(session, words, 'start'),
 });
 
@@ -37,7 +36,6 @@ export const STOP = command({
   help: 'Sets target-role to Stopped.',
   examples: ['stop web'],
   grammar: RESOURCES,
-  waits: true,
   run: (words, session) => startOrStop(session, words, 'stop'),
 });
 
@@ -47,7 +45,7 @@ async function setRole(session: Session, id: string, role: string): Promise<Comm
   if (!found || !resourceView(found.element).isPromotable) return failure(`${id} is not a promotable resource`);
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
-  if (!(await showTool(session, 'crm_resource', change))) return { failed: true };
+  if (!(await changeByTool(session, 'crm_resource', change))) return { failed: true };
   return { goals: [{ kind: role === 'Promoted' ? 'promote' : 'demote', id }] };
 }
 
@@ -60,7 +58,6 @@ export const PROMOTE = command({
   summary: 'Promote a promotable clone',
   help: 'The cluster chooses the node. To switch the primary to another node, use `move`.',
   grammar: promotable,
-  waits: true,
   output: SETTINGS_OUTPUT,
   run: (id, session) => setRole(session, id, 'Promoted'),
 });
@@ -69,7 +66,6 @@ export const DEMOTE = command({
   name: 'demote',
   summary: 'Demote all instances of a promotable clone',
   grammar: promotable,
-  waits: true,
   output: SETTINGS_OUTPUT,
   run: (id, session) => setRole(session, id, 'Unpromoted'),
 });

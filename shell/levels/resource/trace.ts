@@ -77,7 +77,6 @@ export const TRACE = command({
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
     'Other operations, except monitors, are traced the next time they run.',
-  waits: true,
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
@@ -168,7 +167,6 @@ function setPair(set: Element, name: string, value: string): void {
 export const UNTRACE = command({
   name: 'untrace',
   summary: 'Stop tracing a resource agent',
-  waits: true,
   examples: ['untrace vip', 'untrace vip start'],
   grammar: sequence({
     id: word(PRIMITIVE),

@@ -69,21 +69,18 @@ export async function verifyScript(session: Session, script: Script, given: User
 
 /** Enters the statements as `run` does, with `load update`, and verifies the result without committing it. */
 async function verifyConfiguration(session: Session, actions: readonly Action[]): Promise<void> {
-  const [{ Workspace }, { readStatements }, { update }, { verifyChange }] = await Promise.all([
-    import('../../../lib/editing/workspace.js'),
+  const [{ Transaction }, { readStatements }, { update }] = await Promise.all([
+    import('../../../lib/editing/transaction.js'),
     import('../configure/statements.js'),
     import('../../../lib/editing/edits.js'),
-    import('../../../lib/editing/checks.js'),
   ]);
-  const workspace = await Workspace.open(await session.cib());
-  const drafts = await readStatements(session, workspace, actions.map(commandsOf).join(''));
-  update(workspace, drafts, [], () => {}, true);
-  const { errors, findings } = await verifyChange(
-    workspace,
-    await session.cib(),
-    await checkSettings(session),
-    session.now(),
-  );
+  const transaction = await Transaction.open(await session.cib(), {
+    now: session.now,
+    checks: await checkSettings(session),
+  });
+  const drafts = await readStatements(session, transaction.edits, actions.map(commandsOf).join(''));
+  update(transaction.edits, drafts, [], () => {}, true);
+  const { errors, findings } = await transaction.verify();
   const problems = [...errors, ...findings.filter(({ level }) => level === 'error').map((finding) => finding.text)];
   if (problems.length > 0) throw new CibError('EINVAL', problems[0] as string, {}, problems.slice(1));
 }

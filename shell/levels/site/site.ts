@@ -7,8 +7,9 @@ import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { runTool, showTool } from '../../tool.js';
+import { runTool } from '../../tool.js';
 import { level } from '../define.js';
+import { changeByTool } from '../edits.js';
 
 const CHANGES = {
   grant: ['-g'],
@@ -63,7 +64,7 @@ const TICKET = command({
     if (action === 'show') return show(session, ticket);
     if (action === 'time') return showGrantTime(session, ticket);
     const force = session.options.force ? ['--force'] : [];
-    return succeeded(await showTool(session, 'crm_ticket', [...force, '-t', ticket, ...CHANGES[action]]));
+    return succeeded(await changeByTool(session, 'crm_ticket', [...force, '-t', ticket, ...CHANGES[action]]));
   },
 });
 

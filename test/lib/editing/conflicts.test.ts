@@ -2,7 +2,7 @@ import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { type Chooser, discardWarnings, Reconciler } from '../../../lib/editing/commit/conflicts.js';
+import { type Chooser, discardWarnings, Reconciler } from '../../../lib/editing/transaction/conflicts.js';
 import { cibWith, meta, primitive } from '../../harness/cib.js';
 
 const version = (priority: number): Element =>

@@ -12,6 +12,7 @@ export async function changeAttribute(
 ): Promise<undefined> {
   await changeAndReleaseHolds(job, change);
   const { cib: base, client, context, report, request, resource } = job;
+  if (client.verifies) return;
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
   const { readCurrent } = await import('../../../lib/editing/workspace.js');
   const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');
@@ -39,10 +40,10 @@ async function changeAndReleaseHolds(
   const owner = pairId === undefined ? findConfigured(base, resource) : undefined;
   const releasedIds = new Set((owner ? holdsEndedBy(owner, set, name) : []).map(({ id }) => id));
   if (releasedIds.size === 0) return void (await change(job));
-  const [{ editedCopy }, { FileClient }, { commit }] = await Promise.all([
+  const [{ editedCopy }, { FileClient }, { Transaction }] = await Promise.all([
     import('../../../lib/editing/impact.js'),
     import('../../../lib/clients/cib/file.js'),
-    import('../../../lib/editing/workspace.js'),
+    import('../../../lib/editing/transaction.js'),
   ]);
   // Keep the emptied sets, which an ACL-restricted user may not be allowed to delete. Leave validation to the cluster,
   // because such a user may see only part of the CIB.
@@ -56,5 +57,5 @@ async function changeAndReleaseHolds(
   });
   const edited = base.cloneShallow();
   edited.children.push(...cib.elements('configuration'));
-  await commit(job.client, { base, cib: edited });
+  await Transaction.of(job.client, { base, cib: edited }, { now: () => context.now(), checks: 'none' }).commit();
 }

@@ -5,12 +5,13 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
-import { newCycles, newHeuristicsWarnings } from '../../../lib/editing/checks.js';
-import { type RemovalPolicy, watchingTrials } from '../../../lib/editing/commit.js';
-import { type ConfigurationEditor, commit, Workspace } from '../../../lib/editing/workspace.js';
+import { NO_DAEMONS } from '../../../lib/command/daemons.js';
+import { type Committed, type RemovalPolicy, Transaction, watchingTrials } from '../../../lib/editing/transaction.js';
+import { type ConfigurationEditor, type Edits, Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
+import { reviewerFor, settingsFor } from './findings.js';
 import type { OptionName } from './options.js';
 import type { GivenOptions } from './parse.js';
 
@@ -27,10 +28,11 @@ export class PcsContext {
     /** The process context: environment, clock and daemon clients. */
     readonly world: Context,
     private readonly report: (report: Report) => void,
-    /** The file that stands in for the CIB during --dry-run. */
-    private readonly dryRunFile?: string,
+    /** The copy that stands in for the CIB during --dry-run. */
+    readonly copy?: CibClient,
   ) {
     this.reports = new Reports(given.has('force'), report);
+    this.client = copy && Promise.resolve(copy);
   }
 
   has(name: OptionName): boolean {
@@ -43,7 +45,7 @@ export class PcsContext {
 
   /** Whether the command may act on the cluster and its hosts. False with -f or --dry-run. */
   get isLive(): boolean {
-    return this.isAboutCluster && this.dryRunFile === undefined;
+    return this.isAboutCluster && this.copy === undefined;
   }
 
   /** Whether the CIB is the live CIB or a dry-run copy, so that its status and this host's files are relevant. */
@@ -52,14 +54,14 @@ export class PcsContext {
   }
 
   get isFileMissing(): boolean {
-    const file = this.dryRunFile ?? this.value('f');
-    return file !== undefined && file !== '-' && !existsSync(file);
+    const file = this.value('f');
+    return !this.copy && file !== undefined && file !== '-' && !existsSync(file);
   }
 
   /** The context for a dry run on a copy of the CIB. */
-  onCopy(file: string): PcsContext {
+  onCopy(copy: CibClient): PcsContext {
     const given = new Map([...this.given].filter(([name]) => name !== 'wait'));
-    return new PcsContext(given, this.world, this.report, file);
+    return new PcsContext(given, { ...this.world, ...NO_DAEMONS }, this.report, copy);
   }
 
   /** As in pcs, `-f` with a nonexistent file starts from an empty CIB. */
@@ -80,7 +82,7 @@ export class PcsContext {
 
   /** The environment for CIB clients and tools, with `-f FILE` as `CIB_file`. */
   get env(): Context['env'] {
-    const file = this.dryRunFile ?? this.value('f');
+    const file = this.value('f');
     return file === undefined ? this.world.env : { ...this.world.env, CIB_file: file, CIB_shadow: undefined };
   }
 
@@ -115,13 +117,7 @@ export class PcsContext {
   async commit(workspace: Workspace, removal?: RemovalPolicy): Promise<void> {
     this.reports.check();
     try {
-      const client = await this.cib();
-      const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');
-      const named = new Set([...this.world.argv, ...this.reports.mentioned, ...workspace.changed]);
-      const warnings = await sideEffectWarnings(workspace, client, this.world.now(), named);
-      if (removal) await (await import('../../../lib/editing/commit.js')).commitInOrder(client, workspace, removal);
-      else await commit(client, workspace);
-      for (const text of warnings) this.reports.warning(text);
+      await this.write(workspace, removal, workspace.changed);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       const explained =
@@ -131,9 +127,14 @@ export class PcsContext {
       const details = explained.length > 0 ? explained : error.details;
       throw new Refused(['Unable to update cib', error.located, ...details].join('\n'));
     }
-    for (const text of await newHeuristicsWarnings(workspace, this.world.now().getTime())) this.reports.warning(text);
-    // A file is verified when it is pushed.
-    if (!this.isAboutCluster) return;
-    for (const text of await newCycles(workspace, this.world.now().getTime())) this.reports.warning(text);
+  }
+
+  /** Like `commit`, for a command that words a failure itself. @throws CibError */
+  readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
+    Transaction.of(await this.cib(), edits, settingsFor(this, removal, changed)).commit(reviewerFor(this));
+
+  /** The CIB for a tool, whose requests are committed as by `write`. */
+  async committingCib(removal?: RemovalPolicy): Promise<CibClient> {
+    return Transaction.perRequest(await this.cib(), settingsFor(this, removal), reviewerFor(this));
   }
 }

@@ -1,21 +1,35 @@
 import { emptyCib } from '../../../cib/document/empty.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { impactText, preview } from '../../../lib/editing/impact.js';
+import { describePatchset } from '../../../cib/patch/describe.js';
+import { diff } from '../../../cib/patch/diff.js';
+import { documentClient } from '../../../lib/clients/cib/document.js';
+import { PreviewClient } from '../../../lib/clients/cib/preview.js';
+import { configuredSecrets } from '../../../lib/command/crm-conf.js';
+import { impactText } from '../../../lib/editing/impact.js';
+import { maskedPatch } from '../../../lib/editing/objects.js';
+import { Transaction } from '../../../lib/editing/transaction.js';
+import type { Edits } from '../../../lib/editing/workspace.js';
+import { exposureFinder } from '../../../lib/prediction/exposure.js';
 import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
 
+function describe({ base, cib }: Edits): string[] {
+  const { changes } = diff(base, cib, { ignoreVersion: true });
+  return describePatchset(maskedPatch({ changes }, configuredSecrets()));
+}
+
 /** Run a command on a copy of the CIB, then show what it changed there and what the cluster would do. */
 export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
-  const client = context.isFileMissing ? undefined : await context.cib();
-  const base = client ? ((await client.call({ operation: 'query' })).output as Element) : emptyCib();
-  let answer: Answer | undefined;
-  const edit = async (file: string): Promise<void> => {
-    answer = (await command.run(words, context.onCopy(file))) ?? undefined;
-  };
-  const now = context.world.now().getTime();
-  const { changes, impact } = await preview(base, now, edit, await client?.installedScheduler?.());
-  if (changes.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
+  const now = (): Date => context.world.now();
+  const original = context.isFileMissing ? documentClient(emptyCib(), now().getTime()) : await context.cib();
+  const copy = await PreviewClient.of(original, now);
+  const answer = (await command.run(words, context.onCopy(copy))) ?? undefined;
+  const settings = { now, findExposures: exposureFinder({ env: context.env, now, cib: async () => original }) };
+  const { diff: lines = [], impact, warnings, refusal } = await Transaction.planPreview(copy, settings, describe);
+  for (const text of warnings) context.reports.warning(text);
+  if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
+  else if (lines.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
   return {
-    text: () => ['Planned changes:', ...changes.map((line) => `  ${line}`), impactText(impact).trimEnd()],
+    text: () => (impact ? ['Planned changes:', ...lines.map((line) => `  ${line}`), impactText(impact).trimEnd()] : []),
+    exit: refusal ? 1 : 0,
   };
 }

@@ -8,6 +8,7 @@ import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
+import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { editorOf, userCommand } from '../../../lib/os/processes/user-command.js';
@@ -16,7 +17,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
-import { pushInOrder } from '../resource/stop-before-removal.js';
+import { pushRemovalPolicy } from '../resource/stop-before-removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
@@ -84,7 +85,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
   if (base === undefined) await replace(context, file, scope);
-  else if (!(await pushInOrder(context, (target) => patch(target, ['--original', base, '--new', file])))) {
+  else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
   }
@@ -136,14 +137,10 @@ export async function replace(context: PcsContext, file: string, scope: string |
   const source = hasHolds
     ? ['--xml-text', serialize(withoutStaleHolds(cib, await queryCib(context)))]
     : ['--xml-file', file];
-  const push = (target: PcsContext): Promise<void> => replaceNow(target, source, scope);
-  // Push a whole CIB directly: it includes the status, and stopping resources first would make its version stale.
-  return scope === 'configuration' || scope === 'resources' ? pushInOrder(context, push) : push(context);
-}
-
-async function replaceNow(context: PcsContext, source: readonly string[], scope: string | undefined): Promise<void> {
-  const scopeArgs = scope === undefined ? [] : [`--scope=${scope}`];
-  const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--replace', ...source, ...scopeArgs]);
+  // A whole CIB includes the status, and stopping resources first would make its version stale.
+  const removal = scope === 'configuration' || scope === 'resources' ? pushRemovalPolicy(context) : undefined;
+  const args = ['--replace', ...source, ...(scope === undefined ? [] : [`--scope=${scope}`])];
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', args, undefined, removal);
   if (status === 0) return;
   if (status === EXIT_OLD_CONFIGURATION) {
     throw new Refused(
@@ -165,22 +162,19 @@ export const patchCib = (context: PcsContext, before: Element, after: Element): 
   patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)]);
 
 /** @param inputs the `crm_diff` options that name the two CIBs @returns false if they are equal */
-async function patch(context: PcsContext, inputs: readonly string[]): Promise<boolean> {
+async function patch(context: PcsContext, inputs: readonly string[], removal?: RemovalPolicy): Promise<boolean> {
   const compared = await runTool(context, 'crm_diff', [...inputs, '--no-version']);
   if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.errorOutput}`);
   if (compared.status === 0) return false;
-  const { status, output, errorOutput } = await runTool(context, 'cibadmin', [
-    '--patch',
-    '--xml-text',
-    compared.output,
-  ]);
+  const args = ['--patch', '--xml-text', compared.output];
+  const { status, output, errorOutput } = await runTool(context, 'cibadmin', args, undefined, removal);
   if (status !== 0) throw new Refused(`unable to push cib\n${errorOutput}${output}`);
   return true;
 }
 
 /** `pcs cluster cib-upgrade` */
 export async function upgradeCib(context: PcsContext): Promise<void> {
-  if (context.isLive) requireCapability(await context.cib(), 'schemaUpgrade');
+  if (context.isAboutCluster) requireCapability(await context.cib(), 'schemaUpgrade');
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
   if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${errorOutput}${output}`.trim()}`);
   if (!context.has('dry-run')) context.reports.info('Cluster CIB has been upgraded to latest version');

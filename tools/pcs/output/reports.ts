@@ -19,6 +19,7 @@ const LABELS: Readonly<Record<Report['severity'], string>> = {
  */
 export class Reports {
   private errors = 0;
+  hasWarned = false;
   /** The words of the notices so far, which include the ids that they name. */
   readonly mentioned = new Set<string>();
 
@@ -49,6 +50,7 @@ export class Reports {
   }
 
   warning(text: string): void {
+    this.hasWarned = true;
     this.emit({ severity: 'warning', text });
   }
 

@@ -1,6 +1,6 @@
 import { clusterOptions } from '../../../cib/view/view.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
-import { commit } from '../../../lib/editing/workspace.js';
+import { ConfigurationEditor, changeCib } from '../../../lib/editing/workspace.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -64,9 +64,9 @@ async function triggerTransition(context: PcsContext): Promise<void> {
   const before = clusterOptions((await context.workspace()).cib).usual(name) ?? '';
   const toggled = ['false', 'off', 'no', 'n', '0'].includes(before.toLowerCase()) ? 'true' : 'false';
   for (const value of [toggled, before]) {
-    const workspace = await context.workspace();
-    workspace.edit((editor) => setProperties(editor, new Map([[name, value]])));
     // The CIB manager may not have been notified of quorum yet.
-    await commit(forced(await context.cib()), workspace);
+    await changeCib(forced(await context.cib()), (cib) =>
+      setProperties(new ConfigurationEditor(cib), new Map([[name, value]])),
+    );
   }
 }

@@ -17,7 +17,6 @@ import {
   unmanagedPart,
 } from '../../../lib/editing/live.js';
 import { type Relocation, relocate, relocateCopy, type State } from '../../../lib/editing/locations.js';
-import { commit } from '../../../lib/editing/workspace.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -38,7 +37,7 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   );
   await checkBySimulation(context, goal, state, constrained);
 
-  await commit(client, { base: state.cib, cib: constrained });
+  await context.write({ base: state.cib, cib: constrained });
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
   await withSignalCleanup(() => waitUntilIdle(context, seconds), warnOfLeftover).catch(async (error: unknown) => {
@@ -48,10 +47,10 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   const moved = await currentState(client, world.now());
   if (missedGoal(moved.cluster, goal) !== undefined) {
     // Roll back instead of clearing, to also restore the constraints that the move replaced.
-    await commit(client, { base: constrained, cib: state.cib });
+    await context.write({ base: constrained, cib: state.cib });
     reports.error(notMoved(id));
   } else if (await staysWhenCleared(context, goal, moved)) {
-    const { removed } = await relocate(client, relocationOf(context, goal, 'clear'), world.now());
+    const { removed } = await relocate(client, relocationOf(context, goal, 'clear'), world.now(), context.write);
     for (const constraint of removed) reports.info(`Removing constraint: ${constraint}`);
   } else throw new Refused(`${mayMoveBack(context, id)} ${constraintLeft(id, node)}`);
   reports.info(`Location constraint created to move resource '${id}' has been removed`);

@@ -99,6 +99,7 @@ async function applyRelocation(
     await context.cib(),
     relocation,
     context.world.now(),
+    context.write,
   ).catch((error) => refuseRelocation(error, action, id));
   const lines =
     action === 'clear'

@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import type { ToolRun } from '../../../lib/hosts/context.js';
 import { labRestriction } from '../../../lib/os/lab.js';
 import type { Embedder, ToolAnswer } from '../../embedded.js';
@@ -13,6 +14,7 @@ const COMMAND_TIMEOUT_MS = 60_000;
 /**
  * Runs a cluster tool on the current CIB. Our own tools run in this process, unless a setting names a program.
  * @param input its standard input
+ * @param removal first stop the running resources that its change removes
  * @throws CibError `ENOENT` if there is no such program
  */
 export async function runTool(
@@ -20,12 +22,14 @@ export async function runTool(
   name: string,
   args: readonly string[],
   input?: string,
+  removal?: RemovalPolicy,
 ): Promise<ToolRun> {
   context.reports.debug(`Running: ${name} ${args.join(' ')}`);
-  const program = setting(context.env, `${name}_exec`);
+  // An external program would not see the copy of a dry run.
+  const program = context.copy ? undefined : setting(context.env, `${name}_exec`);
   const { isOurTool, runEmbedded } = await import('../../embedded.js');
   if (program !== undefined || !isOurTool(name)) return runExternal(program ?? name, args, context.env);
-  return runEmbedded(embedder(context, input), name, args);
+  return runEmbedded(embedder(context, input, removal), name, args);
 }
 
 /** Runs a cluster tool in this process, and returns the children of its `<pacemaker-result>`. */
@@ -34,11 +38,11 @@ export async function askTool(context: PcsContext, name: string, args: readonly 
   return askEmbedded(embedder(context), name, args);
 }
 
-const embedder = (context: PcsContext, input?: string): Embedder => ({
+const embedder = (context: PcsContext, input?: string, removal?: RemovalPolicy): Embedder => ({
   ...context.world,
   env: context.env,
   input,
-  cib: () => context.cib(),
+  cib: () => context.committingCib(removal),
 });
 
 async function runExternal(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {

@@ -4,11 +4,11 @@ import t, { type Test } from 'tap';
 import { Element } from '../../../../../cib/xml/element.js';
 import type { CibClient, LiveClient } from '../../../../../lib/clients/cib/client.js';
 import { openCib } from '../../../../../lib/clients/cib/open.js';
-import { localDaemons } from '../../../../../lib/command/daemons.js';
 import { defaultChecks } from '../../../../../lib/editing/checks/verify.js';
 import { Branch } from '../../../../../lib/editing/shadow/branch.js';
 import { ShadowStore } from '../../../../../lib/editing/shadow/store.js';
-import { commitByMerge, rebaseShadow } from '../../../../../lib/editing/shadow/transfer.js';
+import { rebaseShadow } from '../../../../../lib/editing/shadow/transfer.js';
+import { Transaction } from '../../../../../lib/editing/transaction.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmShadow } from '../../../../../tools/crm_shadow.js';
 import { invoke } from '../../../../harness/invoke.js';
@@ -235,17 +235,13 @@ scenario('changes during the review and just before the write survive, under con
       return client.call(request);
     },
   });
-  await commitByMerge(await branchOn(busy), {
-    reviewer: {
-      checks: { ...defaultChecks(env), frequency: 'never' },
-      now() {
-        reviews++;
-        return new Date();
-      },
-      removal: { waiter: { ...localDaemons({}, 'test'), now: () => new Date() } },
-      verified: () => {},
-    },
+  const checks = { ...defaultChecks(env), frequency: 'never' } as const;
+  const transaction = await Transaction.merging(await branchOn(busy), {
+    checks,
+    now: () => new Date(),
+    acceptsErrors: true,
   });
+  await transaction.commit({ merged: () => reviews++ });
   t.ok(reviews > 1, 'what is written was reviewed');
   t.match(await show(), /during.*late1.*late2.*late3.*mine/s);
   t.match(await crm('cib status s'), /copy:\n\+ primitive next Dummy\nChanges in the cluster/);

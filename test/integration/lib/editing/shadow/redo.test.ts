@@ -9,6 +9,7 @@ import { defaultChecks } from '../../../../../lib/editing/checks/verify.js';
 import { droppedChanges } from '../../../../../lib/editing/journal/dropped.js';
 import { revisionOf } from '../../../../../lib/editing/journal/past.js';
 import { redoChange } from '../../../../../lib/editing/journal/redo.js';
+import { Transaction } from '../../../../../lib/editing/transaction.js';
 import { startSite } from './site.js';
 
 const { env, crm, show } = await startSite(t);
@@ -35,13 +36,14 @@ async function dropped(line: string) {
     history: async (range: HistoryRange) => (range.dropped ? [entry] : []),
     call: client.call.bind(client),
   });
-  const reviewer = {
+  const settings = {
     checks: defaultChecks(env),
     now: () => new Date(),
     removal: { waiter: { ...localDaemons({}, 'test'), now: () => new Date() } },
-    verified: () => {},
+    acceptsErrors: true,
   };
-  return (prefer?: 'mine') => redoChange(node, revision, { reviewer, prefer });
+  return (prefer?: 'mine') =>
+    redoChange(node, revision, (edits) => Transaction.of(node, edits, { ...settings, prefer }).commit());
 }
 
 t.test('a dropped change is redone beside later ones', async (t) => {

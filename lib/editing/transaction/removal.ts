@@ -4,7 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { holdsIn, tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
 import { heldCopy, holdersIn } from '../live/held.js';
@@ -34,7 +34,7 @@ interface StopPlan {
 }
 
 async function planStops(client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<StopPlan | undefined> {
-  const removed = client.backend === 'live' ? removedIds(edits) : [];
+  const removed = liveSource(client) ? removedIds(edits) : [];
   if (removed.length === 0) return undefined;
   const { busyResources, resourcesToStop } = await import('../live/removed.js');
   const now = policy.waiter.now().getTime();
@@ -99,10 +99,11 @@ export class OrderedRemoval {
   /**
    * Stop the running resources that edits remove.
    * @param dryRun tests the write first, so that no resource is stopped for a change that ACLs or the schema reject
+   * @param isPlan only test whether they could stop, as in a dry run
    * @returns false if no resource had to stop. After true, the caller must reread the configuration before writing.
    * @throws CibError if one of them would not or did not stop, or another command has started it
    */
-  async stopFor(edits: Edits, dryRun: () => Promise<unknown>): Promise<boolean> {
+  async stopFor(edits: Edits, dryRun: () => Promise<unknown>, isPlan: boolean): Promise<boolean> {
     const { client, policy, hold } = this;
     const found = await planStops(client, edits, policy);
     if (!found) return false;
@@ -127,6 +128,7 @@ export class OrderedRemoval {
     ];
     const { cluster: foreseen } = await foresee(client, heldCopy(found.cib, ids), policy.waiter.now().getTime());
     this.throwUnlessForced(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
+    if (isPlan || client.backend === 'preview') return false;
     policy.stopping?.(ids);
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
     const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;

@@ -1,0 +1,77 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { finding } from '../checks/finding.js';
+import { type Verdict, verifyChange } from '../checks/verify.js';
+import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
+import { type Impact, impactText } from '../impact/impact.js';
+import type { Edits } from '../workspace/merge.js';
+import type { TransactionSettings } from './settings.js';
+
+/** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
+export interface Reviewer {
+  /** Gets the edits as they apply to the current configuration, before they are verified. */
+  merged?(edits: Edits): void;
+  /** Called if there are findings. */
+  verified?(verdict: Verdict): Promise<void> | void;
+  /** Called if the findings refuse the change. @returns whether the user wants it nevertheless */
+  overrides?(verdict: Verdict): Promise<boolean> | boolean;
+  /** Called if the change has an impact. Without it, the impact is not calculated. */
+  planned?: ((impact: Impact) => Promise<void> | void) | undefined;
+  /** Call `planned` even if the change has no impact. */
+  readonly alwaysPlans?: boolean | undefined;
+}
+
+export const NO_FINDINGS: Verdict = { errors: [], findings: [], accepted: true };
+
+export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
+
+export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
+  settings.checks === 'none' ? NO_FINDINGS : verifyChange(edits, client, settings.checks, settings.now());
+
+/** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
+export class Review {
+  private readonly seen = new Set<string>();
+  private status: StatusReader | undefined;
+
+  constructor(
+    private readonly client: CibClient,
+    private readonly settings: TransactionSettings,
+    private readonly reviewer: Reviewer,
+  ) {}
+
+  /** Prefetch the status for the impact calculation, while the caller merges. */
+  prepare(): void {
+    const { client, settings, reviewer } = this;
+    if (reviewer.planned && !settings.impactOf && client.backend === 'live') this.status = prefetchStatus(client);
+  }
+
+  /** @param discarded the warnings of the merge, which precede the findings */
+  async run(edits: Edits, discarded: readonly string[] = []): Promise<void> {
+    const { client, settings, reviewer } = this;
+    reviewer.merged?.(edits);
+    const found = await verdictOn(client, edits, settings);
+    const verdict = {
+      ...found,
+      findings: [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings],
+    };
+    if (this.isNew([...verdict.errors, ...verdict.findings.map(({ text }) => text)])) {
+      await reviewer.verified?.(verdict);
+      if (!verdict.accepted && !settings.acceptsErrors && !(await reviewer.overrides?.(verdict)))
+        throw verificationFailed();
+    }
+    await settings.test?.(edits.cib, client);
+    if (!reviewer.planned) return;
+    const impact =
+      (await settings.impactOf?.(edits)) ??
+      (await impactOfEdits(edits, client, settings.now().getTime(), this.status, settings.findExposures));
+    const hasImpact =
+      impact.effects.length > 0 || (impact.stalled ?? impact.deferred ?? impact.exposures) !== undefined;
+    if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned(impact);
+  }
+
+  private isNew(texts: readonly string[]): boolean {
+    const before = this.seen.size;
+    for (const text of texts) this.seen.add(text);
+    return this.seen.size > before;
+  }
+}

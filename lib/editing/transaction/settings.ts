@@ -1,0 +1,28 @@
+import type { Note } from '../../../cib/operations/request.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import type { CheckSettings } from '../checks/verify.js';
+import type { ExposureFinder, Impact } from '../impact/impact.js';
+import type { Edits } from '../workspace/merge.js';
+import type { ConflictPolicy } from './conflicts.js';
+import type { RemovalPolicy } from './removal.js';
+
+/** All that a transaction knows besides its CIB. Its plan and its commit share these. */
+export interface TransactionSettings extends ConflictPolicy {
+  now(): Date;
+  /** With `none`, only the CIB manager checks the change. `test/tidy.test.ts` lists who may choose that. */
+  readonly checks: CheckSettings | 'none';
+  /** Findings never refuse the change. */
+  readonly acceptsErrors?: boolean | undefined;
+  /** Without it, running resources that the change removes are not stopped first. */
+  readonly removal?: RemovalPolicy | undefined;
+  /** Gets the merged configuration after its verification, and throws if that fails the user's tests. */
+  readonly test?: ((cib: Element, client: CibClient) => Promise<void>) | undefined;
+  readonly findExposures?: ExposureFinder | undefined;
+  /** The impact, where it is not that on the CIB being written, as for a shadow copy. Undefined if it is. */
+  readonly impactOf?: ((edits: Edits) => Promise<Impact | undefined>) | undefined;
+  /** Milliseconds after which the cluster rolls the change back unless it is confirmed. */
+  readonly confirmWithin?: number | undefined;
+  readonly note?: Note | undefined;
+  readonly withoutQuorum?: boolean | undefined;
+}

@@ -1,0 +1,70 @@
+/** The plans of staged edits and of shadow copies. All of crm's previews show one of these. */
+import { ignoreCibError } from '../../cib/result/error.js';
+import { EXIT_CHANGES } from '../../lib/editing/impact.js';
+import { Branch, type Shadow } from '../../lib/editing/shadow.js';
+import { errorOf, type Plan, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Edits } from '../../lib/editing/workspace.js';
+import type { CommandResult } from '../level.js';
+import { planOf } from '../plan/plan.js';
+import type { Preview } from '../plan/preview.js';
+import { report } from '../report.js';
+import type { Session } from '../session.js';
+import { branchToMerge, transactionOn } from './cib/commit.js';
+import { withStaged } from './cib/present.js';
+import { readShadow, withCluster } from './cib/shadow.js';
+import type { CommitWords } from './commit-words.js';
+import { type ReviewOptions, showVerdict, transactionSettings } from './review.js';
+import { exposureFinder, warnIfRestricted } from './schedule.js';
+import { secretNames } from './secrets.js';
+
+export async function describeEdits(session: Session, { base, cib }: Edits): Promise<Preview> {
+  const schema = cib.get('validate-with');
+  const isUpgrade = schema !== undefined && schema !== base.get('validate-with');
+  return { changes: await planOf(base, cib, await secretNames(session)), ...(isUpgrade && { schema }) };
+}
+
+/** Unlike a script's commit, a plan always takes the time to look for new single points of failure. */
+export const planSettings = async (
+  session: Session,
+  options: ReviewOptions,
+  line?: string,
+): Promise<TransactionSettings> => ({
+  ...(await transactionSettings(session, options, line)),
+  findExposures: exposureFinder(session),
+});
+
+async function planFor(session: Session, transaction: Transaction): Promise<Plan<Preview>> {
+  await warnIfRestricted(session, transaction.client);
+  return transaction.plan((edits) => describeEdits(session, edits));
+}
+
+export async function planOfCopy(session: Session, shadow: Shadow, words: CommitWords): Promise<Plan<Preview>> {
+  const settings = await planSettings(session, words, `cib commit ${shadow.store.name}`);
+  return withCluster(session, async (client) => {
+    const branch = await branchToMerge(session, shadow, client, words);
+    return planFor(session, await transactionOn(shadow, branch, client, settings));
+  });
+}
+
+/** In a shadow copy, this is the plan of `cib commit` after `commit`, if the copy's cluster is within reach. */
+export async function planOfStaged(session: Session, staged: Edits, words: CommitWords): Promise<Plan<Preview>> {
+  if (session.env['CIB_shadow']) {
+    const shadow = withStaged(await readShadow(session), staged);
+    const branch = await withCluster(session, (client) => Branch.open(shadow, client)).catch(ignoreCibError);
+    if (branch) return planOfCopy(session, shadow, words);
+    session.say('warning', 'this covers only the staged edits, with the status in the shadow copy; see `cib plan`');
+  }
+  return planFor(session, Transaction.of(await session.cib(), staged, await planSettings(session, words, 'commit')));
+}
+
+/** Shows the findings and the refusal. The exit status is 0 without changes, 2 with changes, and 1 for a refusal. */
+export function planResult(session: Session, plan: Plan<Preview>): CommandResult<Preview> {
+  const { diff, verdict, warnings, impact, refusal } = plan;
+  for (const text of warnings) session.say('warning', text);
+  showVerdict(session, verdict);
+  const value: Preview = { changes: [], ...diff, ...(impact && { impact }) };
+  const hasChanges = value.changes.length > 0 || value.schema !== undefined || (impact?.effects.length ?? 0) > 0;
+  if (!refusal) return { value, status: hasChanges ? EXIT_CHANGES : 0 };
+  report(session, errorOf(refusal));
+  return { ...(diff && { value }), failed: true };
+}

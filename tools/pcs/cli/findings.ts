@@ -1,0 +1,37 @@
+/** pcs's side of a transaction. Its commands refuse by their own validation, so findings only warn. */
+import { defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
+import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
+import type { PcsContext } from './context.js';
+
+/** @param changed the objects that the command has edited on purpose; by default, all that differ */
+export function settingsFor(
+  { env, world, reports }: PcsContext,
+  removal: RemovalPolicy | undefined,
+  changed?: Iterable<string>,
+): TransactionSettings {
+  const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
+  const checks = { ...defaultChecks(env), named, onlyNew: true };
+  return { now: () => world.now(), checks, acceptsErrors: true, removal };
+}
+
+/** pcs validates these itself. If it has warned, it has done so in its own words. */
+const OWN: ReadonlySet<FindingCode> = new Set([
+  ...(['agent-missing', 'agent-metadata-invalid', 'parameter-missing', 'parameter-unknown'] as const),
+  ...(['parameter-not-unique', 'operation-unknown', 'interval-invalid', 'attribute-unknown', 'value-invalid'] as const),
+  ...(['node-unknown', 'constraint-on-member', 'deprecated', 'watchdog-unsafe'] as const),
+] satisfies FindingCode[]);
+
+/** A file is built step by step, perhaps for another host. The rest is verified when it is pushed. */
+const ON_FILES: ReadonlySet<FindingCode> = new Set(['side-effect', 'side-effect-restart', 'heuristics-unpaired']);
+
+export const reviewerFor = ({ reports, isAboutCluster }: PcsContext): Reviewer => ({
+  verified({ findings }) {
+    const { hasWarned } = reports;
+    for (const { code, text } of findings) {
+      reports.debug(`Finding: ${code}`);
+      // pcs reports the stop when it begins.
+      if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
+      if (isAboutCluster || ON_FILES.has(code)) reports.warning(text);
+    }
+  },
+});
