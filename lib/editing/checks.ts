@@ -4,6 +4,7 @@ export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
 export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
 export { newCycles } from './checks/cycles.js';
+export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, didYouMean, finding, type Problem, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
 export { withoutRepeats } from './checks/repeated.js';

@@ -62,6 +62,8 @@ export const CODES = {
   'colocation-without-effect': ['advice', 'warning'],
   'address-not-colocated': ['advice', 'warning'],
   'clones-not-interleaved': ['advice', 'warning'],
+  'replica-unmonitored': ['advice', 'warning'],
+  'clone-follows-single': ['advice', 'warning'],
   'ping-unused': ['advice', 'warning'],
 
   'monitor-tolerance': ['downtime', 'ok'],

@@ -13,6 +13,7 @@ import type { Entries, Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
 import { misjoinedLines } from './misjoined.js';
 import { pointAt } from './places.js';
+import { restatedOptions } from './restated.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
 
@@ -49,6 +50,7 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
   const { entries, workspace } = loaded;
   const found = [
     loadErrors(loaded),
+    restatedOptions(entries, ignoredAdvice(surroundings.env)),
     configuration.flatMap(misjoinedLines),
     await uncheckedAgents(entries, workspace, surroundings.env),
   ];

@@ -27,6 +27,7 @@ import { schedule } from '../../scheduler/schedule.js';
 import { withStatus } from '../impact/edits.js';
 import { freeId } from '../workspace/meta.js';
 import { type CheckFinding, finding } from './finding.js';
+import { repeatedOptions } from './overridden.js';
 
 export interface Advice {
   readonly code:
@@ -34,6 +35,8 @@ export interface Advice {
     | 'colocation-without-effect'
     | 'address-not-colocated'
     | 'clones-not-interleaved'
+    | 'replica-unmonitored'
+    | 'clone-follows-single'
     | 'ping-unused';
   readonly resource: string;
   /** The mistake and its consequence. Includes the remedy if no `fix` command can be generated. */
@@ -48,11 +51,22 @@ export async function adviceOn(cib: Element, ignored: readonly string[], now: nu
     .then(({ root }) => schedule(withStatus(root, undefined), { now, noCounts: true, locationOnly: true }))
     .catch(ignoreCibError);
   if (!cluster) return [];
-  const found = [unmonitoredPrimaries, ineffectiveColocations, uncolocatedAddresses, uninterleavedClones, unusedPings]
+  const found = [
+    unmonitoredPrimaries,
+    unmonitoredReplicas,
+    confinedClones,
+    ineffectiveColocations,
+    uncolocatedAddresses,
+    uninterleavedClones,
+    unusedPings,
+  ]
     .flatMap((rule) => [...rule(cluster)])
-    .filter(({ code, resource }) => !ignored.includes(code) && !ignored.includes(`${code}:${resource}`));
+    .filter(({ code, resource }) => !isIgnored(ignored, code, resource));
   return [...new Map(found.map((each) => [each.text, each])).values()];
 }
+
+const isIgnored = (ignored: readonly string[], code: string, id: string | undefined): boolean =>
+  ignored.includes(code) || ignored.includes(`${code}:${id}`);
 
 const UNMONITORED = 'resource-unmonitored';
 const MAX_LISTED = 10;
@@ -61,7 +75,7 @@ const MAX_LISTED = 10;
 function unmonitoredNotes(cib: Element, ignored: readonly string[]): CheckFinding[] {
   const ids = configuredPrimitives(cib)
     .filter(({ isFenceDevice, operations }) => !isFenceDevice && !operations.some(({ intervalMs }) => intervalMs > 0))
-    .flatMap(({ id }) => (ignored.includes(UNMONITORED) || ignored.includes(`${UNMONITORED}:${id}`) ? [] : id));
+    .flatMap(({ id }) => (isIgnored(ignored, UNMONITORED, id) ? [] : id));
   const [first] = ids;
   if (first === undefined) return [];
   const subject = `${firstOf(ids, MAX_LISTED)} ${ids.length > 1 ? 'have' : 'has'}`;
@@ -76,7 +90,10 @@ export async function adviceNotes(cib: Element, ignored: readonly string[], now:
     ...finding(code, `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]`),
     object: resource,
   }));
-  return [...notes, ...unmonitoredNotes(cib, ignored)];
+  const repeated = repeatedOptions(cib)
+    .filter(({ code, object }) => !isIgnored(ignored, code, object))
+    .map((note) => ({ ...note, text: `${note.text} [${note.code}]` }));
+  return [...notes, ...repeated, ...unmonitoredNotes(cib, ignored)];
 }
 
 const idOf = ({ xml, id }: Resource): string => xml.id ?? id;
@@ -86,16 +103,45 @@ function* unmonitoredPrimaries(cluster: Cluster): Iterable<Advice> {
     const operations = configuredOperations(primitive);
     if (operations.some((each) => isRecurringMonitor(each) && isForPromoted(each))) continue;
     const resource = idOf(primitive);
-    const timeout = operations.find(isRecurringMonitor)?.xml.get('timeout');
-    let seconds = 10;
-    // Monitors are told apart by their intervals.
-    while (operations.some(({ intervalMs }) => intervalMs === 1000 * seconds)) seconds++;
+
     yield {
       code: 'primary-unmonitored',
       resource,
       text: `${resource} has no monitor for the promoted role, so the cluster would not notice a failed primary`,
-      fix: crm('configure', 'monitor', `${resource}:Promoted`, `${seconds}s${timeout ? `:${timeout}` : ''}`),
+      fix: monitorCommand(primitive, 'Promoted'),
     };
+  }
+}
+
+function* unmonitoredReplicas(cluster: Cluster): Iterable<Advice> {
+  for (const primitive of primitivesOf(cluster)) {
+    const clone = cloneOf(primitive);
+    // A file may define no nodes, and then the clone has one instance.
+    if (!clone?.promotable || (cluster.nodes.length > 0 && clone.promotedMax >= clone.cloneMax)) continue;
+    const monitors = configuredOperations(primitive).filter(isRecurringMonitor);
+    if (monitors.length === 0 || !monitors.every(isForPromoted)) continue;
+    const resource = idOf(primitive);
+    const text = `${resource} has a monitor for the promoted role only, so the cluster would not notice a failed replica, or one that has become fit for promotion`;
+    yield { code: 'replica-unmonitored', resource, text, fix: monitorCommand(primitive, 'Unpromoted') };
+  }
+}
+
+function monitorCommand(primitive: Resource, role: string): string {
+  const operations = configuredOperations(primitive);
+  const timeout = operations.find(isRecurringMonitor)?.xml.get('timeout');
+  let seconds = 10;
+  // Monitors are told apart by their intervals.
+  while (operations.some(({ intervalMs }) => intervalMs === 1000 * seconds)) seconds++;
+  return crm('configure', 'monitor', `${idOf(primitive)}:${role}`, `${seconds}s${timeout ? `:${timeout}` : ''}`);
+}
+
+function* confinedClones({ colocations }: Cluster): Iterable<Advice> {
+  for (const { id, dependent, dependentRole, primary, score, attribute } of colocations) {
+    if (score < INFINITY_SCORE || attribute !== '#uname' || dependentRole !== Role.unknown) continue;
+    if (!isClone(dependent) || dependent.cloneNodeMax > 1 || dependent.meta.get('clone-max') === '1') continue;
+    if (!['primitive', 'group'].includes(topResource(primary).xml.name)) continue;
+    const text = `${dependent.id} runs only on the node of ${primary.id}, because of colocation ${id}: to place ${primary.id} with an instance instead, swap the two`;
+    yield { code: 'clone-follows-single', resource: dependent.id, text };
   }
 }
 

@@ -40,7 +40,7 @@ export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
   return known ? element.elements('meta_attributes').flatMap((set) => checkUnknownNames(id, set, known)) : [];
 }
 
-const DURATIONS = ['interval', 'timeout', 'start-delay'];
+export const DURATIONS = ['interval', 'timeout', 'start-delay'];
 
 /** Report invalid durations in operations. The cluster would use defaults instead. */
 export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[] {

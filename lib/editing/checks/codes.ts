@@ -36,6 +36,7 @@ export const CODES = {
     'warning',
     'A fence device that only tests a condition shares no level with one that fences.',
   ],
+  'fence-devices-disabled': ['warning', 'Every fence device is disabled, so a lost node blocks recovery.'],
   'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
   'level-device-invalid': ['warning', 'A fencing level names a resource that is not a fence device.'],
 
@@ -58,6 +59,8 @@ export const CODES = {
   'attribute-overridden': ['warning', 'A setting has no effect, because another one takes precedence.'],
   'value-invalid': ['warning', 'A value does not fit its option. An error at the prompt, and for `max-fail-ignore`.'],
   'duration-invalid': ['error', "An operation's interval, timeout or start delay is not a duration."],
+  'duration-misread': ['warning', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
+  'rule-never-holds': ['warning', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],
   'operations-ignored': ['warning', "A resource refers to another one's operations, which hide its own."],
   'permission-invalid': ['warning', 'An ACL permission has an invalid XPath.'],
 
@@ -71,6 +74,7 @@ export const CODES = {
   // Changes
   'side-effect': ['warning', 'A change alters what applies to an object that the command does not name.'],
   'side-effect-restart': ['warning', 'A change with side effects restarts resources.'],
+  'order-left-behind': ['warning', "A member leaves a group, and so loses the group's mandatory order."],
   'removes-running': [
     'warning',
     'A change deletes or renames a running resource. An error if `core.delete_running` is `refuse`.',
@@ -84,6 +88,9 @@ export const CODES = {
   'colocation-without-effect': ['note', 'A colocation names a role of a resource that is not promotable.'],
   'address-not-colocated': ['note', 'An address starts after a promotion, but is not colocated with that role.'],
   'clones-not-interleaved': ['note', 'Ordered clones lack `interleave`, so one restart affects all nodes.'],
+  'replica-unmonitored': ['note', 'A promotable resource has a monitor for the promoted role only.'],
+  'clone-follows-single': ['note', 'A clone must run with a resource that is not cloned, so it runs on one node.'],
+  'option-repeated': ['note', 'Two sets or statements without rules give a property or default different values.'],
   'ping-unused': ['note', 'No rule reads the attribute of a ping resource.'],
   'resource-unmonitored': ['note', 'A primitive has no monitor.'],
 } as const satisfies Record<string, readonly [level: Level, meaning: string]>;

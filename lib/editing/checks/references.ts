@@ -9,7 +9,7 @@ import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { FindingCode } from './codes.js';
-import { type CheckFinding, didYouMean, findingOn } from './finding.js';
+import { type CheckFinding, didYouMean, finding, findingOn } from './finding.js';
 import type { ObjectScope } from './scope.js';
 
 /** Report references to missing objects, or to objects of the wrong kind. */
@@ -46,12 +46,33 @@ const onWord = (id: string, code: FindingCode, word: string, problem: string): C
 
 /** What waits for a promotion that cannot happen never starts. */
 function checkPromotion(workspace: Workspace, id: string, order: Element): CheckFinding[] {
-  const first = order.get('first-action') === 'promote' ? workspace.findResource(order.get('first') ?? '') : undefined;
-  if (!first || !RESOURCES.has(first.element.name)) return [];
-  const { top } = resourceView(first.element);
-  if (top.isPromotable || top.element.name === 'bundle') return [];
-  const text = `${first.id} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
+  const first = order.get('first') ?? '';
+  if (order.get('first-action') !== 'promote' || mayBePromoted(workspace, first)) return [];
+  const text = `${first} is not promotable, so ${order.get('then')} waits for a promotion that never comes`;
   return [{ ...findingOn(id, 'order-not-promotable', text), isIncomplete: true }];
+}
+
+function mayBePromoted(workspace: Workspace, id: string): boolean {
+  const element = workspace.findResource(id)?.element;
+  if (!element || !RESOURCES.has(element.name)) return true;
+  const { top } = resourceView(element);
+  return top.isPromotable || top.element.name === 'bundle';
+}
+
+/** The second action of an order defaults to the first, and a set's action applies to all its members. */
+export function checkOrderedActions({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
+  const steps = [
+    [element.get('then'), element.get('then-action') ?? element.get('first-action')],
+    ...element
+      .elements('resource_set')
+      .flatMap((set) => set.elements('resource_ref').map((member) => [member.id, set.get('action')])),
+  ];
+  return steps.flatMap(([resource = '', action]) => {
+    if ((action !== 'promote' && action !== 'demote') || mayBePromoted(workspace, resource)) return [];
+    const meant = action === 'promote' ? 'start' : 'stop';
+    const problem = `${resource} is not promotable, so its ${meant} is not ordered: write ${resource}:${meant}`;
+    return { ...onWord(id, 'order-not-promotable', resource, problem), isIncomplete: true };
+  });
 }
 
 const missing = (id: string, noun: string, name: string, known: readonly string[]): CheckFinding => ({
@@ -64,12 +85,13 @@ const missing = (id: string, noun: string, name: string, known: readonly string[
 const idsIn = ({ objects }: Workspace): string[] => objects.map(({ id }) => id);
 
 /** A tag may refer to any kind of object. */
-const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[] =>
-  tag
-    .elements('obj_ref')
-    .filter((reference) => !workspace.find(reference.id ?? ''))
-    .slice(0, MAX_ERRORS)
-    .map((reference) => missing(id, 'object', reference.id ?? '', idsIn(workspace)));
+function checkTag(workspace: Workspace, id: string, tag: Element): CheckFinding[] {
+  const names = tag.elements('obj_ref').flatMap(({ id: name = '' }) => (workspace.find(name) ? [] : name));
+  const known = names.length > 0 ? idsIn(workspace) : [];
+  const listed = names.slice(0, MAX_ERRORS).map((name) => missing(id, 'object', name, known));
+  const more = finding('reference-missing', `${id} refers to ${names.length - MAX_ERRORS} more missing objects`);
+  return names.length > MAX_ERRORS ? [...listed, { ...more, level: 'warning', isIncomplete: true }] : listed;
+}
 
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];

@@ -1,4 +1,5 @@
 /** The checks that follow schema validation, in the order of their findings. `codes.ts` lists what they can find. */
+
 import { sideEffectFindings } from '../effects/warnings.js';
 import { adviceNotes } from './advice.js';
 import { checkAgent } from './agents.js';
@@ -6,15 +7,19 @@ import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
 import { checkFailIgnore } from './fail-ignore.js';
+import { disabledFencing } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
 import { heuristicsFindings } from './heuristics.js';
 import { checkIgnored } from './ignored.js';
+import { checkMisplaced } from './misplaced.js';
+import { checkOverriddenRules, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
-import { checkGroupedRemotes, checkReferences } from './references.js';
+import { checkGroupedRemotes, checkOrderedActions, checkReferences } from './references.js';
 import { removalFindings } from './removals.js';
 import { schedulerFindings } from './scheduler.js';
 import type { ObjectScope, Scope } from './scope.js';
 import { stallFindings } from './stall.js';
+import { checkDates, checkMisreadDurations } from './times.js';
 import { unreportedTypos } from './typos.js';
 import { watchdogFindings } from './watchdog.js';
 
@@ -44,6 +49,11 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkGroupedRemotes },
   { run: checkPermissions, elements: ['acl_role'] },
   { run: checkReferences, when: ({ isLocal }) => !isLocal },
+  { run: checkOrderedActions, elements: ['rsc_order'], when: (scope) => !scope.isLocal && notRegression(scope) },
+  { run: checkMisreadDurations, when: notRegression },
+  { run: checkDates, when: notRegression },
+  { run: checkOverriddenRules, when: notRegression },
+  { run: checkMisplaced, when: notRegression },
   { run: checkAgent, elements: ['primitive', 'template'], when: readsAgents },
 ];
 
@@ -70,6 +80,8 @@ export const CHECKS: readonly Check[] = [
   { run: checkObjects, when: checksObjects, existing: 'demote' },
   { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
+  { run: ({ workspace }) => overriddenRules(workspace.cib), when: notRegression, existing: 'omit' },
+  { run: ({ workspace }) => disabledFencing(workspace.cib), when: notRegression, existing: 'omit' },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
     when: notRegression,

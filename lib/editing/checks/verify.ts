@@ -127,7 +127,7 @@ function verdictOn(
   settings: CheckSettings,
 ): Verdict {
   const shown = settings.isRegression
-    ? all.filter(({ code }) => code !== 'deprecated')
+    ? all.filter(({ code }) => code !== 'deprecated' && code !== 'order-left-behind')
     : all.map((each) => ({ ...each, text: withHint(each) }));
   const findings = shown.filter(isProblem);
   return {

@@ -13,6 +13,7 @@ import {
   constraintFacts,
   type Fact,
   isMandatoryColocation,
+  isMandatoryOrder,
   limitsPlacement,
   lineageOf,
   operationFacts,
@@ -24,6 +25,8 @@ interface Difference {
   /** A setting, operation, constraint or permission. */
   readonly label: string;
   readonly change: 'now applies' | 'no longer applies' | 'changes';
+  /** By default, `side-effect`. */
+  readonly code?: 'order-left-behind';
 }
 
 export interface SideEffect extends Difference {
@@ -122,7 +125,7 @@ function hiddenOperations([old, now]: Versions): Difference[] {
 
 /**
  * The constraints that a resource loses or gains by a new id or container. Preferences are expected to change, and so
- * are colocations and orderings unless they are deleted, or a mandatory colocation stays behind with a group.
+ * are colocations and orderings unless they are deleted, or a mandatory one stays behind with a group.
  */
 function constraintDifferences(
   [old, now]: Versions,
@@ -141,10 +144,14 @@ function constraintDifferences(
     return !named.has(source) && (constraint.name !== 'rsc_location' || limitsPlacement(constraint));
   };
   const kept = new Set(is.map(({ source }) => source));
-  const isLeftBehind = ({ source }: Fact): boolean =>
-    hasLeftGroup && !kept.has(source) && isMandatoryColocation(after.findResource(source)?.element);
-  const earlier = was.filter((fact) => isUnexpected(fact) || isLeftBehind(fact));
-  return differences(earlier, is.filter(isUnexpected)).filter(({ change }) => change !== 'changes');
+  const leftBehind = ({ source }: Fact): Element | undefined =>
+    hasLeftGroup && !kept.has(source) ? after.findResource(source)?.element : undefined;
+  const earlier = was.filter((fact) => isUnexpected(fact) || isMandatoryColocation(leftBehind(fact)));
+  const orders = was.filter((fact) => !earlier.includes(fact) && isMandatoryOrder(leftBehind(fact)));
+  return [
+    ...differences(earlier, is.filter(isUnexpected)).filter(({ change }) => change !== 'changes'),
+    ...differences(orders, []).map((lost) => ({ ...lost, code: 'order-left-behind' as const })),
+  ];
 }
 
 /** The changes of a role's access that it would also undergo without an edit of its own permissions. */

@@ -91,6 +91,11 @@ export function limitsPlacement(constraint: Element): boolean {
 export const isMandatoryColocation = (constraint: Element | undefined): boolean =>
   constraint?.name === 'rsc_colocation' && constraint.some((part) => part.get('score')?.endsWith('INFINITY') === true);
 
+export const isMandatoryOrder = (constraint: Element | undefined): boolean =>
+  constraint?.name === 'rsc_order' &&
+  (constraint.get('kind') ?? 'Mandatory') === 'Mandatory' &&
+  constraint.get('score') !== '0';
+
 /** The kind of the permission that decides a role's access to an element; undefined if none applies. */
 export function permissionOn(marks: Marks, element: Element): string | undefined {
   const refusal = marks.refusal(element, 'read');

@@ -1,5 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { addTo, firstOf } from '../../../cib/order/lists.js';
+import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { type ResourceView, sectionIn, settingsOf } from '../../../cib/view/view.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
@@ -34,13 +34,11 @@ export async function sideEffectFindings(
 ): Promise<Problem[]> {
   if (sectionIn(edits.base, 'acls')?.child('acl_role')) await loadEngine();
   const { effects, affected } = sideEffects(edits, changes, named);
-  const subjects = new Map<string, string[]>();
-  for (const { subject, label, change } of effects)
-    addTo(subjects, `${label} ${change}`, subject.get('uname') ?? subject.id ?? '');
-  const warnings: Problem[] = [...subjects].map(([text, names]) => ({
-    ...finding('side-effect', `side effect on ${listed(names)}: ${text}`),
-    resources: [...new Set(names)],
-  }));
+  const groups = groupBy(effects, ({ label, change }) => `${label} ${change}`);
+  const warnings = [...groups].map(([text, same]): Problem => {
+    const resources = [...new Set(same.map(({ subject }) => subject.get('uname') ?? subject.id ?? ''))];
+    return { ...finding(same[0]?.code ?? 'side-effect', `side effect on ${listed(resources)}: ${text}`), resources };
+  });
   if (warnings.length > MAX_WARNINGS)
     warnings.push(finding('side-effect', `and ${warnings.splice(MAX_WARNINGS).length} more side effects`));
   if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))

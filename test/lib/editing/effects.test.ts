@@ -33,7 +33,8 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
     'side effect on a, b: is-managed=false no longer applies',
   ],
   ['group g a b meta priority=5', 'pcs resource group add g c', 'side effect on c: priority=5 now applies'],
-  ['group g a b; order o g c', 'crm configure modgroup g remove b'],
+  ['group g a b; order o g c', 'crm configure modgroup g remove b', 'side effect on b: order o no longer applies'],
+  ['group g a b; order o Optional: g c', 'crm configure modgroup g remove b'],
   ...['crm configure modgroup g remove b', 'pcs resource group remove g b'].map(
     (line) => ['group g a b; colocation k inf: g c', line, 'side effect on b: colocation k no longer applies'] as const,
   ),

@@ -62,6 +62,41 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
   ['primitive a «systemd:no-such-unit»\nprimitive b systemd:no-such-unit', 'N not checked'],
   ['primitive a «ocf:heartbeat:Wbe»\nprimitive b ocf:heartbeat:Wbe', 'W not checked>ocf:heartbeat:Web'],
   ['primitive a «ocf:other:Web»', 'N not checked'],
+  // The scheduler's findings, at each use.
+  [
+    'primitive a Web op monitor interval=9s role=«Slave»\nprimitive b Web op monitor interval=9s role=«Slave»',
+    'W Slave role',
+    'W Slave role',
+  ],
+  ['primitive a Web meta multiple-active=«some»\nprimitive valid Web', 'W not a valid value'],
+  ['primitive a Web\nrsc_defaults target-role=«Up»', "E Ignoring 'target-role'"],
+  // Valid, but not what the author meant.
+  [
+    'primitive «a» Web\nclone c a meta promotable=true\nprimitive b Web\norder o Mandatory: c:promote «b»',
+    'N primary-unmonitored',
+    'W write b:start',
+  ],
+  [
+    'primitive a Web op monitor interval=9s «migration-threshold»=1\nclone c a params «notify»=true state=x',
+    'W in operation monitor',
+    'W in params',
+  ],
+  [
+    'primitive a Web op start timeout=«1m30s» op stop timeout=«1.5min» op monitor interval=9sek timeout=PT1M30S',
+    'W means 60s',
+    'W means 60s',
+  ],
+  [
+    'primitive a Web\nlocation l a rule 1: date spec hours=«22-4» weekdays=«0» minutes=0-60 months=6-',
+    'W 22-23 and 0-4',
+    'W Monday',
+  ],
+  ['primitive a Web\nlocation l a rule 1: date in start=2090-01-05 end=«2090-01-03»', 'W ends before'],
+  ['rsc_defaults day: rule date gt 2001-01-01 «priority»=2\nrsc_defaults priority=1', 'W never sets'],
+  ['rsc_defaults priority=1\nrsc_defaults day: rule date gt 2001-01-01 priority=2'],
+  ['primitive a Web params 1: rule #uname eq n «state»=x params 2: state=y', 'W never sets'],
+  ['rsc_defaults one: «priority»=2\nrsc_defaults two: priority=1', 'N option-repeated'],
+  ['property «batch-limit»=2\nproperty batch-limit=3\nproperty batch-limit=3', 'N line 2'],
 ];
 
 function placesIn(marked: string): number[][] {
@@ -153,4 +188,15 @@ t.test('failover tests, and input that is no configuration', async (t) => {
   writeFileSync(join(directory, 'long.crm'), '\n'.repeat(500_002));
   t.match(await check(directory, 'DIR/long.crm'), { status: 1, output: /^long.crm:1:1: error: .*lines.*\n$/ });
   t.match(await check(directory, ''), { status: 1, output: /Expected a file or a directory/ });
+});
+
+t.test('an object gets a limited number of errors for missing references', async (t) => {
+  const members = Array.from({ length: 300 }, (_, at) => `m${at}`).join(' ');
+  const directory = t.testdir();
+  for (const statement of ['group g', 'tag g', 'order g Mandatory:']) {
+    writeFileSync(join(directory, 'a.crm'), `${NO_FENCING}${statement} ${members}`);
+    const { output } = await check(directory, 'DIR/a.crm');
+    t.equal(output.match(/^a.crm:2:/gm)?.length, 101, statement);
+    t.match(output, 'g refers to 200 more missing objects');
+  }
 });

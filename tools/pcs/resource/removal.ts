@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { clusterOptions, resourceView } from '../../../cib/view/view.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { agentNameOf } from '../agents/name.js';
+import { areLastFenceDevices } from '../../../lib/editing/checks.js';
 import type { PcsContext } from '../cli/context.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
@@ -54,12 +54,6 @@ function providedNode({ reports }: PcsContext, resource: Element): string | unde
   return node;
 }
 
-/** Agents that cannot fence a node on their own. */
-const AUXILIARY_AGENTS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
-
-const isDisabled = (resource: Element): boolean =>
-  resourceView(resource).meta.usual('target-role')?.toLowerCase() === 'stopped';
-
 /** Report a forceable error if removing or disabling these resources leaves no means of fencing. */
 export function checkFencingRemains({ reports }: PcsContext, cib: Element, resources: readonly Element[]): void {
   const ids = new Set(
@@ -68,13 +62,7 @@ export function checkFencingRemains({ reports }: PcsContext, cib: Element, resou
       .filter(isFenceDevice)
       .map(({ id }) => id),
   );
-  if (ids.size === 0) return;
-  const active = primitivesIn(cib).filter(
-    (each) => isFenceDevice(each) && !AUXILIARY_AGENTS.has(agentNameOf(each).type) && !isDisabled(each),
-  );
-  // The cluster sets have-watchdog when SBD runs.
-  const hasWatchdog = clusterOptions(cib).usual('have-watchdog') === 'true';
-  if (hasWatchdog || active.length === 0 || active.some(({ id }) => !ids.has(id))) return;
+  if (ids.size === 0 || !areLastFenceDevices(cib, ids)) return;
   reports.forceableError(
     'Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not being able to recover from certain failure conditions',
   );

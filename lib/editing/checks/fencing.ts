@@ -1,0 +1,35 @@
+import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
+import { firstOf } from '../../../cib/order/lists.js';
+import { clusterOptions, configuredPrimitives, type ResourceView } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { type CheckFinding, finding } from './finding.js';
+
+/** Agents that cannot fence a node on their own. */
+const AUXILIARY_AGENTS = new Set(['fence_heuristics_ping', 'fence_kdump', 'fence_sbd', 'fence_watchdog']);
+const MAX_LISTED = 10;
+
+const isEnabled = ({ meta }: ResourceView): boolean => meta.usual('target-role')?.toLowerCase() !== 'stopped';
+
+/** The devices that fencing depends on. The cluster sets have-watchdog when SBD runs, which needs none. */
+function neededDevices(cib: Element): ResourceView[] {
+  if (isTrue(clusterOptions(cib).usual('have-watchdog'))) return [];
+  return configuredPrimitives(cib).filter(
+    ({ isFenceDevice, agent }) => isFenceDevice && !AUXILIARY_AGENTS.has(agent?.type ?? ''),
+  );
+}
+
+/** Whether the cluster can fence now, but not without these resources. */
+export function areLastFenceDevices(cib: Element, ids: ReadonlySet<string | undefined>): boolean {
+  const enabled = neededDevices(cib).filter(isEnabled);
+  return enabled.length > 0 && enabled.every(({ id }) => ids.has(id));
+}
+
+/** The scheduler reports a cluster that has no device at all. */
+export function disabledFencing(cib: Element): CheckFinding[] {
+  if (booleanValue(clusterOptions(cib).usual('fencing-enabled')) === false) return [];
+  const devices = neededDevices(cib);
+  if (devices.length === 0 || devices.some(isEnabled)) return [];
+  const resources = devices.map(({ id }) => id);
+  const text = `every fence device is disabled (${firstOf(resources, MAX_LISTED)}), so the cluster cannot fence a lost node or recover its resources`;
+  return [{ ...finding('fence-devices-disabled', text), resources, word: 'target-role' }];
+}

@@ -1,0 +1,61 @@
+/** Values that never apply, because a set without a rule takes precedence. */
+import { dcVersionOf } from '../../../cib/document/release.js';
+import { canonicalValue } from '../../../cib/merge/equivalence.js';
+import { type Definition, sectionIn, settingsOf } from '../../../cib/view/view.js';
+import { type Element, rootOf } from '../../../cib/xml/element.js';
+import type { ConfiguredObject } from '../objects/configured.js';
+import { type CheckFinding, finding, findingOn } from './finding.js';
+
+type Override = readonly [loser: Definition, winner: Definition];
+
+function overridesIn(owner: Element | undefined, kind: string): Override[] {
+  // Pacemaker 2 ranks sets of equal score differently.
+  if (!owner || owner.elements(kind).length < 2 || dcVersionOf(rootOf(owner))?.startsWith('2.')) return [];
+  const settings = settingsOf(owner, kind);
+  return settings.names().flatMap((name) => {
+    const all = settings.definitions(name);
+    const winner = all.find(({ rule }) => !rule);
+    if (!winner) return [];
+    const differs = ({ set, pair }: Definition): boolean =>
+      set.parent === owner &&
+      set !== winner.set &&
+      canonicalValue(pair, 'value') !== canonicalValue(winner.pair, 'value');
+    return all
+      .slice(all.indexOf(winner))
+      .filter(differs)
+      .map((loser): Override => [loser, winner]);
+  });
+}
+
+const overriddenOptions = (cib: Element): Override[] => [
+  ...overridesIn(sectionIn(cib, 'crm_config'), 'cluster_property_set'),
+  ...overridesIn(sectionIn(cib, 'rsc_defaults'), 'meta_attributes'),
+  ...overridesIn(sectionIn(cib, 'op_defaults'), 'meta_attributes'),
+];
+
+function ruleFindings(object: string, [{ name, rule }, { set }]: Override): CheckFinding[] {
+  if (!rule) return [];
+  const remedy =
+    set.id === 'cib-bootstrap-options'
+      ? 'move that value to a set with a lower score'
+      : 'give the set with the rule a higher score';
+  const problem = `its rule never sets ${name}, because ${set.id} takes precedence and has no rule: ${remedy}`;
+  return [{ ...findingOn(object, 'attribute-overridden', problem), object, word: name, after: ['rule'] }];
+}
+
+/** Of properties and defaults, where a change of one set can override another. */
+export const overriddenRules = (cib: Element): CheckFinding[] =>
+  overriddenOptions(cib).flatMap((override) => ruleFindings(override[0].set.id ?? '', override));
+
+export const checkOverriddenRules = ({ id, element }: ConfiguredObject): CheckFinding[] =>
+  ['instance_attributes', 'meta_attributes', 'utilization']
+    .flatMap((kind) => overridesIn(element, kind))
+    .flatMap((override) => ruleFindings(id, override));
+
+/** A score shows that the precedence is intended. */
+export const repeatedOptions = (cib: Element): CheckFinding[] =>
+  overriddenOptions(cib).flatMap(([{ name, rule, set }, winner]) => {
+    if (rule || set.has('score') || winner.set.has('score')) return [];
+    const text = `${name} in ${set.id} has no effect, because ${winner.set.id} gives it another value: remove one of them`;
+    return { ...finding('option-repeated', text), object: set.id, word: name };
+  });
