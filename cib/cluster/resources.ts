@@ -44,7 +44,7 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
 }
 
 /** The error for a cluster that has fencing enabled but no fence device. */
-export const NEEDS_FENCING =
+const NEEDS_FENCING =
   'Resource start-up disabled since no fencing resources have been defined. Either configure some or disable fencing with the fencing-enabled option. NOTE: Clusters with shared data need fencing to ensure data integrity.';
 
 function findContainer(resource: Resource): void {

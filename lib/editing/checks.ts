@@ -3,10 +3,10 @@ export { adviceOn } from './checks/advice.js';
 export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
 export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
-export { newCycles } from './checks/cycles.js';
+
 export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, didYouMean, finding, type Problem, withHint } from './checks/finding.js';
-export { heuristicsWarnings, mayFenceNothing, newHeuristicsWarnings } from './checks/heuristics.js';
+export { heuristicsWarnings, mayFenceNothing } from './checks/heuristics.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';

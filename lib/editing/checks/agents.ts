@@ -1,15 +1,18 @@
+import { MEMBERS } from '../../../cib/document/elements.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
 import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
 import type { AgentCatalog } from '../../agents/catalog.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
-
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
+import type { ObjectChange } from '../objects/changes.js';
 
-import type { ConfiguredObject } from '../objects/configured.js';
+import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, finding, findingOn, type Hint } from './finding.js';
 import type { ObjectScope } from './scope.js';
@@ -145,6 +148,43 @@ export async function checkUnique(
       word: value,
       after: [name],
     }));
+}
+
+/** Whether another object in `cib` has the value of a unique parameter of these objects. */
+export async function mayShareUnique(
+  objects: readonly ConfiguredObject[],
+  cib: Element,
+  agents: AgentCatalog,
+): Promise<boolean> {
+  const owners = new Map<string | undefined, string>();
+  for (const { id, element } of objects.filter(({ kind }) => kind.name === 'primitive')) {
+    const resource = resourceView(element);
+    const agent = agentOf(resource);
+    const unique = agent && (await uniqueParameterNames(agent, agents));
+    for (const { name, value } of resource.local('instance_attributes').all)
+      if (unique?.has(name)) owners.set(value, id);
+  }
+  const isShared = (pair: Element): boolean => {
+    const owner = pair.name === 'nvpair' ? owners.get(pair.get('value')) : undefined;
+    return owner !== undefined && owner !== enclosingObject(pair)?.id;
+  };
+  return owners.size > 0 && cib.child('configuration')?.some(isShared) === true;
+}
+
+/** Agents' metadata says nothing about constraints, nodes and meta attributes. */
+export function concernsAgent({ change, kind, element, earlier }: ObjectChange): boolean {
+  if (kind.section !== 'resources') return false;
+  const relevant = (resource: Element): string =>
+    JSON.stringify([
+      resource.parent?.id,
+      resource.flat,
+      resource
+        .elements()
+        .flatMap((child) =>
+          child.name === 'meta_attributes' ? [] : MEMBERS.has(child.name) ? child.id : serialize(child),
+        ),
+    ]);
+  return change !== 'update' || !earlier || relevant(earlier.element) !== relevant(element);
 }
 
 /** Names of the parameters that an agent declares unique. */

@@ -1,7 +1,7 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Edits } from '../workspace/merge.js';
+
 import { type CheckFinding, finding } from './finding.js';
 
 export const mayFenceNothing = (resource: Element): boolean =>
@@ -25,9 +25,3 @@ export async function heuristicsFindings(cib: Element, now: number): Promise<Che
 
 export const heuristicsWarnings = async (cib: Element, now: number): Promise<string[]> =>
   (await heuristicsFindings(cib, now)).map(({ text }) => text);
-
-export async function newHeuristicsWarnings({ base, cib }: Edits, now: number): Promise<string[]> {
-  const found = await heuristicsWarnings(cib, now);
-  const known = found.length > 0 ? await heuristicsWarnings(base, now) : [];
-  return found.filter((text) => !known.includes(text));
-}

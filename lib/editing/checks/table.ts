@@ -1,8 +1,9 @@
 /** The checks that follow schema validation, in the order of their findings. `codes.ts` lists what they can find. */
 
-import { sideEffectFindings } from '../effects/warnings.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { mayHaveSideEffects, sideEffectFindings } from '../effects/warnings.js';
 import { adviceNotes } from './advice.js';
-import { checkAgent } from './agents.js';
+import { checkAgent, concernsAgent, mayShareUnique } from './agents.js';
 import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
@@ -32,6 +33,15 @@ export interface Check {
   readonly existing?: 'omit' | 'demote';
   /** Some of its messages name no object, so equal ones are shown once, unless each gets its place in a file. */
   readonly isDistinct?: true;
+  /**
+   * Whether a change may concern the check, given its excerpt (`excerpt.ts`) and the whole CIB. By default it does if the
+   * check reports something on the excerpt, which `finds` tells. If it concerns no check, the whole is not verified.
+   */
+  readonly isConcerned?: (
+    excerpt: Scope,
+    whole: Element,
+    finds: (scope: Scope) => Promise<boolean>,
+  ) => boolean | Promise<boolean>;
   readonly run: (scope: Scope) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
 }
 
@@ -73,11 +83,22 @@ export const CHECKS: readonly Check[] = [
   {
     run: ({ workspace, client, now, settings, changes }) =>
       sideEffectFindings(workspace, client, now, settings.named, changes),
+    isConcerned: ({ workspace, changes, settings }) => mayHaveSideEffects(workspace, changes, settings.named),
     when: (scope) => scope.schema !== 'refused' && (!scope.isWhole || notRegression(scope)),
   },
   { run: ({ workspace, now }) => heuristicsFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace, client, settings, now }) => watchdogFindings(workspace, client, settings.env, now.getTime()) },
-  { run: checkObjects, when: checksObjects, existing: 'demote' },
+  {
+    run: checkObjects,
+    when: checksObjects,
+    existing: 'demote',
+    async isConcerned(scope, whole, finds) {
+      const { settings, changes, objects } = scope;
+      if (!readsAgents(scope) || (settings.onlyNew && !changes.some(concernsAgent)))
+        return finds({ ...scope, settings: { ...settings, frequency: 'on-verify' } });
+      return (await finds(scope)) || mayShareUnique(objects, whole, settings.agents);
+    },
+  },
   { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
   { run: ({ workspace }) => overriddenRules(workspace.cib), when: notRegression, existing: 'omit' },
@@ -93,6 +114,7 @@ export const CHECKS: readonly Check[] = [
   },
   {
     run: ({ workspace, settings, now }) => adviceNotes(workspace.cib, settings.notes?.ignored ?? [], now.getTime()),
+    isConcerned: () => true,
     when: (scope) => scope.settings.notes !== undefined && scope.schema !== 'refused' && notRegression(scope),
   },
 ];

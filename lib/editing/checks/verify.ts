@@ -5,6 +5,7 @@ import { type ConfiguredObject, objectKey } from '../objects/configured.js';
 import { TEMPLATE } from '../objects/kinds.js';
 import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
+import { excerptOf } from './excerpt.js';
 import { type CheckFinding, isProblem, type Problem, withHint } from './finding.js';
 import { KnownProblems } from './known.js';
 import { withoutRepeats } from './repeated.js';
@@ -49,6 +50,41 @@ export async function verify(
  * ACL user's view of the configuration may even be invalid; the daemon then decides.
  */
 export async function verifyChange(
+  edits: Edits,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<Verdict> {
+  const isLarge = (edits.base.child('configuration')?.child('resources')?.children.length ?? 0) >= MIN_FOR_EXCERPT;
+  if (isLarge && (await isClearByExcerpt(edits, client, settings, now))) return verdictOn([], [], settings);
+  return verifyChangeInFull(edits, client, settings, now);
+}
+
+/** With fewer resources, a full run costs no more. */
+const MIN_FOR_EXCERPT = 10;
+
+/** If true, `verifyChangeInFull` finds nothing. False is inconclusive. */
+export async function isClearByExcerpt(
+  edits: Edits,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<boolean> {
+  const excerpt = isKnown(edits.cib.get('validate-with')) && excerptOf(edits);
+  if (!excerpt || (await violationsIn(excerpt)).length > 0) return false;
+  const { base, cib, renames } = excerpt;
+  const [workspace, changes] = [Workspace.resumed(base, cib, [], renames), changedObjects(base, cib)];
+  const objects = affectedBy(changes, workspace);
+  const scope: Scope = { workspace, client, settings, now, objects, changes, schema: 'valid', reported: [] };
+  for (const check of CHECKS.filter(({ when }) => when?.(scope) ?? true)) {
+    const finds = async (given: Scope): Promise<boolean> =>
+      (await comparedWithBase(check, await check.run(given), given)).length > 0;
+    if (await (check.isConcerned?.(scope, edits.cib, finds) ?? finds(scope))) return false;
+  }
+  return true;
+}
+
+export async function verifyChangeInFull(
   edits: Edits,
   client: CibClient,
   settings: CheckSettings,

@@ -21,6 +21,24 @@ const startParameters = ({ operations }: ResourceView): string =>
     .map(({ name, value }) => `${name}=${value}`)
     .join();
 
+const isHarmless = ({ effects, affected }: ReturnType<typeof sideEffects>): boolean =>
+  effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now));
+
+/** An XPath that tests only the names and attributes of an element and its ancestors. */
+const LOCAL_XPATH = /^(?:\/\/?[\w*-]+(?:\[@[\w-]+(?:='[^']*'|="[^"]*")?\])*)+$/;
+
+/** Judges by an excerpt, in which other XPaths may select other elements than in the whole. */
+export async function mayHaveSideEffects(
+  edits: Edits,
+  changes: readonly ObjectChange[],
+  named?: ReadonlySet<string>,
+): Promise<boolean> {
+  const acls = sectionIn(edits.base, 'acls');
+  if (acls?.some((part) => !LOCAL_XPATH.test(part.get('xpath') ?? '/cib'))) return true;
+  if (acls?.child('acl_role')) await loadEngine();
+  return !isHarmless(sideEffects(edits, changes, named));
+}
+
 /**
  * The warnings about the side effects of edits. The scheduler runs only if those could restart a resource.
  * @param named as for `sideEffects`
@@ -41,8 +59,7 @@ export async function sideEffectFindings(
   });
   if (warnings.length > MAX_WARNINGS)
     warnings.push(finding('side-effect', `and ${warnings.splice(MAX_WARNINGS).length} more side effects`));
-  if (effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now)))
-    return warnings;
+  if (isHarmless({ effects, affected })) return warnings;
   const { impactOfEdits } = await import('../impact/edits.js');
   // ACLs may hide the status, which must not stop the edit.
   const impact = await impactOfEdits(edits, client, now.getTime()).catch(ignoreCibError);

@@ -70,7 +70,11 @@ function withChildren(element: Element, children: readonly Element[]): Element {
 }
 
 /** Two lists without the elements that are in both. */
-function withoutEqual(left: readonly Element[], right: readonly Element[], isEqual: IsEqual): [Element[], Element[]] {
+export function withoutEqual(
+  left: readonly Element[],
+  right: readonly Element[],
+  isEqual: IsEqual,
+): [Element[], Element[]] {
   const isInPlace = left.map((element, at) => at < right.length && isEqual(element, right[at] as Element));
   const rest = new Set(right.filter((_, at) => !isInPlace[at]));
   const byId = new Map([...rest].map((element) => [element.id, element]));
