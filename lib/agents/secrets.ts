@@ -21,6 +21,10 @@ export const SECRETS_DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
 /** The placeholder for a secret in the CIB. */
 export const SECRET = 'lrm://';
 
+/** How to store a secret before its resource is in the CIB. */
+export const storeAdvice = (resource: string, parameter: string): string =>
+  `first run \`cibsecret --no-cib set ${resource} ${parameter}\` and \`cibsecret sync\``;
+
 /** A change can fall between the reads of the two files, or remove a link that a read is following. */
 export const READ_ATTEMPTS = 4;
 /** `cibsecret` of 0.5.0 copies a value and then its checksum, each with an SSH login. This bounds the wait between them. */
@@ -46,6 +50,16 @@ export class SecretStore {
 
   fileOf(resource: string, parameter: string): string {
     return join(this.directory, resource, parameter);
+  }
+
+  /** @returns undefined if the caller cannot look */
+  has(resource: string, parameter: string): boolean | undefined {
+    try {
+      accessSync(this.fileOf(resource, parameter));
+      return true;
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'ENOENT' ? false : undefined;
+    }
   }
 
   /** The stored value, even if it fails the checksum. */

@@ -40,7 +40,7 @@ export function nearestQualified(word: string, candidates: readonly string[]): s
 }
 
 /** Optimal string alignment: insertions, deletions, substitutions and swaps of neighbours. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const row = (length: number) => new Array<number>(length).fill(0);
   let [before, previous, current] = [
     row(b.length + 1),

@@ -36,7 +36,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
   canAsk && !force && !options.regression && !options.dryRun;
 
-export interface ReviewOptions extends CommitWords {
+export interface ReviewOptions extends CommitWords, Pick<CheckSettings, 'statedClusterName'> {
   /** The user has accepted whatever the change interrupts. */
   readonly acceptsInterruption?: boolean | undefined;
   /** Print the impact on stderr when there is no prompt. */
@@ -59,7 +59,7 @@ export async function transactionSettings(
       ? { secret: await secretNames(session) }
       : await conflictPolicy(session, line, options.prefer)),
     now: session.now,
-    checks: await checkSettings(session),
+    checks: { ...(await checkSettings(session)), statedClusterName: options.statedClusterName },
     acceptsErrors: force,
     withoutQuorum: force,
     removal: { waiter: await waiterOf(session), force },

@@ -118,6 +118,13 @@ export function unstatedAttributes(configuration: Configuration, drafts: readonl
   });
 }
 
+/** Call it before `keepMaintained`, which replaces the name by the cluster's. */
+export const clusterNameIn = (drafts: readonly { element: Element }[]): string | undefined =>
+  drafts
+    .flatMap(({ element }) => (element.name === 'cluster_property_set' ? pairsIn(element) : []))
+    .findLast((pair) => nameOf(pair) === 'cluster-name')
+    ?.get('value');
+
 export const hasMaintained = (object: Element, ownerOf: Ownership): boolean => pairsIn(object).some(ownerOf);
 
 /**

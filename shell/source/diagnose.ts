@@ -52,7 +52,7 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
     loadErrors(loaded),
     restatedOptions(entries, ignoredAdvice(surroundings.env)),
     configuration.flatMap(misjoinedLines),
-    await uncheckedAgents(entries, workspace, surroundings.env),
+    await uncheckedAgents(entries, workspace, surroundings),
   ];
   // The scheduler needs a valid configuration, so the statements that violate the schema are left out next time.
   const skipped = new Set<string>();
@@ -84,12 +84,12 @@ function loadErrors({ errors, entries, workspace }: Loaded): Diagnostic[] {
 /** @param invalid receives the statements that violate the schema */
 async function verify(
   { entries, workspace, standIns, knowsNodes, errors }: Loaded,
-  { env, now }: Surroundings,
+  { env, now, deployed }: Surroundings,
   invalid: Set<string>,
   firstFile: string,
 ): Promise<Diagnostic[]> {
   const isRepeated = invalid.size > 0;
-  const checks = { ...defaultChecks(env), ignoreMissing: true, keepsRepeats: true };
+  const checks = { ...defaultChecks(env), ignoreMissing: true, keepsRepeats: true, deployed };
   // Advice could be wrong while statements are missing. A missing monitor is often intended.
   const advice = errors.length === 0 && { notes: { ignored: [...ignoredAdvice(env), 'resource-unmonitored'] } };
   const settings = isRepeated ? { ...checks, frequency: 'never' as const } : { ...checks, ...advice };

@@ -26,13 +26,21 @@ export const diagnosticAt = (
   ...(span && replacement !== undefined && { replacement }),
 });
 
+function codeOf({ code, place }: CibError, entries: Entries | undefined): FindingCode {
+  if (code === 'ENXIO') return 'reference-missing';
+  if (code === 'EEXIST') return 'definition-duplicate';
+  const entry = entries?.at(place.file, place.line ?? 0);
+  if (entry?.statement?.line.detached !== undefined) return 'continuation-missing';
+  return entry?.isBroken === false ? 'statement-invalid' : 'syntax-invalid';
+}
+
 /** For an error that has a file, and usually a line. @param meant a near miss of its word */
 export function diagnosticOf(error: CibError, entries?: Entries, meant?: string): Diagnostic {
   const { file = '', line, column, word } = error.place;
   const hint = meant === undefined ? '' : ` (did you mean ${meant}?)`;
   const problem = {
     severity: 'error',
-    code: 'statement-invalid',
+    code: codeOf(error, entries),
     message: [error.message + hint, ...error.details].join('; '),
   } as const;
   const entry = line === undefined ? undefined : entries?.at(file, line);

@@ -2,6 +2,7 @@
 import { emptyCib } from '../../cib/document/empty.js';
 import { sectionIn } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import { snapshotAgents } from '../../lib/agents/snapshot.js';
 import { openCib } from '../../lib/clients/cib/open.js';
 import { readCurrent, Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -13,6 +14,8 @@ export interface Surroundings {
   readonly base: Element;
   /** The objects of `base` that the files replace, by `objectKey`. */
   readonly covered: ReadonlySet<string>;
+  /** The CIB of the snapshot, if there is one. */
+  readonly deployed?: Element;
   readonly context: ParseContext;
   /** Selects the installed agents, or those of a snapshot. */
   readonly env: Environment;
@@ -42,5 +45,5 @@ export async function emptySurroundings(session: Session): Promise<Surroundings>
     // Its attributes may refer to objects that the files lack.
     sectionIn(base, 'nodes')?.append(node.cloneShallow());
   }
-  return surroundingsIn(session, base);
+  return { ...(await surroundingsIn(session, base)), ...(snapshotAgents(session.env) && { deployed: cib }) };
 }

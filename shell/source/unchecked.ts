@@ -1,41 +1,90 @@
 import { type AgentName, agentText } from '../../cib/view/agent.js';
-import { resourceView } from '../../cib/view/view.js';
+import { resourcesIn, resourceView } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import { installedAgents, providers } from '../../lib/agents/list.js';
 import { findAgent } from '../../lib/agents/read.js';
-import { nearest } from '../../lib/command/suggest.js';
-import { agentOf, nearestAgent } from '../../lib/editing/checks.js';
-import { PRIMITIVE, TEMPLATE } from '../../lib/editing/objects.js';
+import { editDistance, nearest } from '../../lib/command/suggest.js';
+import { agentOf, checkObjects, defaultChecks, nearestAgent } from '../../lib/editing/checks.js';
+import { type ConfiguredObject, PRIMITIVE, TEMPLATE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { type Diagnostic, diagnosticAt } from './diagnostic.js';
 import type { Entries } from './entries.js';
 import { wordsIn } from './places.js';
 import { STAND_IN_TYPE } from './stand-ins.js';
+import type { Surroundings } from './surroundings.js';
 
-/** Names each agent without metadata at its first use. That is a warning only if an agent has a similar name. */
-export async function uncheckedAgents(entries: Entries, workspace: Workspace, env: Environment): Promise<Diagnostic[]> {
+/** Names each agent without metadata at its first use. That is a warning for a typo, or if the snapshot lacks it. */
+export async function uncheckedAgents(
+  entries: Entries,
+  workspace: Workspace,
+  { env, deployed }: Surroundings,
+): Promise<Diagnostic[]> {
   const seen = new Set<string>();
   const diagnostics: Diagnostic[] = [];
   for (const entry of entries.all.filter(({ isBroken }) => !isBroken)) {
-    for (const { kind, element } of entry.ids.flatMap((id) => workspace.findResource(id) ?? [])) {
+    for (const object of entry.ids.flatMap((id) => workspace.findResource(id) ?? [])) {
+      const { kind, element } = object;
       const namesAgent = entry.kind && (kind === PRIMITIVE || kind === TEMPLATE) && !element.has('template');
       const agent = namesAgent ? agentOf(resourceView(element)) : undefined;
       const name = agent && agentText(agent);
       if (!agent || !name || agent.type === STAND_IN_TYPE || seen.has(name)) continue;
       seen.add(name);
       if (await findAgent(agent, env)) continue;
-      const near = mayBeMistyped(agent, env) ? nearestAgent(agent, installedAgents(env)) : undefined;
-      const meant = near === name ? undefined : near;
-      const hint = meant ? `did you mean ${meant}?` : 'install the agent, or use a snapshot';
-      const message = `${name}: not checked, because its metadata is not available (${hint})`;
+      const isMissing =
+        deployed && wouldBeInSnapshot(agent, deployed, env) && (await isRefused(object, workspace, env));
+      const meant = isMissing ? nearestAgent(agent, installedAgents(env)) : intendedAgent(agent, env);
+      const remedy = deployed
+        ? 'install it on the cluster, and take a snapshot of all agents'
+        : 'install the agent, or use a snapshot';
+      const reason = deployed ? 'the snapshot lacks this agent' : 'its metadata is not available';
+      const problem = {
+        code: isMissing ? 'agent-missing' : 'agent-not-checked',
+        severity: isMissing || meant ? 'warning' : 'note',
+        message: `${name}: not checked, because ${reason} (${meant ? `did you mean ${meant}?` : remedy})`,
+      } as const;
       const word = wordsIn(entry)[2];
       const span = word?.text.endsWith(agent.type) ? word : undefined;
-      diagnostics.push(
-        diagnosticAt(entry, span, { code: 'agent-not-checked', severity: meant ? 'warning' : 'note', message }, meant),
-      );
+      diagnostics.push(diagnosticAt(entry, span, problem, meant));
     }
   }
   return diagnostics;
+}
+
+/**
+ * An agent that the cluster already uses may be on other nodes only. A snapshot never has all instances of a unit, and
+ * may have no services other than those in use.
+ */
+function wouldBeInSnapshot(agent: AgentName, deployed: Element, env: Environment): boolean {
+  const { standard, type } = agent;
+  const used = new Set(
+    resourcesIn(deployed)
+      .flatMap((each) => agentOf(each) ?? [])
+      .map(agentText),
+  );
+  if (used.has(agentText(agent))) return false;
+  if (standard === 'ocf' || standard === 'stonith') return true;
+  return (
+    !/[@./]/.test(type) && installedAgents(env).some((each) => each.standard === standard && !used.has(agentText(each)))
+  );
+}
+
+async function isRefused(object: ConfiguredObject, workspace: Workspace, env: Environment): Promise<boolean> {
+  const found = await checkObjects({ workspace, objects: [object], settings: defaultChecks(env), isLocal: true });
+  return found.some(({ code }) => code === 'agent-missing' || code === 'agent-metadata-invalid');
+}
+
+/** Different agents have similar names, such as pgsql and pgsqlms, or fence_ilo4 and fence_ilo5. A typo is one letter. */
+function intendedAgent(agent: AgentName, env: Environment): string | undefined {
+  const type = agent.type.toLowerCase();
+  const stemOf = (name: string): string => name.replace(/\d+$/, '');
+  const isTypoOf = (other: string): boolean =>
+    type === other || (stemOf(type) !== stemOf(other) && editDistance(type, other) === 1);
+  const alike = mayBeMistyped(agent, env)
+    ? installedAgents(env).filter((each) => isTypoOf(each.type.toLowerCase()))
+    : [];
+  const near = nearestAgent(agent, alike);
+  return near === agentText(agent) ? undefined : near;
 }
 
 /** A unit, or a whole provider, need not be installed where the files are checked. */

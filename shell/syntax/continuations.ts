@@ -5,7 +5,7 @@ import { CLAUSE_START, isStatementStart } from './detached.js';
 import { clausesOf, linesIn, type SourceText } from './read.js';
 
 export interface Misjoin {
-  readonly code: 'continued-comment' | 'merged-words';
+  readonly code: 'comment-continued' | 'words-merged';
   /** Its place is the backslash. It quotes no text, which could be part of a password. */
   readonly error: CibError;
 }
@@ -23,12 +23,12 @@ export function misjoinsIn(logical: LogicalLine, file?: string): Misjoin[] {
   if (logical.text.startsWith('#'))
     return swallowingJoints(logical).map((joint) => {
       const problem = `the comment continues into the statement on line ${joint.line + 1}`;
-      return at(joint, 'continued-comment', `${problem}: remove the backslash, or comment out that line too`);
+      return at(joint, 'comment-continued', `${problem}: remove the backslash, or comment out that line too`);
     });
   return mergingJoints(logical).map((joint) =>
     at(
       joint,
-      'merged-words',
+      'words-merged',
       `the last word of line ${joint.line} runs into the next line: put a space before the backslash`,
     ),
   );

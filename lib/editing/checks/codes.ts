@@ -5,7 +5,12 @@ export type Level = 'error' | 'warning' | 'note';
 
 export const CODES = {
   // Files and the prompt
-  'statement-invalid': ['error', 'A statement cannot be read, or cannot be added to the configuration.'],
+  'syntax-invalid': ['error', 'A statement or a file cannot be read.'],
+  'continuation-missing': ['error', 'A lost backslash or a blank line cuts a statement in two.'],
+  'comment-continued': ['error', 'A comment ends in a backslash, and so hides the next statement.'],
+  'words-merged': ['warning', 'A backslash without a space before it joins two words.'],
+  'definition-duplicate': ['error', 'An object is defined twice, or two files give an option different values.'],
+  'statement-invalid': ['error', 'A statement cannot be added to the configuration.'],
   'agent-not-checked': ['note', "An agent's metadata is not available. A warning if an agent has a similar name."],
   'node-named-as-command': ['error', 'At the prompt, a line such as `node standby n1` would define a node.'],
 
@@ -40,8 +45,25 @@ export const CODES = {
   'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
   'level-device-invalid': ['warning', 'A fencing level names a resource that is not a fence device.'],
 
+  // The target cluster
+  'node-id-conflict': ['error', 'A change gives a node a second id, which can get it fenced.'],
+  'node-renamed': [
+    'error',
+    "A change gives an online node's id another name. A warning unless the cluster is in service.",
+  ],
+  'cluster-foreign': [
+    'error',
+    "The name and the nodes are another cluster's. A warning unless the cluster is in service.",
+  ],
+  'cluster-name-differs': ['warning', '`cluster-name` is not the name of the cluster. A note in `check`.'],
+  'secret-missing': [
+    'error',
+    'A new `lrm://` has no secret on this node. A warning if the resource will not start, and a note on a snapshot.',
+  ],
+  'setting-unsupported': ['warning', "The snapshot's Pacemaker lacks a setting, so a commit there would be refused."],
+
   // Agents
-  'agent-missing': ['error', 'An agent is not installed.'],
+  'agent-missing': ['error', 'An agent is not installed. A warning in `check`, if the snapshot lacks it.'],
   'agent-metadata-invalid': ['error', 'An agent returns no valid metadata.'],
   'parameter-missing': ['error', 'A parameter that the agent requires is not set.'],
   'parameter-unknown': ['error', 'The agent has no such parameter.'],

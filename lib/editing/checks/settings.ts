@@ -1,3 +1,4 @@
+import type { Element } from '../../../cib/xml/element.js';
 import { type AgentCatalog, agentCatalog } from '../../agents/catalog.js';
 import type { Environment } from '../../os/environment.js';
 import type { CheckFinding } from './finding.js';
@@ -20,6 +21,10 @@ export interface CheckSettings {
   readonly isRegression?: boolean;
   /** Omit all problems that a changed object had before, for a command that changes only one of its values. */
   readonly onlyNew?: boolean;
+  /** The CIB that files will replace, if they are checked in an empty configuration. */
+  readonly deployed?: Element | undefined;
+  /** The `cluster-name` in the files of `apply`, which does not store it. */
+  readonly statedClusterName?: string | undefined;
   /** Report a warning for each object, even if many share it. */
   readonly keepsRepeats?: boolean;
   /** The ids that the command names; by default those of all changed objects. Changes to others are side effects. */

@@ -7,18 +7,22 @@ import { checkAgent, concernsAgent, mayShareUnique } from './agents.js';
 import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
+import { identityFindings } from './cluster-identity.js';
+import { isOnSnapshot } from './deployed.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { disabledFencing } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
 import { heuristicsFindings } from './heuristics.js';
 import { checkIgnored } from './ignored.js';
 import { checkMisplaced } from './misplaced.js';
+import { secretFindings } from './missing-secrets.js';
 import { checkOverriddenRules, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
 import { checkGroupedRemotes, checkOrderedActions, checkReferences } from './references.js';
 import { removalFindings } from './removals.js';
 import { schedulerFindings } from './scheduler.js';
 import type { ObjectScope, Scope } from './scope.js';
+import { unsupportedSettings } from './snapshot-release.js';
 import { stallFindings } from './stall.js';
 import { checkDates, checkMisreadDurations } from './times.js';
 import { unreportedTypos } from './typos.js';
@@ -99,6 +103,9 @@ export const CHECKS: readonly Check[] = [
       return (await finds(scope)) || mayShareUnique(objects, whole, settings.agents);
     },
   },
+  { run: identityFindings, when: notRegression },
+  { run: secretFindings, when: notRegression },
+  { run: unsupportedSettings, when: isOnSnapshot },
   { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
   { run: ({ workspace }) => overriddenRules(workspace.cib), when: notRegression, existing: 'omit' },

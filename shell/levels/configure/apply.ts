@@ -5,7 +5,7 @@ import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
-import { unstatedAttributes } from '../../plan/maintained.js';
+import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
@@ -47,7 +47,7 @@ export const APPLY = command({
     '*.crm files, and - for standard input. After the first path, write a directory with a slash. Objects missing from the files are deleted, except nodes and the ' +
     'attributes and constraints that the cluster and its agents maintain. Selectors limit the deletions to the ' +
     'matching objects; every statement is applied. It is idempotent: nothing is written if nothing differs. Input ' +
-    'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
+    'without statements, or with a reference to an object that would be deleted, is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
     'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
     'leaves them in place, and lists them.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
@@ -111,6 +111,7 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   await warnOfOrder(session, workspace, drafts);
   const { cancelledRemovals, declare } = await import('../../plan/declare.js');
   const unstated = unstatedAttributes(workspace, drafts);
+  const statedClusterName = clusterNameIn(drafts);
   const selected = selectExisting(workspace, selectors);
   const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
   for (const id of cancelledRemovals(workspace))
@@ -136,7 +137,12 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
-  const options = { force: session.options.force, isShadow: session.env['CIB_shadow'] !== undefined, test };
+  const options = {
+    force: session.options.force,
+    isShadow: session.env['CIB_shadow'] !== undefined,
+    test,
+    statedClusterName,
+  };
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, options);
   // With selectors, the result still has others' changes that the files lack.
   if (result.value?.applied && selectors.length === 0)

@@ -15,14 +15,14 @@ export const RENAME = command({
     const workspace = await session.workspace();
     const { rename } = await import('../../../lib/editing/edits.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
-    const { SECRET } = await import('../../../lib/agents/secrets.js');
+    const { SECRET, SecretStore, storeAdvice } = await import('../../../lib/agents/secrets.js');
     const { resourceView } = await import('../../../cib/view/resource.js');
     const element = workspace.findResource(to)?.element;
     const parameters = element?.name === 'primitive' ? resourceView(element).parameters : undefined;
     for (const name of parameters?.names() ?? []) {
       if (!parameters?.get(name).definitions.some(({ value }) => value === SECRET)) continue;
-      const command = `crm resource secret ${to} set ${name} VALUE`;
-      session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start until you run \`${command}\``);
+      if (SecretStore.of(session.env).has(to, name)) continue;
+      session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start: ${storeAdvice(to, name)}`);
     }
   },
 });

@@ -31,7 +31,7 @@ function checkContinuations(session: Session, sources: readonly (Source & Source
   const harmful: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
     for (const { code, error } of misjoinsOf(source)) {
-      if (source.replaces && code === 'continued-comment') harmful.push(error);
+      if (source.replaces && code === 'comment-continued') harmful.push(error);
       else session.say('warning', error.located);
     }
   }

@@ -36,7 +36,7 @@ export const CHECK = command({
     'file named *.test, the syntax of its failover tests is checked. The exit status is 1 if there is an error.\n\n' +
     "It needs no cluster and no root, and runs nothing but agents' meta-data action. An agent that is not installed " +
     'is named as not checked. With --snapshot, or with CIB_file set, the agents, the nodes and the schema are those of ' +
-    'a `snapshot`. The names of nodes are checked only if the snapshot or the files define nodes.\n\n' +
+    'a `snapshot`, and an agent or a Pacemaker option that its cluster lacks is a warning. The names of nodes are checked only if the snapshot or the files define nodes.\n\n' +
     'For a running cluster, see `verify`, `configure verify` and `cluster health`.',
   examples: [
     'check cluster.crm',

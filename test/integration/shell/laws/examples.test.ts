@@ -177,7 +177,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
   'a rename warns of a secret in the template': {
     given: ['rsc_template t lsb:x key=lrm://', 'primitive p @t'],
     run: ['rename p q'],
-    says: /secret q set key/,
+    says: /cibsecret --no-cib set q key/,
   },
   'a stopped group releases its members': {
     given: ['group g a b meta target-role=Stopped'],

@@ -152,3 +152,24 @@ for (const [purpose, previous, kept, said] of [
     t.equal(/"target-role" value="(\w+)"/.exec(saved())?.[1], kept);
   });
 }
+
+t.test('each kind of mistake has its code', async (t) => {
+  const { run, output, file } = await deployed(t, BASE, '', { options: { format: 'json' } });
+  for (const [text, code] of [
+    ['order o', 'syntax-invalid'],
+    ['  op start', 'continuation-missing'],
+    ['# a \\\ngroup g db', 'comment-continued'],
+    ['primitive a Web params state=a\\\nport=1', 'words-merged'],
+    ['group g nosuch', 'reference-missing'],
+    ['monitor nosuch 10s', 'reference-missing'],
+    ['primitive db Web', 'definition-duplicate'],
+    ['group g db\ngroup h db', 'statement-invalid'],
+    ['primitive a ocf:heartbeat:Wbe', 'agent-not-checked'],
+    ['primitive a ocf:heartbeat:Web2', ''],
+  ] as const) {
+    writeFileSync(file, BASE + text);
+    await run(`check ${file}`);
+    const found: { code: string; severity: string }[] = JSON.parse(output()).result;
+    t.equal(found.flatMap((each) => (each.severity === 'note' ? [] : each.code)).join(), code, text);
+  }
+});
