@@ -45,6 +45,13 @@ export async function readShadow(session: Session, name = session.env['CIB_shado
 export async function switchCib(session: Session, target: string | undefined): Promise<void> {
   const name = session.env['CIB_shadow'];
   await session.useShadow(target);
+  if (name && name !== target && session.openWorkspace?.isChanged) {
+    const place = target === undefined ? 'the live CIB' : `shadow copy ${target}`;
+    session.say(
+      'warning',
+      `the staged edits moved from shadow copy ${name} to ${place}; \`configure diff\` shows them`,
+    );
+  }
   if (session.temporaryShadow && name && name !== target) await deleteTemporary(session, name);
 }
 

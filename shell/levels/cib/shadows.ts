@@ -50,16 +50,28 @@ export const NEW = command({
 export const USE = command({
   name: 'use',
   summary: 'Switch to a shadow copy or to the live CIB',
-  help: 'Without a name, or with `live`, switches to the live CIB.',
+  help: 'Without a name, or with `live`, switches to the live CIB. Staged edits move to the new CIB. When they leave a copy, crm warns; at the prompt, it asks before they move to the live CIB.',
   examples: ['use test', 'use live'],
   previews: true,
   grammar: sequence({ name: optional(word(SHADOW_OR_LIVE)), withstatus: optional(choice('withstatus')) }),
   async run({ name }, session) {
     const shadow = name === 'live' ? undefined : name;
     if (shadow !== undefined) requireShadow(checkName(shadow), session);
+    else await confirmStagedEdits(session);
     await switchCib(session, shadow);
   },
 });
+
+/** The next commit would write a copy's staged edits to the cluster. A script is not asked. */
+async function confirmStagedEdits(session: Session): Promise<void> {
+  const name = session.env['CIB_shadow'];
+  if (!name || !session.prompter || !session.openWorkspace?.isChanged) return;
+  if (await session.ask(`Shadow copy ${name} has staged edits. Move them to the live CIB?`)) return;
+  throw new CibError(
+    'ECANCELED',
+    `still using ${name}: \`configure commit\` saves the staged edits there, and \`configure refresh\` discards them`,
+  );
+}
 
 export const RESET = command({
   name: 'reset',

@@ -105,3 +105,22 @@ t.test('configuration errors are reported and not committed', async (t) => {
     t.not(saved(), kept, `${line}: forced`);
   }
 });
+
+t.test('staged edits do not leave a copy unnoticed', async (t) => {
+  for (const [answer, cibName] of [
+    [undefined, 'live'],
+    ['y', 'live'],
+    ['n', 'a'],
+  ] as const) {
+    const { run, output, session } = bench(t.testdir(), { answers: [] });
+    if (answer) session.prompter = async () => answer;
+    await run('configure', 'delete web-with-vip', 'cib new a', 'delete vip-on-alpha', 'cib use a');
+    t.notMatch(output(), 'staged edits');
+    t.equal(await run('cib use live'), cibName === 'live');
+    t.match(
+      output(),
+      cibName === 'live' ? /^WARNING: the staged edits moved from shadow copy a to the live CIB/ : /still using a/,
+    );
+    t.same([session.cibName, session.openWorkspace?.isChanged], [cibName, true]);
+  }
+});
