@@ -28,6 +28,20 @@ export function parseMoment(text: string, now: Date): number {
   return time;
 }
 
+/**
+ * A time argument of the commands that crmsh lacks. It differs from `parseMoment` in that any length of time is an age:
+ * `30m` is minutes, as in the configuration, and `2h` is not a time of day.
+ * @throws CibError `EINVAL`
+ */
+export function parseTimeOrAge(text: string, now: Date): number {
+  const age = ageOf(text);
+  return age === undefined ? parseMoment(text, now) : now.getTime() - age;
+}
+
+/** An age without `ago`, in milliseconds. */
+export const ageOf = (text: string): number | undefined =>
+  parseAge(`${text.trim().toLowerCase().replace(/^-/, '')} ago`);
+
 /** @returns milliseconds */
 function parseAge(text: string): number | undefined {
   if (text === 'yesterday') return DAY;

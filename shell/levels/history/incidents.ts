@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CAUSE_KINDS, CHANGES } from '../../../lib/history/incidents/incident.js';
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
-import { parseMoment } from '../../../lib/history/moment.js';
+import { parseTimeOrAge } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
@@ -121,12 +121,12 @@ const HOUR_MS = 3_600_000;
 
 /** `10:15` includes all of that minute, and `10:15:30` all of that second. */
 const latestMoment = (time: string, now: Date): number =>
-  parseMoment(time, now) + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
+  parseTimeOrAge(time, now) + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
 
 export const WHY = command({
   name: 'why',
   summary: 'Explain the last stop, move, restart or demotion of a resource',
-  help: 'Shows the first cause, the chain from it to the resource, why the new node was chosen, and what the downtime consists of. With a time, explains the last interruption that began by then. For the present placement, see `resource why`.',
+  help: 'Shows the first cause, the chain from it to the resource, why the new node was chosen, and what the downtime consists of. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
   grammar: sequence({ id: word(orAnyName(RESOURCE)), time: optional(word(free('<time>'))) }),
   skill: 'administrator',

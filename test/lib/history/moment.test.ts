@@ -1,5 +1,5 @@
 import t from 'tap';
-import { momentText, parseMoment } from '../../../lib/history/moment.js';
+import { momentText, parseMoment, parseTimeOrAge } from '../../../lib/history/moment.js';
 
 const NOW = new Date(2026, 10, 22, 16, 30, 15);
 const local = (...parts: [number, number, number, number?, number?, number?]) => new Date(...parts).getTime();
@@ -62,4 +62,18 @@ t.test('absolute and relative times are parsed', (t) => {
   ])
     t.throws(() => parseMoment(text, NOW), { message: `parse_time ${text}: unknown string format` }, text);
   t.end();
+});
+
+t.test('our own commands read any length of time as an age', async (t) => {
+  for (const [text, seconds] of Object.entries({
+    '1s': 1,
+    '30m': 1800,
+    '-30m': 1800,
+    '30M': 1800,
+    '23h': 82_800,
+    '1h30m': 5400,
+  }))
+    t.equal(NOW.getTime() - parseTimeOrAge(text, NOW), seconds * 1000, text);
+  for (const text of ['14:30', '14h30', '2pm', '3 mar', '3 sep', '1Y', '2d', 'yesterday'])
+    t.equal(parseTimeOrAge(text, NOW), parseMoment(text, NOW), text);
 });
