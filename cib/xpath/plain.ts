@@ -24,7 +24,7 @@ interface Condition {
 
 const NAME = '[A-Za-z_][\\w.-]*';
 const STEP = new RegExp(`(//?)(@?)(${NAME}|\\*)((?:\\[[^\\[\\]]*\\])*)`, 'y');
-const CONDITION = new RegExp(`\\s*@(${NAME})\\s*(?:=\\s*('[^']*'|"[^"]*")\\s*)?(?:and(?=[\\s@])|$)`, 'y');
+const CONDITION = new RegExp(`\\s*@(${NAME})(?![\\w.-])\\s*(?:=\\s*('[^']*'|"[^"]*")\\s*)?(?:and(?=[\\s@])|$)`, 'y');
 const PREDICATE = /\[([^[\]]*)\]/g;
 
 /** Undefined if the expression is anything but such a path. */

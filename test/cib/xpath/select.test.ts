@@ -75,6 +75,17 @@ t.test('the engine', async (t) => {
 });
 
 t.test('scalar and invalid expressions select nothing', async (t) => {
-  for (const text of ['//[', '', 'count(//*)', "'text'", '1 = 1', '//nosuch', '//primitive[', 'p:x', '/cib/'])
+  for (const text of [
+    '//[',
+    '',
+    'count(//*)',
+    "'text'",
+    '1 = 1',
+    '//nosuch',
+    '//primitive[',
+    'p:x',
+    '/cib/',
+    '//*[@idand @id]',
+  ])
     t.same(select(DOCUMENT, text), [], text);
 });
