@@ -12,3 +12,7 @@ export const agentText = ({ standard, provider, type }: AgentName): string =>
 /** An agent of a class, without a provider where that class has none. */
 export const agentName = (standard: string, provider: string | undefined, type: string): AgentName =>
   standard === 'ocf' ? { standard, provider: provider || 'heartbeat', type } : { standard, type };
+
+/** Splits `class:provider:type` at its colons, except those in a unit's instance, as in `systemd:getty@tty1:2`. */
+export const agentParts = (text: string): string[] =>
+  /^(systemd|service):([^:@]+@.*)$/.exec(text)?.slice(1) ?? text.split(':');

@@ -119,6 +119,13 @@ export class ResourceView {
     return this.element.name === 'master' || (this.kind === 'clone' && mayBe(this.meta.get('promotable'), isTrue));
   }
 
+  /** Whether the cluster promotes its instances: those of a promotable clone, or a bundle's with `promoted-max`. */
+  get hasPromotedRole(): boolean {
+    const { element } = this;
+    if (element.name !== 'bundle' || !element.child('primitive')) return this.isPromotable;
+    return element.elements().some((engine) => Number(engine.get('promoted-max') ?? engine.get('masters')) > 0);
+  }
+
   /** Whether it is a member of a promotable clone, directly or through its group. */
   get isInPromotable(): boolean {
     const { parent } = this;

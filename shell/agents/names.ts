@@ -1,4 +1,4 @@
-import { type AgentName, agentName } from '../../cib/view/agent.js';
+import { type AgentName, agentName, agentParts } from '../../cib/view/agent.js';
 import { providersOf } from '../../lib/agents/list.js';
 import type { Environment } from '../../lib/os/environment.js';
 
@@ -10,7 +10,7 @@ export function pickProvider(providers: readonly string[]): string {
 
 /** Parse `[class:[provider:]]type`; undefined if it is malformed. */
 export function resolveAgent(text: string, env: Environment): AgentName | undefined {
-  const parts = text.split(':');
+  const parts = agentParts(text);
   if (parts.length > 3 || parts.some((part) => part === '')) return undefined;
   const type = parts.at(-1) as string;
   if (parts.length === 3) return agentName(parts[0] as string, parts[1], type);

@@ -228,7 +228,8 @@ function readDateParts(reader: Reader, names: readonly string[], minCount: numbe
     setOption(reader, parts, name, match[2] ?? '');
   }
   const pairs = parts.attributes();
-  if (pairs.length < minCount) {
+  // One bound is a range that is open at its other end.
+  if (pairs.length < minCount && !DATE_BOUNDS.some((bound) => parts.get(bound))) {
     reader.fail(
       minCount === 1 ? 'Expected at least one name-value pair' : `Expected at least ${minCount} name-value pairs`,
     );
@@ -238,9 +239,8 @@ function readDateParts(reader: Reader, names: readonly string[], minCount: numbe
 
 /** Sets `start` and `end` on the expression, and all other pairs on a child element named `inner`. */
 function setDate(expression: Element, inner: string, pairs: readonly [string, string][]): Element {
-  const onlyBounds = DATE_BOUNDS.every((bound) => pairs.some(([name]) => name === bound));
   const dateParts = pairs.filter(([name]) => !DATE_BOUNDS.includes(name));
-  const innerElement = onlyBounds && dateParts.length === 0 ? undefined : expression.append(new Element(inner));
+  const innerElement = dateParts.length === 0 ? undefined : expression.append(new Element(inner));
   for (const [name, value] of pairs) (DATE_BOUNDS.includes(name) ? expression : innerElement)?.set(name, value);
   return expression;
 }

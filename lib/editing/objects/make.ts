@@ -1,3 +1,4 @@
+import { agentParts } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
 import { type DraftObject, REFERENCE } from './configured.js';
 import { GROUP, type OP_DEFAULTS, PRIMITIVE, PROPERTY, type RSC_DEFAULTS } from './kinds.js';
@@ -28,7 +29,7 @@ export interface Details {
 
 /** @param agent `class:provider:type` or `class:type` */
 export function primitive(id: string, agent: string, { meta, parameters, monitor }: Details): DraftObject {
-  const [standard = '', ...rest] = agent.split(':');
+  const [standard = '', ...rest] = agentParts(agent);
   const [type = '', provider] = rest.reverse();
   const element = new Element('primitive', { id, class: standard, ...(provider ? { provider } : {}), type });
   if (meta) element.append(new Element('meta_attributes', {}, pairsOf(meta)));

@@ -68,6 +68,12 @@ function scopesAt(element: Element, prefix: string, operation?: Element): Scope[
   ];
 }
 
+/** The pairs of a set, and its score. */
+const setScopes = (element: Element, prefix: string, operation?: Element): Scope[] => [
+  { type: 'pairs', prefix, element, operation },
+  { type: 'attributes', prefix: `${prefix}@`, element, operation },
+];
+
 /** The scopes of the parts inside an element, such as rules and sets with a rule. Each is named by its id. */
 function innerScopes(parent: Element, operation?: Element): Scope[] {
   return parent.elements().flatMap((element): Scope[] => {
@@ -76,7 +82,7 @@ function innerScopes(parent: Element, operation?: Element): Scope[] {
     if (isReference || MEMBERS.has(name) || name === 'operations' || name === 'nvpair') return [];
     const inner = innerScopes(element, operation);
     if (!SETS[parent.name]?.[name]) return [...scopesAt(element, `${id}.`, operation), ...inner];
-    return isPlainSet(element) ? [] : [{ type: 'pairs', prefix: `${id}.`, element, operation }, ...inner];
+    return isPlainSet(element) ? [] : [...setScopes(element, `${id}.`, operation), ...inner];
   });
 }
 
@@ -110,7 +116,7 @@ export function scopesOf(object: ConfiguredObject): Scope[] {
   if (element.has('id-ref')) return [];
   if (isOptions(kind)) {
     const shared = isPlainSet(element) ? [sectionScope(element.parent as Element, element.name)] : [];
-    return [...shared, { type: 'pairs', prefix: '', element }, ...innerScopes(element)];
+    return [...shared, ...setScopes(element, ''), ...innerScopes(element)];
   }
   const operations = operationsIn(object);
   return [

@@ -83,6 +83,8 @@ export function isOnlyMember(resource: Element): boolean {
 function removeWithEmptyParents(editor: ConfigurationEditor, object: ConfiguredObject, remark: Remark): void {
   const holder = isOnlyMember(object.element) ? objectAt(object.element.parent as Element) : undefined;
   if (holder) removeWithEmptyParents(editor, holder, remark);
+  // Unlike a group or clone, a bundle is valid without a member, so its deletion is not obvious.
+  if (holder?.element.name === 'bundle') remark(hanging(holder));
   if (editor.contains(object.element)) removeOne(editor, object, remark);
 }
 

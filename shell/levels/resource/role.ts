@@ -42,7 +42,7 @@ export const STOP = command({
 async function setRole(session: Session, id: string, role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
   const found = workspace.findResource(id);
-  if (!found || !resourceView(found.element).isPromotable) return failure(`${id} is not a promotable resource`);
+  if (!found || !resourceView(found.element).hasPromotedRole) return failure(`${id} is not a promotable resource`);
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
   if (!(await changeByTool(session, 'crm_resource', change))) return { failed: true };
@@ -50,7 +50,7 @@ async function setRole(session: Session, id: string, role: string): Promise<Comm
 }
 
 const promotable = word(
-  existingId('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).isPromotable)),
+  existingId('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).hasPromotedRole)),
 );
 
 export const PROMOTE = command({

@@ -1,3 +1,4 @@
+import { agentParts } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
 import { PRIMITIVE, TEMPLATE } from '../../../lib/editing/objects.js';
 import { type Expectation, free } from '../../grammar/expectation.js';
@@ -53,7 +54,7 @@ function impliedProvider(context: ParseContext, { id = '' }: Element, type: stri
 function readAgent(reader: Reader, context: ParseContext, into: Element): void {
   reader.expect(AGENT);
   if (!reader.next) reader.fail('Expected resource type');
-  const parts = reader.next.split(':');
+  const parts = agentParts(reader.next);
   const type = parts.at(-1);
   if (!type || parts.length > 3) reader.fail('Unknown resource type');
   const standard = parts.length > 1 ? (parts[0] as string) : 'ocf';

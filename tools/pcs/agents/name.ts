@@ -1,4 +1,4 @@
-import { type AgentName, agentText } from '../../../cib/view/agent.js';
+import { type AgentName, agentParts, agentText } from '../../../cib/view/agent.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
@@ -11,9 +11,9 @@ const STANDARDS = ['heartbeat', 'lsb', 'ocf', 'service', 'stonith', 'systemd'];
 
 /** Parse `ocf:heartbeat:IPaddr2`, `systemd:nginx` or `systemd:getty@tty1:2`; undefined if invalid. */
 export function parseAgent(text: string): AgentName | undefined {
-  const instance = /^(systemd|service):([^:@]+@.*)$/.exec(text);
-  if (instance) return { standard: instance[1] as string, type: instance[2] as string };
-  const [, standard, provider, type] = /^([^:]+)(?::([^:]+))?:([^:]+)$/.exec(text) ?? [];
+  const [standard, ...rest] = agentParts(text);
+  if (rest.length > 2 || rest.includes('')) return undefined;
+  const [type, provider] = rest.reverse();
   if (standard === undefined || type === undefined || !STANDARDS.includes(standard)) return undefined;
   if ((standard === 'ocf') !== (provider !== undefined)) return undefined;
   return { standard, ...(provider === undefined ? {} : { provider }), type };

@@ -1,5 +1,6 @@
 /** Finds the value that a path names. A path that `show flat` prints comes first; short forms must be unambiguous. */
 import { RESOURCES } from '../../../../cib/document/elements.js';
+import { PRIMITIVE_META } from '../../../../cib/options/primitive.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { nameOfPair } from '../../../../cib/view/view.js';
 import { nearest } from '../../../../lib/command/suggest.js';
@@ -25,6 +26,8 @@ import { nameInPaths, relativePath } from './text.js';
 export interface Resolution {
   readonly session: Session;
   readonly workspace: Workspace;
+  /** The value that `set` gives to the path. */
+  readonly value?: string | undefined;
   /** The user's command with this place in it, for errors. */
   commandFor(place: ValuePlace): string;
 }
@@ -97,7 +100,7 @@ async function firstReading(
     (head) => explicitPlaces(resolution, head),
     (head) => operationPlaces(resolution.session, head),
     // A selected container is meant itself.
-    ...(isSelected ? [] : [memberPlaces]),
+    ...(isSelected ? [] : [(head: Head) => memberPlaces(resolution, head)]),
     (head) => shortPlaces(resolution, head),
   ];
   for (const reading of readings) {
@@ -127,20 +130,31 @@ function definedPlaces({ object, scopes, rest: name }: Head): ValuePlace[] {
   return scopes.filter(has).map((scope) => ({ object, scope, name }));
 }
 
-/** A container stands for the member that has a name. */
-function memberPlaces({ object, rest }: Head): ValuePlace[] {
+/** A container stands for the member that has a name. A meta attribute may be meant for the other members too. */
+async function memberPlaces(resolution: Resolution, head: Head): Promise<ValuePlace[]> {
+  const { object, rest } = head;
   const members = [...object.element.walk()].filter((each) => each !== object.element && RESOURCES.has(each.name));
-  return members.flatMap((member) => definedPlaces(headOf(objectAt(member) as ConfiguredObject, rest)));
+  const places = members.flatMap((member) => definedPlaces(headOf(objectAt(member) as ConfiguredObject, rest)));
+  const isPartialMeta = ({ scope, object: { element } }: ValuePlace): boolean =>
+    scope.prefix === 'meta.' && (element.parent?.elements('primitive').length ?? 0) > 1;
+  // The other members have the default already.
+  const usual = PRIMITIVE_META.options.find(({ name }) => name === rest)?.default?.toLowerCase();
+  const { value } = resolution;
+  return value !== undefined && value.toLowerCase() !== usual && places.some(isPartialMeta)
+    ? [...(await shortPlaces(resolution, head)), ...places]
+    : places;
 }
 
-/** A path that starts with the prefix of a scope. An option set takes any name. */
+/** A path that starts with the prefix of a scope. An option set takes any name, but `@` marks an XML attribute. */
 function explicitPlaces({ workspace }: Resolution, { object, scopes, rest }: Head): ValuePlace[] {
   const places = scopes
     .filter(({ prefix }) => rest.startsWith(prefix) && rest !== prefix && (prefix !== '' || isOptions(object.kind)))
     .sort((a, b) => b.prefix.length - a.prefix.length)
     .map((scope) => ({ object, scope, name: rest.slice(scope.prefix.length) }));
   const isPossible = ({ scope, name }: ValuePlace): boolean =>
-    scope.type !== 'attributes' || schemaOf(workspace, object, scope)?.names('attribute').includes(name) === true;
+    scope.type !== 'attributes'
+      ? !name.startsWith('@')
+      : schemaOf(workspace, object, scope)?.names('attribute').includes(name) === true;
   return places.filter(isPossible).slice(0, 1);
 }
 

@@ -59,7 +59,7 @@ export async function stage(session: Session, workspace: Workspace, request: Req
         const shown = value === undefined ? [] : [masked(place, value, secret) === value ? asWord(value) : 'VALUE'];
         return [value === undefined ? 'unset' : 'set', ...words, ...shown].join(' ');
       };
-      const resolution = { session, workspace, commandFor };
+      const resolution = { session, workspace, commandFor, value };
       const places = subject
         ? await resolveInBulk(resolution, headOf(subject.object, subject.prefix + path))
         : [await resolvePath(resolution, path)];

@@ -94,6 +94,40 @@ const CASES: Readonly<Record<string, readonly [commands: string, expected: RegEx
   ],
   'a score attribute may have any name': ['location l vip rule constructor: defined x; show l', /rule constructor: /],
   'the case of a node type is ignored': ['node r:REMOTE; show r', /^node r:remote/],
+  'a meta attribute of a group is not set on just one member': [
+    'group g vip web; set web.meta.maintenance false; set g.maintenance true',
+    /ambiguous: use `set g.meta.maintenance true` or `set web.meta.maintenance true`/,
+  ],
+  'a clone stands for its only primitive': [
+    'clone c web; set web.meta.priority 1; set c.priority 2; show web',
+    /meta priority=2/,
+  ],
+  'an option set has a score': [
+    'rsc_defaults office: priority=1; set office.@score 2; show flat office; show xml office',
+    /office.@score.+2.*<meta_attributes id="office" score="2">/s,
+  ],
+  'a set with a rule has a score': [
+    'primitive a A params $id=s rule site eq b x=2; set a.s.@score 2; show xml a',
+    /<instance_attributes id="s" score="2">/,
+  ],
+  'an unknown attribute does not become an option': ['set rsc_defaults.@score 2', /ERROR/],
+  'the deletion of an emptied bundle is reported': [
+    'bundle box podman image=x network control-port=3121 primitive web; delete web',
+    /hanging bundle:box deleted/,
+  ],
+  'a promotable bundle can be demoted': [
+    'primitive a A; bundle box podman image=x promoted-max=1 network control-port=3121 primitive a; commit force; up; resource demote box; configure show box',
+    /meta target-role=Unpromoted/,
+  ],
+  'a date range may be open at one end': [
+    'location l vip rule -inf: date in start=2090-01-01 or date in end=2001-01-01; commit; show l',
+    /^location l vip rule -inf: date in start=2090-01-01 or date in end=2001-01-01/m,
+  ],
+  'a duration alone is no date range': ['location l vip rule -inf: date in hours=1', /Expected at least 2/],
+  "a unit's instance may contain colons": [
+    'primitive d systemd:scrub@pool:a:b; show d; show xml d',
+    /primitive d systemd:scrub@pool:a:b.*class="systemd" type="scrub@pool:a:b"/s,
+  ],
   'a name that ends in force does not force': ['cib new workforce; cib use; cib new workforce', /failed to create/],
   'a temporary copy is deleted on leaving it for a new one': ['cib new; cib new x; cib list', /created\nx\n$/],
 };
