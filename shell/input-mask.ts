@@ -8,6 +8,10 @@ import { logicalLines, scanWords } from './grammar/words.js';
 /** `resource secret`, also abbreviated. */
 const SECRET_COMMAND = /^se?c?r?e?t?$/i;
 
+/** Of other lines, such as a long group, only the command and the ID matter. */
+const MAY_HAVE_SECRET = /[=:"'<\\]|set|pass/i;
+const HEAD_LENGTH = 200;
+
 /** The built-in names and those of `core.obscure_pattern`. Undefined if that option is empty. */
 export function obscuredNames(option: string): RegExp | undefined {
   const patterns = option.split(/[\s|]+/).filter(Boolean);
@@ -47,12 +51,12 @@ function addText(secrets: InputSecrets, input: string): void {
   const isOneLine = lines.length > 1 && scanWords(lines[0] as string).at(-1)?.open !== undefined;
   for (const line of isOneLine ? [input, ...lines] : lines) {
     if (line.startsWith('#') && !line.includes('=')) continue;
-    const scanned = scanWords(line);
+    const scanned = scanWords(MAY_HAVE_SECRET.test(line) ? line : line.slice(0, HEAD_LENGTH));
     const words = scanned.map(({ text, start, end }) => ({ text, typed: line.slice(start, end) }));
     secrets.addWords(words).addQuoted(line);
     addSetValue(secrets, words);
-    if (scanned.at(-1)?.open) secrets.addUnclosed(line);
     if (!isXml && /[<>]/.test(line)) secrets.addMarkup(line);
+    if (scanned.at(-1)?.open) secrets.addUnclosed(line);
   }
 }
 

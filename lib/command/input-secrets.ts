@@ -94,7 +94,7 @@ export class InputSecrets {
   /** With an unclosed quote the end of a value is unknown, so the line is masked from its first secret on. */
   addUnclosed(line: string): void {
     const name = [...line.matchAll(/[\w.-]+[= ]?/g)].find(([text]) => this.isSecretName(text.replace(/[= ]$/, '')));
-    if (name) this.addPhrase(line.slice(name.index), name[0] + HIDDEN);
+    if (name) this.addPhrase(line, this.hide(line.slice(0, name.index)) + name[0] + HIDDEN);
   }
 
   /** Reads the name-value pairs of XML, which need not be well-formed. */
