@@ -9,6 +9,7 @@ import { commandsOf, GLOBAL_OPTIONS } from '../tools/pcs/cli/usage.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
 import { TOOLS } from '../tools/registry.js';
 import { crmConfBlocks } from './crm-conf.js';
+import { findingBlocks } from './findings.js';
 import { code, escaped, inlineCode, paragraphs, table } from './markdown.js';
 import { commandParagraphs, crmLevels, NAVIGATION, optionGroups, optionHelp, SHOWN_TOPICS } from './outline.js';
 
@@ -91,6 +92,7 @@ async function toolsPage(): Promise<string> {
 export const referencePages = async (): Promise<Record<string, string>> => ({
   'crm.md': await crmPage(),
   'crm-conf.md': page('crm.conf reference', crmConfBlocks()),
+  'findings.md': page('Findings reference', findingBlocks()),
   'pcs.md': await pcsPage(),
   'tools.md': await toolsPage(),
 });

@@ -36,7 +36,8 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
   const mistakes = found.filter(isMistake);
   const { strict } = await checkSettings(session);
   if (!isAtPrompt || !isStatement || mistakes.length === 0 || options.force || !strict) {
-    for (const finding of withoutRepeats(isAtPrompt ? found : mistakes)) session.say('warning', withHint(finding));
+    for (const finding of withoutRepeats(isAtPrompt ? found : mistakes))
+      session.tell({ level: 'warning', code: finding.code, text: withHint(finding) });
     return true;
   }
   workspace.undo();
@@ -63,7 +64,7 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
 }
 
 /** In `configure`, `node standby n1` defines a node named standby. */
-async function checkNodeNamedAsCommand({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
+export async function checkNodeNamedAsCommand({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
   if (kind !== NODE) return [];
   const name = element.get('uname');
   const { NODE: level } = await import('../node/node.js');

@@ -33,7 +33,8 @@ export const CHECK = command({
   help:
     'Reports everything that a commit of the files would, as FILE:LINE:COLUMN: error: message. The files make one ' +
     'configuration, as for `configure apply`. A directory stands for its *.crm files, and - for standard input. Of a ' +
-    'file named *.test, the syntax of its failover tests is checked. The exit status is 1 if there is an error.\n\n' +
+    'file named *.test, the syntax of its failover tests is checked. The exit status is 1 if there is an error. ' +
+    'Common mistakes are printed as notes, which do not change it.\n\n' +
     "It needs no cluster and no root, and runs nothing but agents' meta-data action. An agent that is not installed " +
     'is named as not checked. With --snapshot, or with CIB_file set, the agents, the nodes and the schema are those of ' +
     'a `snapshot`, and an agent or a Pacemaker option that its cluster lacks is a warning. The names of nodes are checked only if the snapshot or the files define nodes.\n\n' +

@@ -1,0 +1,161 @@
+/** Each code of the reference has an example that produces it. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import type { CibClient } from '../../../../lib/clients/cib/client.js';
+import { documentClient } from '../../../../lib/clients/cib/document.js';
+import { defaultChecks, FINDING_CODES, type FindingCode, verify } from '../../../../lib/editing/checks.js';
+import { update } from '../../../../lib/editing/edits.js';
+import { Workspace } from '../../../../lib/editing/workspace.js';
+import { checkNodeNamedAsCommand } from '../../../../shell/levels/configure/mistakes.js';
+import { parseContextFor } from '../../../../shell/syntax/context.js';
+import { readText } from '../../../../shell/syntax/read.js';
+import { cibWith, primitive } from '../../../harness/cib.js';
+import { withAgent } from '../../../shell/source/fixtures.js';
+import { cibOf } from '../../scheduler/placed.js';
+
+/** @returns JSON with the findings */
+type Example = (directory: string) => Promise<string>;
+
+const NO_FENCING = 'property stonith-enabled=false; ';
+const PAIR = 'primitive a Web; primitive b Web; ';
+const PROMOTABLE = `${PAIR}clone c a meta promotable=true; `;
+const JSON_OUTPUT = { options: { format: 'json' } } as const;
+
+const file =
+  (text: string, first = NO_FENCING): Example =>
+  async (directory) => {
+    writeFileSync(join(directory, 'a.crm'), (first + text).replaceAll('; ', '\n'));
+    const { run, output } = withAgent(directory, JSON_OUTPUT);
+    await run(`check ${directory}/a.crm`);
+    return output();
+  };
+
+const RUNNING = cibOf({
+  options: { 'dc-version': '2.1.5', 'cluster-name': 'prod', 'stonith-enabled': 'false' },
+  resources: `<group id="g">${primitive('a')}${primitive('b')}</group>${primitive('c', '<operations><op id="s" name="stop" interval="0" on-fail="block"/></operations>')}`,
+  constraints: '<rsc_order id="o" first="c" then="g"/><rsc_colocation id="k" rsc="g" with-rsc="c" score="INFINITY"/>',
+  active: { a: 'n1', b: 'n1', c: 'n1' },
+});
+
+/** Statements for a live cluster. @param replaces all other objects are deleted */
+const staged =
+  (text: string, xml = RUNNING, replaces = false): Example =>
+  async (directory) => {
+    const workspace = new Workspace(parseXml(xml));
+    const drafts = readText(text.replaceAll('; ', '\n'), parseContextFor(workspace));
+    update(workspace, drafts, replaces ? workspace.objects : [], () => {}, true);
+    const client: CibClient = { ...documentClient(parseXml(xml), 0), backend: 'live' };
+    const checks = defaultChecks({ OCF_ROOT: directory, PCMK_secrets_dir: directory });
+    const agents = { ...checks.agents, isInstalled: async ({ type }: { type: string }) => type === 'Broken' };
+    return JSON.stringify(
+      await verify(workspace, client, { ...checks, agents, notes: { ignored: [] } }, new Date('2026-01-01')),
+    );
+  };
+
+const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
+  'syntax-invalid': file('primitve a Web'),
+  'continuation-missing': file('primitive a Web\n  op monitor interval=10s'),
+  'comment-continued': file('# off \\\nprimitive a Web'),
+  'words-merged': file('primitive a Web params state=x\\\n  port=1'),
+  'definition-duplicate': file(PAIR + PAIR),
+  'statement-invalid': file(`${PAIR}group g a; group h a`),
+  'agent-not-checked': file('primitive a ocf:other:Thing'),
+  async 'node-named-as-command'() {
+    const { objects } = new Workspace(parseXml(cibWith({ nodes: '<node id="standby" uname="standby"/>' })));
+    return JSON.stringify(await Promise.all(objects.map(checkNodeNamedAsCommand)));
+  },
+  'schema-unknown': staged('', RUNNING.replace('pacemaker-4.0', 'other')),
+  'schema-violation': file('primitive a Web op monitor interval=9s on-fail=blok'),
+  'id-duplicate': staged('', RUNNING.replace('id="s"', 'id="a"')),
+  'option-retired': staged('', RUNNING.replace('name="cluster-name"', 'name="remove-after-stop"')),
+  'reference-missing': file('tag t none'),
+  'cib-unusable': staged('', RUNNING.replace('<cib ', '<cib crm_feature_set="99.0.0" ')),
+  'fence-device-missing': file(PAIR, ''),
+  'setting-ignored': file('primitive a Web meta target-role=Up'),
+  'resource-ignored': file('primitive a systemd:a; clone c a meta promotable=true'),
+  'operation-ignored': file('primitive a Web op start interval=5s'),
+  'constraint-ignored': file(`${PAIR}tag s a; tag t b; colocation k inf: s t`),
+  'rule-invalid': file('property p: rule date spec hours=x batch-limit=1'),
+  'fencing-disabled': file('primitive a Web meta requires=fencing'),
+  'node-duplicate': staged('', RUNNING.replace('uname="n2"', 'uname="n1"')),
+  'status-invalid': staged('', RUNNING.replace('<status>', '<status><node_state/>')),
+  deprecated: file('primitive a Web op monitor interval=9s role=Slave'),
+  'ordering-cycle': file(`${PAIR}order o a b; order p b a`),
+  'transition-stalled': staged('primitive x Web; primitive y Web; order p x y; order q y x'),
+  'heuristics-unpaired': file('node n1; primitive f stonith:fence_heuristics_test', ''),
+  'fence-devices-disabled': file('primitive f stonith:fence_x meta target-role=Stopped', ''),
+  'watchdog-unsafe': file('node n1 attributes sbd-unwatched=true; property stonith-watchdog-timeout=10s', ''),
+  'level-device-invalid': file(`${PAIR}fencing_topology n1: a`),
+  'node-id-conflict': staged('node 7: n2'),
+  'node-renamed': staged('node 1: other'),
+  'cluster-foreign': staged('property cluster-name=staging; node s1; node s2'),
+  'cluster-name-differs': staged('property cluster-name=former'),
+  'secret-missing': staged('primitive x Web params password=lrm://'),
+  async 'setting-unsupported'(directory) {
+    const snapshot = join(directory, 'snapshot.xml');
+    await withAgent(directory, { cib: RUNNING }).run(`snapshot ${snapshot} configured`);
+    const { run, output } = withAgent(directory, { ...JSON_OUTPUT, env: { CIB_file: snapshot } });
+    await run('configure property node-pending-timeout=60s');
+    return output();
+  },
+  'agent-missing': staged('primitive x Missing'),
+  'agent-metadata-invalid': staged('primitive x Broken'),
+  async 'parameter-missing'(directory) {
+    const metadata =
+      '<resource-agent name="Needy"><parameters><parameter name="p" required="1"/></parameters></resource-agent>';
+    withAgent(directory);
+    writeFileSync(join(directory, 'ocf/resource.d/heartbeat/Needy'), `#!/bin/sh\necho '${metadata}'`, { mode: 0o755 });
+    return file('primitive a Needy')(directory);
+  },
+  'parameter-unknown': file('primitive a Web params stat=x'),
+  'parameter-not-unique': file('primitive a Web params port=1; primitive b Web params port=1'),
+  'operation-unknown': file('primitive a Web op dance interval=0'),
+  'interval-invalid': file('primitive a Web op monitor interval=0'),
+  'timeout-short': file('primitive a Web op start timeout=1s'),
+  'attribute-unknown': file('property batch-limt=3'),
+  'attribute-misplaced': file('op_defaults migration-threshold=1'),
+  'attribute-overridden': file('op_defaults day: rule date gt 2001-01-01 timeout=2; op_defaults timeout=1'),
+  'value-invalid': file('primitive a Web meta is-managed=flase'),
+  'duration-invalid': file('primitive a Web op start timeout=long'),
+  'duration-misread': file('primitive a Web op start timeout=1m30s'),
+  'rule-never-holds': file(`${PAIR}location l a rule 1: date spec hours=24`),
+  'operations-ignored': staged('', RUNNING.replace('<operations>', '<operations id-ref="g">')),
+  'permission-invalid': file('role r deny xpath:"//a["'),
+  'node-unknown': file(`${PAIR}node n1; location l a 1: n2`),
+  'pattern-invalid': file('location l /a[/ 1: n1'),
+  'constraint-on-member': file(`${PAIR}group g a; colocation k inf: a b`),
+  'order-not-promotable': file(`${PROMOTABLE}order o c:promote b`),
+  'remote-in-group': file('primitive r ocf:pacemaker:remote; group g r'),
+  'side-effect': staged('group g a'),
+  'side-effect-restart': staged('primitive c ocf:pacemaker:Dummy op start trace_ra=1'),
+  'order-left-behind': staged('group g a'),
+  'removes-running': staged('', RUNNING, true),
+  'removes-blocked': staged('', RUNNING.replaceAll('start', 'stop').replaceAll('rc-code="0"', 'rc-code="1"'), true),
+  'erases-running': staged('', RUNNING, true),
+  async 'discarded-edit'(directory) {
+    const { run, output } = withAgent(directory, JSON_OUTPUT);
+    await run('cib new draft', 'configure property batch-limit=1', 'cib use', 'configure property batch-limit=2');
+    await run('cib commit draft mine');
+    return output();
+  },
+  'primary-unmonitored': file(PROMOTABLE),
+  'colocation-without-effect': file(`${PAIR}colocation k inf: a b:Promoted`),
+  'address-not-colocated': file(`${PROMOTABLE}primitive ip IPaddr2; order o c:promote ip:start`),
+  'clones-not-interleaved': file(`${PAIR}clone c a; clone d b; order o c d`),
+  'replica-unmonitored': file(`${PROMOTABLE}monitor a:Promoted 10s`),
+  'clone-follows-single': file(`${PAIR}clone c a; colocation k inf: c b`),
+  'option-repeated': file('rsc_defaults one: priority=1; rsc_defaults two: priority=2'),
+  'ping-unused': file('primitive p ocf:pacemaker:ping'),
+  'resource-unmonitored': staged(''),
+};
+
+t.test('each code has an example', async (t) => {
+  const codes = Object.keys(FINDING_CODES) as FindingCode[];
+  const directory = t.testdir(Object.fromEntries(codes.map((code) => [code, {}])));
+  for (const code of codes) {
+    const output = await EXAMPLES[code](join(directory, code)).catch(String);
+    t.match(output.replace(/\s+/g, ' '), new RegExp(`"code": ?"${code}"`), code);
+  }
+});
