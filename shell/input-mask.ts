@@ -56,7 +56,7 @@ function addText(secrets: InputSecrets, input: string): void {
     secrets.addWords(words).addQuoted(line);
     addSetValue(secrets, words);
     if (!isXml && /[<>]/.test(line)) secrets.addMarkup(line);
-    if (scanned.at(-1)?.open) secrets.addUnclosed(line);
+    if (scanned.at(-1)?.open && (!isOneLine || line === input)) secrets.addUnclosed(line);
   }
 }
 

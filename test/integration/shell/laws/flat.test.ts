@@ -19,7 +19,7 @@ const quoted = (text: string): string => `'${text.replaceAll("'", `'"'"'`)}'`;
 
 /** The paths of pairs, and of attributes that take any text and decide no other path. */
 const isFreeText = (line: string): boolean =>
-  /^(property|rsc_defaults|op_defaults)\.|\.(params|meta|utilization|attributes|(instance|meta)_attributes\d+)\.|\.@?(timeout|description)$/.test(
+  /^(property|rsc_defaults|op_defaults)\.|\.(params|meta|utilization|attributes|(instance|meta)_attributes\d+)\.(?!@score$)|\.@?(timeout|description)$/.test(
     pathIn(line),
   );
 
