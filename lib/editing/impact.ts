@@ -2,5 +2,6 @@
 export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
-export { effectOf, predict, predictTransition, scheduleConfigured } from './impact/predict.js';
+export { predict, predictTransition, scheduleConfigured } from './impact/predict.js';
 export { editedCopy } from './impact/preview.js';
+export { effectOf } from './impact/summary.js';

@@ -10,6 +10,7 @@ import type { QuorumVotes } from '../corosync/votes.js';
 import { membersOf } from '../protection/protection.js';
 import { quorumVotes, savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
+import type { AgentModel } from './engine/agent-model.js';
 import { baseline, hasNeverRun, NO_STATUS, type Outcome } from './engine/predict.js';
 import { infrastructureOf } from './infrastructure.js';
 
@@ -31,9 +32,9 @@ export async function votesOf(context: PredictionContext, cluster: Cluster): Pro
   }).catch(ignoreCibError);
 }
 
-export async function baselineFor(context: PredictionContext, cib: Element): Promise<Outcome> {
+export async function baselineFor(context: PredictionContext, cib: Element, agents?: AgentModel): Promise<Outcome> {
   const cluster = schedule(cib, { now: context.now().getTime() });
-  return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)));
+  return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)), agents);
 }
 
 /** For a file or a shadow copy that has nodes but no status: the CIB once they have started, and a note that says so. */

@@ -1,4 +1,6 @@
 /** The state from which scenarios start, and whether its prediction can be trusted. */
+
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -6,16 +8,18 @@ import type { CibClient } from '../clients/cib/client.js';
 import { ChangeComparison, installedChanges, scheduleConfigured, withStatus } from '../editing/impact.js';
 import { heldCopy, resourcesToStop } from '../editing/live.js';
 import { removedIds } from '../editing/workspace.js';
-import type { Outcome } from '../prediction/engine/predict.js';
+import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
+import { hasNeverRun, type Outcome } from '../prediction/engine/predict.js';
 import { baselineFor, type PredictionContext } from '../prediction/start.js';
 
 /** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
 export async function baselineAfterCommit(context: PredictionContext, base: Element, cib: Element): Promise<Outcome> {
   const removed = removedIds({ base, cib });
   const ids = removed.length > 0 ? await resourcesToStop(removed, base, cib, context.now().getTime()) : [];
-  if (ids.length === 0) return baselineFor(context, cib);
-  const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root);
-  const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')));
+  const agents = hasNeverRun(base) || isSameConfiguration(base, cib) ? undefined : USUAL_AGENTS;
+  if (ids.length === 0) return baselineFor(context, cib, agents);
+  const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root, agents);
+  const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')), agents);
   return { ...changed, before: stopped.before, transitions: [...stopped.transitions, ...changed.transitions] };
 }
 

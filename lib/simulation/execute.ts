@@ -1,5 +1,7 @@
+import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { Heap } from '../os/heap.js';
 
 export type ActionResult =
   | 'done'
@@ -50,6 +52,53 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
     }
   }
   return aborted || done.every((is) => is === 1);
+}
+
+/** In any one unit. */
+export interface ActionTimes {
+  durationOf(action: Action): number;
+  /** How long a ready action waits for its node's job limit. An abort in that time drops it. */
+  delayOf?(action: Action): number;
+}
+
+interface TimedEvent {
+  readonly time: number;
+  readonly index: number;
+  readonly isEnd: boolean;
+}
+
+/** Runs actions concurrently, and performs each when it ends. After an abort, those that have begun still end. */
+export function executeTimed(
+  { synapses }: Graph,
+  perform: (synapse: Synapse) => ActionResult,
+  times: ActionTimes,
+): void {
+  const waiting = Int32Array.from(synapses, ({ inputs }) => inputs.length);
+  const dependents = dependentsOf(synapses);
+  const events = new Heap<TimedEvent>(
+    (a, b) => (a.time - b.time || Number(b.isEnd) - Number(a.isEnd) || a.index - b.index) < 0,
+  );
+  const release = (index: number, time: number): void => {
+    const { action } = synapses[index] as Synapse;
+    events.push({ time: time + ((!action.pseudo && times.delayOf?.(action)) || 0), index, isEnd: action.pseudo });
+  };
+  for (const [index, count] of waiting.entries()) if (count === 0) release(index, 0);
+  let aborted = false;
+  for (let event = events.first; event; event = events.first) {
+    events.removeFirst();
+    const { time, index, isEnd } = event;
+    const synapse = synapses[index] as Synapse;
+    if (!isEnd) {
+      if (!aborted || synapse.priority >= INFINITY_SCORE)
+        events.push({ time: time + times.durationOf(synapse.action), index, isEnd: true });
+      continue;
+    }
+    if (perform(synapse) !== 'done') aborted = true;
+    for (const next of dependents.get(synapse.action.id) ?? []) {
+      waiting[next] = (waiting[next] as number) - 1;
+      if (waiting[next] === 0) release(next, time);
+    }
+  }
 }
 
 /** The indexes of the synapses that depend on an action, by its ID. */

@@ -91,7 +91,7 @@ export function ChangeDialog({ request, close }: Props) {
 }
 
 function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: boolean }) {
-  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled } = plan;
+  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled, timed } = plan;
   if (problem !== undefined) return <p class="problem lines">{problem}</p>;
   return (
     <>
@@ -109,6 +109,12 @@ function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: bo
       {isEmpty ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
       {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
       {stalled !== undefined && <p class="problem">{stalled}</p>}
+      {timed?.map(({ at, rules, effects }) => (
+        <div key={at}>
+          <p>{`From ${new Date(at).toLocaleString()}, by time rule ${rules.join(', ')}:`}</p>
+          <Effects effects={effects} />
+        </div>
+      ))}
       {changes.length > 0 && (
         <details>
           <summary>Configuration changes</summary>

@@ -12,8 +12,11 @@ export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
       {effects.length > SUMMARY_THRESHOLD && <p>{totalOf(sorted)}</p>}
       <ul class="effects">
         {sorted.map((effect) => (
-          <li key={`${effect.what} ${effect.subject}`} class={effect.interrupts ? 'interrupts' : ''}>
+          <li key={`${effect.what} ${effect.subject} ${placeOf(effect)}`} class={effect.interrupts ? 'interrupts' : ''}>
             <b>{effect.what}</b> {effect.subject.replace(/:\d+$/, '')} <span class="soft">{placeOf(effect)}</span>
+            {effect.alternatives && (
+              <span class="soft">{` – may ${/promote/i.test(effect.what) ? 'be promoted' : 'start'} on ${effect.alternatives.join(' or ')}`}</span>
+            )}
             {effect.blocked && <b> – blocked</b>}
           </li>
         ))}

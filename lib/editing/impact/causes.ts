@@ -7,6 +7,7 @@ import { configurationDifferences } from '../../simulation/causes/configuration.
 import { CauseSearch } from '../../simulation/causes/search.js';
 import { configurationText } from '../../simulation/causes/text.js';
 import type { Effect } from './impact.js';
+import { decisionOf } from './summary.js';
 
 type Moment = 'before' | 'after';
 
@@ -26,10 +27,6 @@ const REPLAY_BUDGET = 10_000;
 const MIN_REPLAYS = 4;
 const MAX_REPLAYS = 300;
 const MAX_NAMED_EDITS = 3;
-
-/** The instances of a clone may be numbered differently in a replay. */
-const decisionOf = ({ what, subject, from, to, blocked }: Effect): string =>
-  [what, withoutInstance(subject), from, to, blocked].join(' ');
 
 export class Causes {
   private search: CauseSearch | undefined;

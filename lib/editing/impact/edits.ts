@@ -5,6 +5,7 @@ import type { CibClient, Reply } from '../../clients/cib/client.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { ExposureFinder, Impact } from './impact.js';
+import type { OrderedStop } from './predict.js';
 
 /** How long a result is reused while edits and CIB are unchanged: `impact` is often followed by `commit`. */
 const CACHE_TTL_MS = 30_000;
@@ -65,10 +66,15 @@ export async function predictEdits(
   const { predict } = await import('./predict.js');
   const { base: before, cib: after } = edits;
   const installed = await client.installedScheduler?.();
-  const impact = await predict(before, after, at, installed, findExposures);
-  const ids = removedIds(edits);
-  if (ids.length === 0) return impact;
-  return (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
+  return predict(before, after, at, installed, findExposures, await orderedStop(edits, at));
+}
+
+/** A commit first stops the running resources that it deletes or renames. */
+async function orderedStop(edits: Edits, at: number): Promise<OrderedStop | undefined> {
+  const removed = removedIds(edits);
+  if (removed.length === 0) return undefined;
+  const ids = await (await import('../live/removed.js')).resourcesToStop(removed, edits.base, edits.cib, at);
+  return ids.length === 0 ? undefined : { ids, cib: (await import('../live/held.js')).heldCopy(edits.base, ids) };
 }
 
 const isSameVersion = (a: Version, b: Version): boolean =>

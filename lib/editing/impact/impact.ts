@@ -1,8 +1,11 @@
+import { firstOf } from '../../../cib/order/lists.js';
+import { formatDate } from '../../../cib/time/format.js';
+import { localTime } from '../../../cib/time/local.js';
 import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
 
 /** The actions that a configuration change would cause. */
 export interface Impact {
-  /** In the order of the transition summary. */
+  /** Until the cluster is idle, in the order of the transition summaries. */
   readonly effects: readonly Effect[];
   /** A running resource is interrupted, or a node is fenced. */
   readonly interrupts: boolean;
@@ -14,7 +17,17 @@ export interface Impact {
   readonly byPacemaker?: true;
   /** The effects that follow when maintenance mode ends, or when unmanaged resources are managed again. */
   readonly deferred?: readonly Effect[];
+  readonly timed?: readonly TimedImpact[];
   readonly exposures?: readonly Exposure[];
+}
+
+/** The interruptions that time rules will cause within a day, as a result of the change. */
+export interface TimedImpact {
+  /** ISO 8601, in UTC. */
+  readonly at: string;
+  /** The ids of the rules whose date expressions change then. */
+  readonly rules: readonly string[];
+  readonly effects: readonly Effect[];
 }
 
 /** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */
@@ -27,6 +40,8 @@ export interface Effect {
   readonly subject: string;
   readonly from?: string;
   readonly to?: string;
+  /** Other nodes on which it may end, depending on the agents' timing and promotion scores. */
+  readonly alternatives?: readonly string[];
   /** The scheduler's reason, as `crm_simulate` prints it. */
   readonly reason?: string;
   /** The edits that cause it. */
@@ -41,13 +56,22 @@ export interface Effect {
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
 export function impactText(impact: Impact, isShadow = false): string {
-  const { deferred = [], exposures = [] } = impact;
+  const { deferred = [], timed = [], exposures = [] } = impact;
   const later = deferred.map((effect) => `  * ${effectText(effect)}\n`).join('');
   return [
     plannedText(impact, isShadow),
     later && `Deferred until maintenance mode ends, or the resources are managed again:\n${later}`,
+    ...timed.map(timedText),
     ...exposures.map(exposureText),
   ].join('');
+}
+
+const MAX_NAMED_RULES = 3;
+
+function timedText({ at, rules, effects }: TimedImpact): string {
+  const time = formatDate(localTime(new Date(at)), { zone: true });
+  const lines = effects.map((effect) => `  * ${effectText(effect)}\n`).join('');
+  return `From ${time}, by time rule ${firstOf(rules, MAX_NAMED_RULES)}:\n${lines}`;
 }
 
 function exposureText({ node, resources, reason }: Exposure): string {
@@ -87,10 +111,12 @@ function countText(effects: readonly Effect[]): string {
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
 
-export function effectText({ what, subject, from, to, reason: given, cause, blocked }: Effect): string {
+export function effectText({ what, subject, from, to, alternatives, reason: given, cause, blocked }: Effect): string {
   const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
-  return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${blocked ? ' - blocked' : ''}`;
+  const verb = /promote/i.test(what) ? 'be promoted' : 'start';
+  const others = alternatives ? ` - may ${verb} on ${alternatives.join(' or ')}` : '';
+  return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${others}${blocked ? ' - blocked' : ''}`;
 }
 
 /** The exit status of a plan that would change something. */

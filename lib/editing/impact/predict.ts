@@ -1,6 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -8,17 +7,40 @@ import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { configuredPrimitives } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
+import { FEWEST_ABORTS, USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
+import { wholeTransition } from '../../prediction/engine/change.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
+import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
 import { Causes, type Evidence } from './causes.js';
+import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
+import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
+import { timedImpacts } from './time-rules.js';
 
-/** Actions that do not interrupt a service. */
-const NON_DISRUPTIVE: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
+/** The CIBs before and after a change, and our scheduler's results for them. */
+interface Runs {
+  readonly given: Element;
+  readonly changed: Element;
+  /** `given` in the latest schema. */
+  readonly base: Element;
+  /** Undefined if no action of `after` can be pending already. */
+  readonly before: Cluster | undefined;
+  readonly after: Cluster;
+  /** The summary of `after`, and the part of it that is not pending already. Only that part has causes. */
+  readonly summary: readonly Effect[];
+  readonly effects: readonly Effect[];
+}
+
+/** The resources that stop before a change, and the CIB that stops them. */
+export interface OrderedStop {
+  readonly ids: readonly string[];
+  readonly cib: Element;
+}
 
 /**
- * Schedule both configurations. The impact consists of the actions that only the new one causes. Both CIBs have the
- * current status.
+ * Play both configurations until the cluster is idle. The impact consists of the actions that only the new one causes.
+ * Both CIBs have the current status.
  * @param now milliseconds since 1970-01-01 UTC
  * @param installed the cluster's scheduler, if it is not ours
  */
@@ -28,45 +50,91 @@ export async function predict(
   now: number,
   installed?: InstalledScheduler,
   findExposures?: ExposureFinder,
+  stop?: OrderedStop,
 ): Promise<Impact> {
   try {
-    const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
-    const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
-    const after = schedule(cibs.after, { now });
-    const [wanted, stall] = [effectsOf(after), stallOf(after)];
-    // Actions that are already pending are not part of the impact.
-    const before = !stall && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
-    const alreadyPending = new Set((before ? effectsOf(before) : []).map(keyOf));
-    const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
-    const effects: Effect[] = [];
-    for (const effect of wanted.filter((each) => !alreadyPending.has(keyOf(each))))
-      effects.push(withCause(effect, await causes.of(effect)));
-    const isNewStall = stall && before && !stallOf(before);
-    const impact = isNewStall ? { effects, interrupts: true, stalled: stall.text } : impactOf(effects, after);
-    const deferred = deferredEffects(cibs.before, after, wanted);
-    const exposures = await findExposures?.({
-      base: cibs.before,
-      before: () => before ?? schedule(cibs.before, { now }),
-      after,
-    });
+    const runs = await scheduleBoth(given, changed, now);
+    const { base, after } = runs;
+    let scheduled = runs.before;
+    const before = (): Cluster => (scheduled ??= schedule(base, { now }));
+    const hold = stop && { ids: stop.ids, cluster: await scheduleConfigured(stop.cib, now) };
+    let { timed, ...impact } = impactUntilIdle(runs, hold, before);
+    if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
+    if (installed && stop)
+      impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
+    const deferred = deferredEffects(base, after, runs.summary);
+    const exposures = await findExposures?.({ base, before, after });
     return {
-      ...(installed ? await reconcileWithInstalled(impact, { given, changed, before, after }, installed) : impact),
+      ...impact,
       ...(deferred.length > 0 && { deferred }),
+      ...(timed?.length && { timed }),
       ...(exposures?.length && { exposures }),
     };
   } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    return { effects: [], interrupts: false, unknown: error.message };
+    return unknownImpact(error);
   }
 }
 
 /** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */
-export const predictTransition = (
+export async function predictTransition(
   given: Element,
   changed: Element,
   now: number,
   installed?: InstalledScheduler,
-): Promise<Impact> => predict(given, changed, now, installed);
+): Promise<Impact> {
+  try {
+    const runs = await scheduleBoth(given, changed, now);
+    const impact = impactOf(runs.effects, runs);
+    return installed ? await reconcileWithInstalled(impact, runs, installed) : impact;
+  } catch (error) {
+    return unknownImpact(error);
+  }
+}
+
+function unknownImpact(error: unknown): Impact {
+  if (!(error instanceof CibError)) throw error;
+  return { effects: [], interrupts: false, unknown: error.message };
+}
+
+async function scheduleBoth(given: Element, changed: Element, now: number): Promise<Runs> {
+  const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
+  const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
+  const after = schedule(cibs.after, { now });
+  const wanted = effectsOf(after);
+  const before = !stallOf(after) && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
+  const alreadyPending = new Set((before ? effectsOf(before) : []).map(keyOf));
+  const isNew = (effect: Effect): boolean => !alreadyPending.has(keyOf(effect));
+  const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
+  const summary: Effect[] = [];
+  for (const effect of wanted) summary.push(isNew(effect) ? withCause(effect, await causes.of(effect)) : effect);
+  return { given, changed, base: cibs.before, before, after, summary, effects: summary.filter(isNew) };
+}
+
+/** An idle cluster has no orphans to clean up, but resources that ACLs hide from the user look like them. */
+const hasOrphans = (cluster: Cluster): boolean =>
+  wholeTransition(cluster).operations.some(({ primitive }) => primitive.removed);
+
+function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster): Impact {
+  const { base, after, summary } = runs;
+  const isSingle = hasOrphans(after) && hasOrphans(before());
+  const agents = isSingle ? FEWEST_ABORTS : USUAL_AGENTS;
+  const course = courseOf({ after, hold, isSingle }, agents);
+  let played: Course | undefined;
+  const unchanged = (): Course => (played ??= courseOf({ after: before(), isSingle }, agents));
+  const others = otherCourses(course);
+  let effects = withAlternatives(effectsOfCourse(course, summary), course, others);
+  if (effects.length > 0 && (runs.before || course.transitions.length > 1)) {
+    // Actions that are already pending are not part of the impact.
+    const pending = withAlternatives(
+      effectsOfCourse(unchanged(), effectsOf(before())),
+      unchanged(),
+      otherCourses(unchanged()),
+    );
+    effects = without(without(effects, pending, keyOf), without(pending, effects, keyOf));
+  }
+  const doubts = effects.length > 0 ? doubtsAbout(effects, course, others, clonesAwaitingScores(after, effects)) : [];
+  return { ...impactOf(effects, runs, doubts), timed: timedImpacts(base, course, unchanged) };
+}
 
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
 
@@ -83,29 +151,44 @@ function deferredEffects(base: Element, after: Cluster, planned: readonly Effect
     return effectsOf(schedule(cib, { now: after.run.now }));
   };
   const effects = whenManaged(after.cib);
-  const known = new Set(effects.length === 0 ? [] : [...planned, ...whenManaged(base)].map(keyOf));
-  return effects.filter((effect) => !known.has(keyOf(effect)));
+  if (effects.length === 0) return [];
+  // An action that is planned now is not also deferred, even if it would then choose another node.
+  const unplanned = without(without(effects, planned), without(planned, effects), (effect) =>
+    decisionOf({ ...effect, to: '' }),
+  );
+  return unplanned.length === 0 ? [] : without(unplanned, whenManaged(base));
 }
 
-const withCause = (effect: Effect, cause: string | undefined): Effect =>
-  cause === undefined ? effect : { ...effect, cause };
-
-function impactOf(effects: readonly Effect[], cluster: Cluster): Impact {
-  const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
-  const unscored = clonesAwaitingScores(cluster, effects).join(', ');
-  const unknown = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
-  return unscored === '' ? { effects, interrupts } : { effects, interrupts, unknown };
+function impactOf(
+  effects: readonly Effect[],
+  { before, after }: Pick<Runs, 'before' | 'after'>,
+  doubts: readonly string[] = [],
+): Impact {
+  const stall = stallOf(after);
+  if (stall && before && !stallOf(before)) return { effects, interrupts: true, stalled: stall.text };
+  const unscored = clonesAwaitingScores(after, effects).join(', ');
+  const awaited = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
+  const unknown = [...(unscored ? [awaited] : []), ...doubts].join('; ');
+  return { effects, interrupts: effects.some(isInterruption), ...(unknown && { unknown }) };
 }
 
-/** The CIBs before and after a change, and our scheduler's results for them. */
-interface Runs {
-  readonly given: Element;
-  readonly changed: Element;
-  readonly before: Cluster | undefined;
-  readonly after: Cluster;
+/** Those of `effects` whose resource `known` does not interrupt. */
+function ofOtherResources(effects: readonly Effect[], known: readonly Effect[]): Effect[] {
+  const names = new Set(known.filter(isInterruption).map(({ subject }) => withoutInstance(subject)));
+  return effects.filter(({ subject }) => !names.has(withoutInstance(subject)));
 }
 
-/** Returns our prediction if the installed scheduler agrees, and otherwise the installed scheduler's. */
+/** Adds the dependants that only the installed scheduler stops before the change. */
+function withInstalledStops(impact: Impact, { ids }: OrderedStop, stops: Impact): Impact {
+  const cause = `${ids.join(', ')} must stop before the change`;
+  const further = ofOtherResources(stops.effects.filter(isInterruption), impact.effects).map(
+    (effect): Effect => ({ ...effect, what: effect.what === 'Stop' ? 'Restart' : effect.what, cause }),
+  );
+  if (!stops.byPacemaker || further.length === 0) return impact;
+  return { ...impact, effects: [...impact.effects, ...further], interrupts: true, byPacemaker: true };
+}
+
+/** Returns our prediction if the installed scheduler agrees on the first transition, and otherwise puts that one in its place. */
 async function reconcileWithInstalled(ours: Impact, runs: Runs, scheduler: InstalledScheduler): Promise<Impact> {
   const { given, changed, before, after } = runs;
   const { ChangeComparison, installedChanges } = await import('./installed.js');
@@ -114,9 +197,10 @@ async function reconcileWithInstalled(ours: Impact, runs: Runs, scheduler: Insta
     const simulate = (cib: Element) => installedChanges(scheduler, cib, { now: after.run.now });
     const theirs = comparison.without(...(await Promise.all([simulate(changed), simulate(given)])));
     if (comparison.areSame(theirs, comparison.without(after.changes, before?.changes ?? []))) return ours;
-    const causes = new Map(ours.effects.map((effect) => [keyOf(effect), effect.cause]));
+    const causes = new Map(runs.effects.map((effect) => [keyOf(effect), effect.cause]));
     const effects = theirs.map(effectOf).map((effect) => withCause(effect, causes.get(keyOf(effect))));
-    return { ...impactOf(effects, after), byPacemaker: true };
+    const later = ofOtherResources(without(ours.effects, [...runs.effects, ...effects]), [...runs.effects, ...effects]);
+    return { ...impactOf([...effects, ...later], { before: undefined, after }), byPacemaker: true };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { ...ours, unknown: `the installed Pacemaker may decide otherwise (${error.message})` };
@@ -142,31 +226,3 @@ const primitivesIn = (cib: Element): Set<string> => new Set(configuredPrimitives
 /** Whether all effects concern new resources, which saves a second scheduler run. */
 const areAllNew = (effects: readonly Effect[], { before, after }: Evidence['primitives']): boolean =>
   effects.map(({ subject }) => withoutInstance(subject)).every((id) => after.has(id) && !before.has(id));
-
-const keyOf = ({ what, subject, from, to, blocked }: Effect): string =>
-  [what, subject, from, to, blocked].join('\u0000');
-
-function effectsOf(cluster: Cluster): Effect[] {
-  const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));
-  return cluster.changes
-    .map(effectOf)
-    .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
-}
-
-export function effectOf(change: TransitionChange): Effect {
-  const reason = change.reason === undefined ? {} : { reason: change.reason };
-  if (change.kind === 'node') {
-    const interrupts = change.task !== 'Fence (on)';
-    return { what: change.task, subject: change.node ?? '', ...reason, blocked: false, interrupts };
-  }
-  const { resource, origin, destination, blocked } = change;
-  return {
-    what: change.change,
-    subject: resource,
-    ...(origin === undefined ? {} : { from: origin }),
-    ...(destination === undefined ? {} : { to: destination }),
-    ...reason,
-    blocked,
-    interrupts: !NON_DISRUPTIVE.has(change.change),
-  };
-}

@@ -6,16 +6,21 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { placementOf, promotedOf, servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { CLEANUP_TASKS } from './agent-model.js';
 import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
 
-const abortsTransition = ({ fault, primitive, task }: PlayedOperation): boolean =>
+export const abortsTransition = ({
+  fault,
+  primitive,
+  task,
+}: Pick<PlayedOperation, 'primitive' | 'task'> & Partial<PlayedOperation>): boolean =>
   fault !== undefined ||
-  ['clear_failcount', 'delete', 'lrm_delete'].includes(task) ||
+  CLEANUP_TASKS.includes(task) ||
   (primitive.isRemoteConnection && task !== 'stop') ||
   (task !== 'monitor' && attributeOf(primitive) !== undefined);
 
-const isAborted = ({ changesNodes, hasNewState = false, operations }: PlayedTransition): boolean =>
+export const isAborted = ({ changesNodes, hasNewState = false, operations }: PlayedTransition): boolean =>
   changesNodes || hasNewState || operations.some(abortsTransition);
 
 /**

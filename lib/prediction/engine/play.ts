@@ -7,6 +7,7 @@
 import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
@@ -15,7 +16,8 @@ import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
-import { type ActionResult, execute } from '../../simulation/execute.js';
+import { type ActionResult, execute, executeTimed } from '../../simulation/execute.js';
+import { CLEANUP_TASKS } from './agent-model.js';
 import { updateAttribute } from './attributes.js';
 import {
   clearFailures,
@@ -51,14 +53,27 @@ export interface PlayedTransition {
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
-/** @param origin the cluster before the events */
-export function play(world: World, origin: Cluster, cluster: Cluster): PlayedTransition {
+/**
+ * @param origin the cluster before the events
+ * @param abortsAfter whether an outside event aborts the transition when an action ends
+ */
+export function play(
+  world: World,
+  origin: Cluster,
+  cluster: Cluster,
+  abortsAfter?: (action: Action) => boolean,
+): PlayedTransition {
   const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
   if (world.controllers.length === 0) return played;
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
-  execute({ synapses }, ({ action }) => perform(world, origin, action, played), true);
+  const run = ({ action }: Synapse): ActionResult => {
+    const result = perform(world, origin, action, played);
+    return abortsAfter?.(action) ? 'failed' : result;
+  };
+  if (world.agents) executeTimed({ synapses }, run, world.agents);
+  else execute({ synapses }, run, true);
   resumeMigrations(world, origin, played);
   return played;
 }
@@ -115,8 +130,8 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   const hasNewScore = updateScores(world, origin, operation);
   if (hasNewScore) played.hasNewState = true;
   if (updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)) return 'failed';
-  // A new score aborts the transition before the promotion, which may then go to another node.
-  return hasNewScore && task === 'start' ? 'failed' : 'done';
+  // After the abort, the promotion may go to another node, and so may a resource that has lost its stickiness by stopping.
+  return hasNewScore || (world.agents && CLEANUP_TASKS.includes(task)) ? 'failed' : 'done';
 }
 
 function faultOf(

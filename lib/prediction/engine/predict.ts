@@ -15,6 +15,7 @@ import {
 import type { Element } from '../../../cib/xml/element.js';
 import { defaultVotes } from '../../corosync/votes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
+import type { AgentModel } from './agent-model.js';
 import { attributeOf } from './attributes.js';
 import { applyEvent, type ClusterEvent } from './events.js';
 import { attributesInRules, completePending, hostFaults } from './history.js';
@@ -55,11 +56,7 @@ export interface Outcome extends WorldState {
   readonly stalled: string | undefined;
 }
 
-/**
- * The cluster after its pending actions have completed. If it has never run, all its nodes start first.
- * @param cluster the result of a scheduler run
- */
-export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outcome {
+export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): World {
   const { cib, safeguards, configurationCache, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
@@ -74,7 +71,17 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
     quorum,
   };
   const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
-  const world = new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes);
+  return new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes, agents);
+}
+
+/**
+ * The cluster after its pending actions have completed. If it has never run, all its nodes start first.
+ * @param cluster the result of a scheduler run
+ */
+export function baseline(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): Outcome {
+  const { cib, nodes } = cluster;
+  const members = nodes.filter(({ kind }) => kind === 'cluster');
+  const world = worldOf(cluster, infrastructure, agents);
   const isNew = hasNeverRun(cib);
   if (isNew) {
     world.assumptions.add(NO_STATUS);
@@ -116,16 +123,21 @@ export function predict(from: Outcome, events: readonly ClusterEvent[], isFencin
   return { ...outcome, twice: [...outcome.twice, ...early] };
 }
 
-function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
-  const transitions: PlayedTransition[] = [];
+export function transitionLimit(world: World, first: Cluster): number {
   // Allow for aborted transitions: each fault can cause one, as can each start or stop of an `attribute` resource or
   // promotable instance.
   const aborts =
     primitivesOf(first).filter((each) => each.agent.type === 'attribute' || cloneOf(each)?.promotable).length +
     world.facts.faults.length;
+  return MAX_TRANSITIONS + world.nodes.length + (world.agents ? 4 : 2) * aborts;
+}
+
+function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
+  const transitions: PlayedTransition[] = [];
+  const limit = transitionLimit(world, first);
   for (let cluster = first; ; cluster = world.schedule()) {
     for (const last of transitions.slice(-1)) recordDoubleRuns(world, cluster, last);
-    if (transitions.length > MAX_TRANSITIONS + world.nodes.length + 2 * aborts) {
+    if (transitions.length > limit) {
       return outcomeOf(world, cluster, {
         before,
         transitions,

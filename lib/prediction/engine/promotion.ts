@@ -9,6 +9,7 @@ import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { parseScore } from '../../../cib/number/score.js';
+import { ROLE_TASKS } from './agent-model.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';
 
@@ -54,13 +55,22 @@ export function assumeScores({ assumptions }: World, primary: Primitive, loss: '
  * @returns whether a score has changed
  */
 export function updateScores(world: World, before: Cluster, { primitive, node, task }: Operation): boolean {
-  if (!cloneOf(primitive)?.promotable || (task !== 'start' && task !== 'promote')) return false;
+  if (!cloneOf(primitive)?.promotable || !ROLE_TASKS.includes(task)) return false;
   const peers = primitivesOf(before)
     .filter(({ xml }) => xml.id === primitive.xml.id)
     .flatMap((peer) => peer.activeNodes.map((at) => ({ ...scoreOf(peer, at, 'current'), peer })));
-  const own = scoreOf(primitive, node, 'assigned');
+  const own = scoreOf(primitive, node, task === 'stop' || task === 'demote' ? 'current' : 'assigned');
+  if (world.agents?.keepsScores && task !== 'start') return false;
+  const isTransient = world.agents && world.simulated.attribute(world.stateOf(own.holder), own.name) !== undefined;
+  if (isTransient && task !== 'start') return followRole(world, own, task, peers);
+  if (task === 'stop' || task === 'demote') return false;
   if (task === 'start') {
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
+    const former = peers.find(({ holder, peer }) => holder.name === own.holder.name && peer.role !== Role.promoted);
+    if (world.agents && own.value === undefined && former?.value !== undefined) {
+      world.setAttribute(own.holder, own.name, String(former.value));
+      return true;
+    }
     // An agent that has given no running instance a score will not give this one a score either.
     if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return false;
     world.setAttribute(own.holder, own.name, String(scores.length > 0 ? Math.min(...scores) : FIRST_SCORE));
@@ -77,4 +87,28 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
     world.setAttribute(old.holder, old.name, String(own.value));
   world.assumptions.add(`a new primary of ${primitive.xml.id} gets the promotion score of the old one`);
   return true;
+}
+
+/**
+ * A stop deletes the score. A demoted instance gets that of the best replica, and a promoted one that of the old primary.
+ * @returns whether the score has changed
+ */
+function followRole(
+  world: World,
+  { holder, name, value = 0 }: Score,
+  task: string,
+  peers: readonly (Score & { readonly peer: Primitive })[],
+): boolean {
+  if (task === 'stop') {
+    world.deleteAttributes(holder, (each) => each === name);
+    return true;
+  }
+  const promotes = task === 'promote';
+  const best = Math.max(
+    0,
+    ...peers.map((each) => ((each.peer.role === Role.promoted) === promotes && each.value) || 0),
+  );
+  const next = promotes ? Math.max(value, best || 2 * value) : Math.min(value, best || value);
+  if (next !== value) world.setAttribute(holder, name, String(next));
+  return next !== value;
 }

@@ -10,6 +10,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { disklessSbdResets, type QuorumVotes } from '../../corosync/votes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
+import type { AgentModel } from './agent-model.js';
 import { nextQuorum, type QuorumState } from './quorum.js';
 
 export interface FencingAnswer {
@@ -108,6 +109,8 @@ export class World {
   constructor(
     { cib, run, infrastructure, facts, assumptions }: WorldState,
     readonly nodes: readonly Node[],
+    /** Set while a change of the configuration is played. */
+    readonly agents?: AgentModel,
   ) {
     this.cib = cib.cloneShallow();
     this.cib.children.push(...cib.elements('configuration'));

@@ -13,6 +13,7 @@ export const EFFECT_OUTPUT: Shape = object({
   subject: text('Resource or node'),
   from: maybe(text('Node')),
   to: maybe(text('Node')),
+  alternatives: maybe(list('node', text(), 'Other nodes on which it may end, depending on timing')),
   reason: maybe(text('As crm_simulate gives it')),
   cause: maybe(text('What in the change leads to the action')),
   blocked: flag('The action is required but blocked'),
@@ -29,6 +30,13 @@ export const IMPACT_OUTPUT: Shape = object({
   ),
   deferred: maybe(
     list('effect', EFFECT_OUTPUT, 'Effects that wait for the end of maintenance mode, or for a resource to be managed'),
+  ),
+  timed: maybe(
+    list(
+      'time',
+      object({ at: text('ISO 8601, in UTC'), rules: list('rule', text()), effects: list('effect', EFFECT_OUTPUT) }),
+      'Interruptions that time rules will cause within a day',
+    ),
   ),
   exposures: maybe(
     list(

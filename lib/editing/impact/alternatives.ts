@@ -1,0 +1,99 @@
+/** Finds the parts of a plan that depend on timing, by playing the commit with other models of the agents. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import { firstOf, groupBy } from '../../../cib/order/lists.js';
+import { OTHER_AGENTS } from '../../prediction/engine/agent-model.js';
+import { type Course, courseOf } from './course.js';
+import type { Effect } from './impact.js';
+import { isRoleChange, nameIn, nameOf } from './net.js';
+import { isInterruption } from './summary.js';
+
+/** The limit on scheduler runs multiplied by resources. */
+const REPLAY_BUDGET = 6000;
+const MAX_NAMED_RESOURCES = 5;
+/** Above this, only an abort that is sure to matter is worth another course. */
+const MAX_SAMPLED_RESOURCES = 500;
+
+export function otherCourses({ commit, transitions, net, isEndless }: Course): Course[] {
+  if (transitions.length === 1 || net.size === 0 || isEndless || commit.isSingle) return [];
+  const { size } = commit.after.resourcesById;
+  const isRacing = transitions.some(
+    ({ hasNewState, operations }) => hasNewState || operations.some(({ task }) => task === 'clear_failcount'),
+  );
+  const affordable = size > MAX_SAMPLED_RESOURCES ? 0 : Math.floor(REPLAY_BUDGET / size / transitions.length);
+  return OTHER_AGENTS.slice(0, Math.max(affordable, isRacing ? 1 : 0))
+    .map((agents) => courseOf(commit, agents))
+    .filter((course) => !course.isEndless);
+}
+
+/** Adds the interruptions that only other courses have, and the other nodes on which each effect may end. */
+export function withAlternatives(effects: readonly Effect[], course: Course, others: readonly Course[]): Effect[] {
+  if (others.length === 0) return [...effects];
+  const all = [...effects];
+  const known = new Set([...course.net.values()].flat().filter(isInterruption).map(interruptionKey));
+  for (const effect of others.flatMap(({ net }) => [...net.values()].flat()).filter(isInterruption)) {
+    if (!known.has(interruptionKey(effect))) all.push({ ...effect, cause: 'depending on timing' });
+    known.add(interruptionKey(effect));
+  }
+  const { after } = course.commit;
+  const byName = groupBy(all, (effect) => nameIn(after, effect));
+  return all.map((effect) => {
+    if (effect.blocked || effect.what === 'Demote') return effect;
+    const name = nameIn(after, effect);
+    const targetsOf = (list: readonly Effect[] = []): string[] =>
+      list.flatMap((each) => (each.what !== 'Demote' && isRoleChange(each) === isRoleChange(effect) && each.to) || []);
+    const planned = targetsOf(byName.get(name));
+    const possible = others.flatMap((other) =>
+      isRoleChange(effect) ? promotedIn(other, name) : targetsOf(other.net.get(name)),
+    );
+    const alternatives = [...new Set(possible)].filter((node) => !planned.includes(node)).sort();
+    return alternatives.length > 0 ? { ...effect, alternatives } : effect;
+  });
+}
+
+const interruptionKey = ({ subject, from }: Effect): string => `${withoutInstance(subject)} ${from}`;
+
+/** The nodes on which a course promotes a resource, and leaves it promoted. */
+function promotedIn({ transitions }: Course, name: string): string[] {
+  const nodes = new Set<string>();
+  for (const { operations } of transitions) {
+    const own = operations.filter(
+      ({ task, primitive }) => (task === 'promote' || task === 'demote') && nameOf(primitive) === name,
+    );
+    for (const { node } of own) nodes.delete(node.name);
+    for (const { node, task } of own) if (task === 'promote') nodes.add(node.name);
+  }
+  return [...nodes].sort();
+}
+
+/** What `alternatives` cannot express about the planned effects. */
+export function doubtsAbout(
+  effects: readonly Effect[],
+  course: Course,
+  others: readonly Course[],
+  unscored: readonly string[],
+): string[] {
+  if (course.isEndless) return ['the cluster may not become idle, because each transition causes another'];
+  const interrupted = [course, ...others].map(
+    ({ net }) => new Set([...net.values()].flat().filter(isInterruption).map(interruptionKey)),
+  );
+  const uncertain = effects.filter(
+    (effect) =>
+      isInterruption(effect) && new Set(interrupted.map((keys) => keys.has(interruptionKey(effect)))).size > 1,
+  );
+  const planned = new Set(effects.map((effect) => nameIn(course.commit.after, effect)));
+  const promoted = course.transitions.flatMap(({ operations }) => operations.filter(({ task }) => task === 'promote'));
+  const contested = promoted.flatMap(({ primitive }) => {
+    const [name, clone = ''] = [nameOf(primitive), cloneOf(primitive)?.id];
+    const nodes = promotedIn(course, name).join();
+    const differs = others.some((other) => promotedIn(other, name).join() !== nodes);
+    return differs && planned.has(name) && !unscored.includes(clone) ? clone : [];
+  });
+  const [clones, resources] = [contested, uncertain.map(({ subject }) => withoutInstance(subject))].map((names) =>
+    firstOf([...new Set(names)], MAX_NAMED_RESOURCES),
+  );
+  return [
+    ...(clones ? [`the primary of ${clones} depends on when agents set promotion scores`] : []),
+    ...(resources ? [`the interruption of ${resources} depends on timing`] : []),
+  ];
+}

@@ -1,0 +1,61 @@
+/** The summary of one transition, as effects. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
+import { stallOf } from '../../scheduler/graph/stall.js';
+import type { Effect } from './impact.js';
+
+/** Actions that do not interrupt a service. */
+export const NON_DISRUPTIVE: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
+
+export const isInterruption = ({ interrupts, blocked }: Effect): boolean => interrupts && !blocked;
+
+/** The instances of a clone may be numbered differently in another scheduler run. */
+export const decisionOf = ({ what, subject, from, to, blocked }: Effect): string =>
+  [what, withoutInstance(subject), from, to, blocked].join(' ');
+
+export const withCause = (effect: Effect, cause: string | undefined): Effect =>
+  cause === undefined ? effect : { ...effect, cause };
+
+/** Multiset difference: each of `others` removes one effect with the same key. */
+export function without(
+  effects: readonly Effect[],
+  others: readonly Effect[],
+  key: (effect: Effect) => string = decisionOf,
+): Effect[] {
+  const counts = new Map<string, number>();
+  for (const each of others.map(key)) counts.set(each, (counts.get(each) ?? 0) + 1);
+  return effects.filter((effect) => {
+    const count = counts.get(key(effect)) ?? 0;
+    if (count > 0) counts.set(key(effect), count - 1);
+    return count === 0;
+  });
+}
+
+export const keyOf = ({ what, subject, from, to, blocked }: Effect): string =>
+  [what, subject, from, to, blocked].join('\u0000');
+
+export function effectsOf(cluster: Cluster): Effect[] {
+  const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));
+  return cluster.changes
+    .map(effectOf)
+    .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
+}
+
+export function effectOf(change: TransitionChange): Effect {
+  const reason = change.reason === undefined ? {} : { reason: change.reason };
+  if (change.kind === 'node') {
+    const interrupts = change.task !== 'Fence (on)';
+    return { what: change.task, subject: change.node ?? '', ...reason, blocked: false, interrupts };
+  }
+  const { resource, origin, destination, blocked } = change;
+  return {
+    what: change.change,
+    subject: resource,
+    ...(origin === undefined ? {} : { from: origin }),
+    ...(destination === undefined ? {} : { to: destination }),
+    ...reason,
+    blocked,
+    interrupts: !NON_DISRUPTIVE.has(change.change),
+  };
+}

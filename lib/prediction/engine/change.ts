@@ -1,0 +1,108 @@
+/**
+ * Plays the cluster's reaction to a change, for a plan. Every action succeeds. As in the DC, the scheduler runs again
+ * only after an abort, so a transition that nothing can abort is read from its graph, without a copy of the status.
+ */
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { serviceOf } from '../../../cib/cluster/placement/services.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { stallOf } from '../../scheduler/graph/stall.js';
+import { type AgentModel, maySetScore } from './agent-model.js';
+import { completePending } from './history.js';
+import { abortsTransition, isAborted } from './idle.js';
+import { type PlayedOperation, play } from './play.js';
+import { transitionLimit, worldOf } from './predict.js';
+import type { Infrastructure, World } from './world.js';
+
+export type Step = Pick<PlayedOperation, 'action' | 'primitive' | 'node' | 'task'>;
+
+export interface Transition {
+  readonly cluster: Cluster;
+  /** The operations that run, in any order. */
+  readonly operations: readonly Step[];
+  /** A promotion score has changed. */
+  readonly hasNewState?: boolean;
+}
+
+export interface Reaction {
+  readonly transitions: readonly Transition[];
+  /** The cluster does not become idle. */
+  readonly isEndless: boolean;
+  /** The status section afterwards. */
+  status(): Element | undefined;
+}
+
+export interface ReactionOptions {
+  readonly agents: AgentModel;
+  /** The cluster whose promotion scores show how the agents set them. */
+  readonly origin?: Cluster | undefined;
+  /** The resources for whose stop the next change waits. */
+  readonly held?: readonly string[];
+  /** Ends after the first transition. */
+  readonly isSingle?: boolean;
+}
+
+const WORKING: Infrastructure = {
+  votes: undefined,
+  panics: false,
+  isDiskless: () => false,
+  fencing: () => ({ effect: 'fences', delay: { min: 0, max: 0 } }),
+  unfencingDevices: (target) => [target],
+  reconfigured: () => WORKING,
+};
+
+const losesNode = ({ changes }: Cluster): boolean =>
+  changes.some((change) => change.kind === 'node' && change.task !== 'Fence (on)');
+
+/** A transition that runs to its end. It includes the stops that fencing implies. */
+export function wholeTransition(cluster: Cluster): Transition {
+  const [stalled, impliesStops] = [stallOf(cluster)?.actions, losesNode(cluster)];
+  const operations = (cluster.graph?.synapses ?? []).flatMap(({ action }) => {
+    const { resource, node, task, pseudo } = action;
+    const runs = !stalled?.has(action) && (!pseudo || (impliesStops && (task === 'stop' || task === 'demote')));
+    return runs && node && isPrimitive(resource) ? { action, primitive: resource, node, task } : [];
+  });
+  return { cluster, operations };
+}
+
+/** @param first the scheduler's result for the changed CIB */
+export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
+  const { agents, origin = first, isSingle = false } = options;
+  const held = new Set<string | undefined>(agents.commitsEarly ? options.held : []);
+  const transitions: Transition[] = [];
+  let created: World | undefined;
+  const world = (): World => {
+    if (created) return created;
+    created = worldOf(first, WORKING, agents);
+    completePending(created);
+    return created;
+  };
+  const end = (unplayed: Cluster[], isEndless = false): Reaction => ({
+    transitions,
+    isEndless,
+    status() {
+      for (const cluster of unplayed.splice(0)) play(world(), origin, cluster);
+      return world().cib.child('status');
+    },
+  });
+  for (let cluster = first; ; cluster = world().schedule()) {
+    const whole = wholeTransition(cluster);
+    const awaited = new Set(
+      whole.operations.flatMap(({ task, primitive, action }) =>
+        task === 'stop' && held.has(serviceOf(primitive)) ? action : [],
+      ),
+    );
+    const hasAwaited = awaited.size > 0;
+    const mayAbort = hasAwaited || whole.operations.some((each) => abortsTransition(each) || maySetScore(each.action));
+    // What follows the loss of a node depends on the votes, and on when the node returns.
+    if (!mayAbort || isSingle || losesNode(cluster) || stallOf(cluster) || world().controllers.length === 0) {
+      transitions.push(whole);
+      return end([cluster]);
+    }
+    const played = play(world(), origin, cluster, (action: Action) => awaited.delete(action) && awaited.size === 0);
+    transitions.push(played);
+    if (!isAborted(played) || (hasAwaited && awaited.size === 0)) return end([]);
+    if (transitions.length > transitionLimit(world(), first)) return end([], true);
+  }
+}
