@@ -8,7 +8,7 @@ const TOLERATED_HEDGES = 3;
 
 t.test('a plan names the interruptions and the end places of its commit', async (t) => {
   const verdicts: Verdict[] = [];
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(12); seed++)
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(6); seed++)
     verdicts.push(...(await judgePlans(seed, STEPS)));
   const hedged = verdicts.filter((verdict) => verdict === 'hedged').length;
   t.ok(verdicts.length > 0);

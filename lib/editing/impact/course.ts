@@ -67,7 +67,9 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
     const own = lines.get(name)?.filter(({ interrupts }) => interrupts || !effect.interrupts) ?? [];
     const line = own.find(({ from }) => from === effect.from) ?? own[0];
     const reason = (line ?? laterLines.get(name)?.[0]?.effect)?.reason;
-    return withCause({ ...effect, ...(reason !== undefined && { reason }) }, line?.cause ?? causeOf(name));
+    // A later scheduler run may have given the instance another number.
+    const { subject } = own.find(({ from, to }) => (effect.from ? from === effect.from : to === effect.to)) ?? effect;
+    return withCause({ ...effect, subject, ...(reason !== undefined && { reason }) }, line?.cause ?? causeOf(name));
   };
   const replaced = new Set<string>();
   const added = new Map<string, Effect[]>();

@@ -1,0 +1,112 @@
+/** The wording and the limits of plans. `test/simulator/plans.test.ts` compares them with the daemons. */
+import { writeFileSync } from 'node:fs';
+import t, { type Test } from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { predictTransition } from '../../../lib/editing/impact/predict.js';
+import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
+
+const SITE = [
+  POWER,
+  DATABASE,
+  ...['ip', 'fs', 'site'].map((id) => service(id, 'params x=1')),
+  'group web fs site',
+  'rsc_defaults resource-stickiness=100',
+  'colocation with inf: ip dbs:Promoted',
+  'order first Mandatory: dbs:promote ip:start',
+  'order second Mandatory: ip web',
+  'location home web 50: node1',
+  'location away web inf: node3',
+  'location primary dbs role=Promoted inf: node2',
+].join('\n');
+const SWITCHOVER = 'location switch dbs role=Promoted inf: node1';
+const NIGHT = 'location night web rule -inf: date spec hours=22-23';
+
+/** `web` prefers node1 and sticks to node3. The primary is on node2, with the highest score. */
+async function displaced(t: Test): Promise<TestedCluster> {
+  const cluster = await clusterOf(t.testdir(), SITE);
+  start(cluster);
+  rewrite(cluster, /(<transient_attributes id="2".*?"master-db" value=)"10"/s, '$1"20"');
+  if (!(await cluster.run('configure delete away primary'))) throw new Error(cluster.output());
+  return cluster;
+}
+
+function rewrite({ file, saved, session }: TestedCluster, pattern: RegExp, replacement: string): void {
+  writeFileSync(file, saved().replace(pattern, replacement));
+  session.dropWorkspace();
+}
+
+async function planOf({ run, step, output }: TestedCluster, edit: string): Promise<string> {
+  if (!(await run('configure', edit))) throw new Error(output());
+  const { said } = await step('impact');
+  await run('undo', 'up');
+  output();
+  return said;
+}
+
+t.test('a plan follows the stop before a removal, and the aborts after it', async (t) => {
+  const cluster = await displaced(t);
+  for (const [edit, expected] of [
+    ['set site.x 2', /Restart +site on node3 \([^)]*\)\nTotal/],
+    [
+      'delete fs',
+      /Stop +fs on node3 \(deleted\)\n.*Move +site from node3 to node1 \(fs must stop before the change\)\n/,
+    ],
+    ['rename fs data', /Start +data on node1 \(renamed from fs\)\n/],
+    [SWITCHOVER, /Move +site from node3 to node1 \(.*switch.*\) - may start on node3\n/],
+    ['delete dbs', /^(?=.* db .*node1)(?=.* db .*node2)(?=.* db .*node3)/s],
+  ] as const)
+    t.match(await planOf(cluster, edit), expected, edit);
+});
+
+t.test('a new promotion score aborts the transition in a failover test too', async (t) => {
+  const { test } = await displaced(t);
+  t.match(await test('scenario s\nstandby node2\nexpect web started on node1'), { ok: true });
+});
+
+t.test("pcs's checks see the first transition only", async (t) => {
+  const { step, saved } = await displaced(t);
+  const before = parseXml(saved());
+  t.same(await step(`configure ${SWITCHOVER}`), { ok: true, said: '' });
+  const { effects } = await predictTransition(before, parseXml(saved()), 0);
+  t.match(effects.find(({ subject }) => subject === 'site'), { what: 'Restart' });
+});
+
+t.test('a plan follows a cleared failure', async (t) => {
+  const cluster = await displaced(t);
+  await cluster.run('configure delete web', 'configure location prefer site 50: node1');
+  const count = '<nvpair id="count" name="fail-count-site#monitor_10000" value="1"/>';
+  rewrite(cluster, /<transient_attributes id="3".*?(?=<nvpair)/s, `$&${count}`);
+  t.match(await planOf(cluster, 'set site.x 2'), /Move +site from node3 to node1 .* - may start on node3/);
+});
+
+t.test('a plan names the interruptions by time rules that it introduces', async (t) => {
+  const cluster = await displaced(t);
+  t.match(
+    await planOf(cluster, NIGHT),
+    /^Nothing will.*\nFrom \S+ 22:00:00.*, by time rule night-rule:\n.*Stop +fs on node3/,
+  );
+  const from = (date: string) => planOf(cluster, `location late ip rule -inf: date gt ${date}`);
+  t.match(await from('2026-01-01T00:30:00Z'), /time rule late-rule:.*Stop +ip.*Stop +site/s);
+  t.notMatch(await from('2026-01-02T00:30:00Z'), /time rule/);
+  t.notMatch(await planOf(cluster, NIGHT.replace('-inf', '5')), /time rule/);
+  await cluster.run(`configure ${NIGHT}`);
+  for (const edit of ['set site.x 2', 'location there web 500: node2', 'delete night'])
+    t.notMatch(await planOf(cluster, edit), /time rule/, edit);
+  t.match(await planOf(cluster, 'order third Mandatory: web power'), /night-rule:\n.*Stop +power .*\n$/);
+});
+
+t.test('a start is not both planned and deferred', async (t) => {
+  const cluster = await displaced(t);
+  await cluster.run(`configure ${service('old', 'meta is-managed=false')}`);
+  t.notMatch(await planOf(cluster, service('fresh')), /Deferred/);
+});
+
+t.test('a plan invents nothing for an incomplete CIB', async (t) => {
+  const cluster = await displaced(t);
+  rewrite(cluster, /<lrm_resource id="ip".*?<\/lrm_resource>/gs, '$&$&');
+  rewrite(cluster, /(<lrm_resource id=")ip("(?:(?!<\/lrm_resource>).)*<\/lrm_resource><lrm_resource)/gs, '$1hidden$2');
+  t.notMatch(await planOf(cluster, 'set ip.x 2'), /hidden|Move|may start/, 'with the history of a hidden resource');
+  rewrite(cluster, /<status>.*<\/status>/s, '<status/>');
+  for (const edit of [SWITCHOVER, NIGHT, 'delete fs'])
+    t.notMatch(await planOf(cluster, edit), / \* /, `without status: ${edit}`);
+});
