@@ -30,10 +30,12 @@ export function otherCourses({ commit, transitions, net, isEndless }: Course): C
 export function withAlternatives(effects: readonly Effect[], course: Course, others: readonly Course[]): Effect[] {
   if (others.length === 0) return [...effects];
   const all = [...effects];
-  const known = new Set([...course.net.values()].flat().filter(isInterruption).map(interruptionKey));
+  const known = interruptionsIn(course);
+  const causes = new Map(effects.map(({ subject, cause }) => [withoutInstance(subject), cause]));
   for (const effect of others.flatMap(({ net }) => [...net.values()].flat()).filter(isInterruption)) {
-    if (!known.has(interruptionKey(effect))) all.push({ ...effect, cause: 'depending on timing' });
-    known.add(interruptionKey(effect));
+    if (known.has(interruptionKey(effect))) continue;
+    all.push({ ...effect, cause: causes.get(withoutInstance(effect.subject)) ?? 'depending on timing' });
+    for (const key of impliedKeys(effect)) known.add(key);
   }
   const { after } = course.commit;
   const byName = groupBy(all, (effect) => nameIn(after, effect));
@@ -42,6 +44,11 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
     const name = nameIn(after, effect);
     const targetsOf = (list: readonly Effect[] = []): string[] =>
       list.flatMap((each) => (each.what !== 'Demote' && isRoleChange(each) === isRoleChange(effect) && each.to) || []);
+    // Of a clone's lines, those that change the node carry the alternatives.
+    const hasArrival = byName
+      .get(name)
+      ?.some((each) => !isRoleChange(each) && each.to !== undefined && each.to !== each.from);
+    if (hasArrival && !isRoleChange(effect) && (effect.to ?? effect.from) === effect.from) return effect;
     const planned = targetsOf(byName.get(name));
     const possible = others.flatMap((other) =>
       isRoleChange(effect) ? promotedIn(other, name) : targetsOf(other.net.get(name)),
@@ -51,7 +58,14 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
   });
 }
 
-const interruptionKey = ({ subject, from }: Effect): string => `${withoutInstance(subject)} ${from}`;
+const interruptionKey = (effect: Effect): string =>
+  `${isRoleChange(effect) ? 'demote' : 'stop'} ${withoutInstance(effect.subject)} ${effect.from}`;
+
+/** A stop includes the demotion. */
+const impliedKeys = (effect: Effect): string[] => [effect, { ...effect, what: 'Demote' }].map(interruptionKey);
+
+const interruptionsIn = ({ net }: Course): Set<string> =>
+  new Set([...net.values()].flat().filter(isInterruption).flatMap(impliedKeys));
 
 /** The nodes on which a course promotes a resource, and leaves it promoted. */
 function promotedIn({ transitions }: Course, name: string): string[] {
@@ -74,9 +88,7 @@ export function doubtsAbout(
   unscored: readonly string[],
 ): string[] {
   if (course.isEndless) return ['the cluster may not become idle, because each transition causes another'];
-  const interrupted = [course, ...others].map(
-    ({ net }) => new Set([...net.values()].flat().filter(isInterruption).map(interruptionKey)),
-  );
+  const interrupted = [course, ...others].map(interruptionsIn);
   const uncertain = effects.filter(
     (effect) =>
       isInterruption(effect) && new Set(interrupted.map((keys) => keys.has(interruptionKey(effect)))).size > 1,

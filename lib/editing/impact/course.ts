@@ -49,6 +49,10 @@ export function courseOf(commit: Commit, agents: AgentModel): Course {
 const namesAllNodes = (summary: readonly Effect[], net: readonly Effect[]): boolean =>
   net.every(({ from, interrupts }) => !interrupts || summary.some((each) => each.from === from));
 
+/** A transition summary does not show the new role of an instance that restarts or moves. */
+const unlistedRoleChanges = (summary: readonly Effect[], net: readonly Effect[]): Effect[] =>
+  net.filter(isRoleChange).filter(({ to }) => !summary.some((each) => isRoleChange(each) && each.to === to));
+
 /**
  * The effects of a course, by resource. A resource keeps its lines of the transition summary if it ends as they say.
  * @param summary of `commit.after`, with the causes
@@ -78,8 +82,7 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
     const missing = without(real, planned);
     const isKept = without(planned, real).length === 0 && missing.every(isRoleChange) && namesAllNodes(own, planned);
     if (!isKept) replaced.add(name);
-    // The summary does not show the new role of an instance that restarts or moves.
-    const effects = isKept ? without(real.filter(isRoleChange), own, ({ what, to }) => `${what} ${to}`) : real;
+    const effects = isKept ? unlistedRoleChanges(own, real) : real;
     added.set(
       name,
       effects.map((effect) => explained(name, effect)),

@@ -13,6 +13,7 @@ import { completePending } from './history.js';
 import { abortsTransition, isAborted } from './idle.js';
 import { type PlayedOperation, play } from './play.js';
 import { transitionLimit, worldOf } from './predict.js';
+import { hasScore } from './promotion.js';
 import type { Infrastructure, World } from './world.js';
 
 export type Step = Pick<PlayedOperation, 'action' | 'primitive' | 'node' | 'task'>;
@@ -55,6 +56,9 @@ const WORKING: Infrastructure = {
 const losesNode = ({ changes }: Cluster): boolean =>
   changes.some((change) => change.kind === 'node' && change.task !== 'Fence (on)');
 
+const mayChangeScore = ({ action, task, primitive, node }: Step, { keepsScores }: AgentModel): boolean =>
+  maySetScore(action) && (!keepsScores || (task === 'start' && !hasScore(primitive, node)));
+
 /** A transition that runs to its end. It includes the stops that fencing implies. */
 export function wholeTransition(cluster: Cluster): Transition {
   const [stalled, impliesStops] = [stallOf(cluster)?.actions, losesNode(cluster)];
@@ -94,7 +98,8 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
       ),
     );
     const hasAwaited = awaited.size > 0;
-    const mayAbort = hasAwaited || whole.operations.some((each) => abortsTransition(each) || maySetScore(each.action));
+    const mayAbort =
+      hasAwaited || whole.operations.some((each) => abortsTransition(each) || mayChangeScore(each, agents));
     // What follows the loss of a node depends on the votes, and on when the node returns.
     if (!mayAbort || isSingle || losesNode(cluster) || stallOf(cluster) || world().controllers.length === 0) {
       transitions.push(whole);

@@ -49,6 +49,17 @@ export function assumeScores({ assumptions }: World, primary: Primitive, loss: '
   if (caveat) assumptions.add(`${xml.id} can fail over and back by itself${differs}${caveat}`);
 }
 
+export const hasScore = (primitive: Primitive, node: Node): boolean =>
+  scoreOf(primitive, node, 'assigned').value !== undefined;
+
+/** A renamed primitive is known by its clone and its agent. */
+function instancesBefore(before: Cluster, primitive: Primitive): Primitive[] {
+  const all = primitivesOf(before);
+  const named = all.filter(({ xml }) => xml.id === primitive.xml.id);
+  if (named.length > 0) return named;
+  return all.filter((each) => cloneOf(each)?.id === cloneOf(primitive)?.id && each.agent.type === primitive.agent.type);
+}
+
 /**
  * An instance that starts gets the lowest positive score of its peers, and a new primary trades scores with the old one.
  * @param before the cluster before the events
@@ -56,9 +67,9 @@ export function assumeScores({ assumptions }: World, primary: Primitive, loss: '
  */
 export function updateScores(world: World, before: Cluster, { primitive, node, task }: Operation): boolean {
   if (!cloneOf(primitive)?.promotable || !ROLE_TASKS.includes(task)) return false;
-  const peers = primitivesOf(before)
-    .filter(({ xml }) => xml.id === primitive.xml.id)
-    .flatMap((peer) => peer.activeNodes.map((at) => ({ ...scoreOf(peer, at, 'current'), peer })));
+  const peers = instancesBefore(before, primitive).flatMap((peer) =>
+    peer.activeNodes.map((at) => ({ ...scoreOf(peer, at, 'current'), peer })),
+  );
   const own = scoreOf(primitive, node, task === 'stop' || task === 'demote' ? 'current' : 'assigned');
   if (world.agents?.keepsScores && task !== 'start') return false;
   const isTransient = world.agents && world.simulated.attribute(world.stateOf(own.holder), own.name) !== undefined;

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { withStatus } from '../../../lib/editing/impact/edits.js';
 import { predictTransition } from '../../../lib/editing/impact/predict.js';
 import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
 
@@ -67,8 +68,11 @@ t.test("pcs's checks see the first transition only", async (t) => {
   const { step, saved } = await displaced(t);
   const before = parseXml(saved());
   t.same(await step(`configure ${SWITCHOVER}`), { ok: true, said: '' });
-  const { effects } = await predictTransition(before, parseXml(saved()), 0);
-  t.match(effects.find(({ subject }) => subject === 'site'), { what: 'Restart' });
+  const { effects } = await predictTransition(before, withStatus(parseXml(saved()), before.child('status')), 0);
+  t.match(
+    effects.find(({ subject }) => subject === 'site'),
+    { what: 'Restart' },
+  );
 });
 
 t.test('a plan follows a cleared failure', async (t) => {
