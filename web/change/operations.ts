@@ -19,7 +19,8 @@ import {
   writingState,
 } from '../../lib/clients/cib/guard.js';
 import { type Impact, predict } from '../../lib/editing/impact.js';
-import { clearFailures, setMeta } from '../../lib/scheduler/explain/edit.js';
+import { heldCopy } from '../../lib/editing/live.js';
+import { clearFailures } from '../../lib/scheduler/explain/edit.js';
 import type { ChangeRequest, OperationName } from './request.js';
 
 /** An action on the cluster that does not change its configuration. */
@@ -52,15 +53,10 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
-    async predict(...args) {
-      const impact = await predictAfter((cib, cluster) => {
-        requireResource(cluster, resource);
-        setMeta(resource, 'target-role', 'Stopped').apply(cib);
-      })(...args);
-      const effects = impact.effects.map((effect) =>
-        effect.what === 'Stop' ? { ...effect, what: 'Restart' } : effect,
-      );
-      return { ...impact, effects };
+    async predict(cib, now, installed) {
+      requireResource(unpack((await upgradeConfigured(cib.clone())).root, { now }), resource);
+      const stop = { ids: [resource], cib: heldCopy(cib, [resource]), cause: `${resource} is restarted` };
+      return predict(cib, cib, now, installed, undefined, stop);
     },
   }),
 };

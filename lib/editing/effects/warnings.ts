@@ -64,7 +64,9 @@ export async function sideEffectFindings(
   // ACLs may hide the status, which must not stop the edit.
   const impact = await impactOfEdits(edits, client, now.getTime()).catch(ignoreCibError);
   const restarted = (impact?.effects ?? [])
-    .filter(({ what }) => what === 'Restart')
+    .filter(
+      ({ what, from = '', alternatives }) => what === 'Restart' || (what === 'Move' && alternatives?.includes(from)),
+    )
     .map(({ subject }) => withoutInstance(subject));
   const restart = finding('side-effect-restart', `this change restarts ${listed(restarted)}`);
   return restarted.length > 0 ? [...warnings, { ...restart, resources: [...new Set(restarted)] }] : warnings;

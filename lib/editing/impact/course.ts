@@ -15,7 +15,7 @@ export interface Commit {
   /** The scheduler's result for the new configuration with the current status. */
   readonly after: Cluster;
   /** The resources that stop first, and the scheduler's result for that. */
-  readonly hold?: { readonly ids: readonly string[]; readonly cluster: Cluster } | undefined;
+  readonly hold?: { readonly ids: readonly string[]; readonly cause: string; readonly cluster: Cluster } | undefined;
   /** The CIB may be incomplete, so no abort is played. */
   readonly isSingle?: boolean;
 }
@@ -116,7 +116,7 @@ function laterCauses({ commit, stops, transitions }: Course): (name: string) => 
     operations.filter(({ task }) => task === 'clear_failcount'),
     operations.filter(({ action }) => maySetScore(action)),
   ].map((found) => firstOf([...new Set(found.map(({ primitive }) => printableId(primitive)))], MAX_NAMED_RESOURCES));
-  const stop = commit.hold && `${commit.hold.ids.join(', ')} must stop before the change`;
+  const stop = commit.hold?.cause;
   const abort = cleared
     ? `the failures of ${cleared} are cleared`
     : scored && `the promotion scores of ${scored} change`;

@@ -74,7 +74,9 @@ async function orderedStop(edits: Edits, at: number): Promise<OrderedStop | unde
   const removed = removedIds(edits);
   if (removed.length === 0) return undefined;
   const ids = await (await import('../live/removed.js')).resourcesToStop(removed, edits.base, edits.cib, at);
-  return ids.length === 0 ? undefined : { ids, cib: (await import('../live/held.js')).heldCopy(edits.base, ids) };
+  if (ids.length === 0) return undefined;
+  const { heldCopy } = await import('../live/held.js');
+  return { ids, cib: heldCopy(edits.base, ids), cause: `${ids.join(', ')} must stop before the change` };
 }
 
 const isSameVersion = (a: Version, b: Version): boolean =>

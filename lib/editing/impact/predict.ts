@@ -35,6 +35,8 @@ interface Runs {
 /** The resources that stop before a change, and the CIB that stops them. */
 export interface OrderedStop {
   readonly ids: readonly string[];
+  /** The cause of the effects on their dependants. */
+  readonly cause: string;
   readonly cib: Element;
 }
 
@@ -57,7 +59,7 @@ export async function predict(
     const { base, after } = runs;
     let scheduled = runs.before;
     const before = (): Cluster => (scheduled ??= schedule(base, { now }));
-    const hold = stop && { ids: stop.ids, cluster: await scheduleConfigured(stop.cib, now) };
+    const hold = stop && { ...stop, cluster: await scheduleConfigured(stop.cib, now) };
     let { timed, ...impact } = impactUntilIdle(runs, hold, before);
     if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
     if (installed && stop)
@@ -179,8 +181,7 @@ function ofOtherResources(effects: readonly Effect[], known: readonly Effect[]):
 }
 
 /** Adds the dependants that only the installed scheduler stops before the change. */
-function withInstalledStops(impact: Impact, { ids }: OrderedStop, stops: Impact): Impact {
-  const cause = `${ids.join(', ')} must stop before the change`;
+function withInstalledStops(impact: Impact, { cause }: OrderedStop, stops: Impact): Impact {
   const further = ofOtherResources(stops.effects.filter(isInterruption), impact.effects).map(
     (effect): Effect => ({ ...effect, what: effect.what === 'Stop' ? 'Restart' : effect.what, cause }),
   );

@@ -65,7 +65,8 @@ export class Review {
       (await settings.impactOf?.(edits)) ??
       (await impactOfEdits(edits, client, settings.now().getTime(), this.status, settings.findExposures));
     const hasImpact =
-      impact.effects.length > 0 || (impact.stalled ?? impact.deferred ?? impact.exposures) !== undefined;
+      impact.effects.length > 0 ||
+      (impact.stalled ?? impact.deferred ?? impact.timed ?? impact.exposures) !== undefined;
     if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned(impact);
   }
 
