@@ -2,7 +2,6 @@
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { withStatus } from '../../../lib/editing/impact/edits.js';
 import { predictTransition } from '../../../lib/editing/impact/predict.js';
 import { clusterOf, DATABASE, POWER, service, start, type TestedCluster } from './cluster.js';
 
@@ -68,7 +67,7 @@ t.test("pcs's checks see the first transition only", async (t) => {
   const { step, saved } = await displaced(t);
   const before = parseXml(saved());
   t.same(await step(`configure ${SWITCHOVER}`), { ok: true, said: '' });
-  const { effects } = await predictTransition(before, withStatus(parseXml(saved()), before.child('status')), 0);
+  const { effects } = await predictTransition(before, parseXml(saved()), Date.UTC(2026, 0, 1));
   t.match(
     effects.find(({ subject }) => subject === 'site'),
     { what: 'Restart' },
