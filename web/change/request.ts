@@ -1,4 +1,4 @@
-import type { Effect } from '../../lib/editing/impact.js';
+import type { Effect, TimedImpact } from '../../lib/editing/impact.js';
 
 /** A change, as the browser sends it. */
 export type ChangeRequest =
@@ -34,6 +34,7 @@ export interface Plan {
   readonly unknown?: string;
   /** Why the transition could not complete. */
   readonly stalled?: string;
+  readonly timed?: readonly TimedImpact[];
   /** Covers the edits, findings and effects. `apply` must send it, so that only the previewed plan is applied. */
   readonly digest: string;
 }

@@ -65,7 +65,13 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
     'side effect on b: location l no longer applies',
   ],
   [DENIAL, 'crm configure rename a z', 'side effect on z: the deny permission of role r no longer applies'],
-  [DENIAL, 'crm configure rename b ab', 'side effect on ab: the deny permission of role r now applies'],
+  // Without stickiness, c takes the place of b while that is stopped, and then returns.
+  [
+    DENIAL,
+    'crm configure rename b ab',
+    'side effect on ab: the deny permission of role r now applies',
+    'this change restarts c',
+  ],
   ['role r deny ref:a', 'crm configure rename a z'],
   [TEMPLATE, 'crm configure set t.x 2', 'side effect on p: parameter x changes', 'this change restarts p'],
   [
