@@ -18,7 +18,7 @@ export function settingsFor(
 const OWN: ReadonlySet<FindingCode> = new Set([
   ...(['agent-missing', 'agent-metadata-invalid', 'parameter-missing', 'parameter-unknown'] as const),
   ...(['parameter-not-unique', 'operation-unknown', 'interval-invalid', 'attribute-unknown', 'value-invalid'] as const),
-  ...(['node-unknown', 'constraint-on-member', 'deprecated', 'watchdog-unsafe'] as const),
+  ...(['node-unknown', 'constraint-on-member', 'deprecated', 'watchdog-unsafe', 'fence-devices-disabled'] as const),
 ] satisfies FindingCode[]);
 
 /** A file is built step by step, perhaps for another host. The rest is verified when it is pushed. */
