@@ -73,6 +73,7 @@ export interface ShellOptions {
 
 /** Replacements for external dependencies, for tests. */
 export interface Outside {
+  readonly cib?: () => Promise<CibClient>;
   readonly runner?: Runner;
   readonly sleep?: Sleep;
   readonly daemons?: Daemons;
@@ -188,7 +189,7 @@ export class Session implements SetupContext {
 
   /** The CIB that an environment names, or in a dry run its copy. */
   openCib(env: Environment): Promise<CibClient> {
-    const connect = () => this.connect(env);
+    const connect = this.outside.cib ?? (() => this.connect(env));
     return this.previews?.open(env['CIB_shadow'], connect, this.now) ?? connect();
   }
 

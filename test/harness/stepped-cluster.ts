@@ -46,6 +46,7 @@ interface Operation {
 
 export interface Caller {
   readonly user?: string;
+  readonly env?: Record<string, string>;
   /** Runs before each CIB request and each sleep of the command. */
   step?(kind: 'request' | 'sleep'): Promise<void>;
 }
@@ -90,13 +91,17 @@ export class SteppedCluster {
     return serialize(this.root.child('configuration') as Element);
   }
 
+  get isIdle(): boolean {
+    return this.inFlight.length === 0;
+  }
+
   /** Run until the cluster is idle. */
   finish(): void {
     while (this.inFlight.length > 0) this.advance(1000);
   }
 
   /** Run a line of crm, pcs or a tool, split at spaces. */
-  async run(line: string, { user, step }: Caller = {}): Promise<Outcome> {
+  async run(line: string, { user, step, env = {} }: Caller = {}): Promise<Outcome> {
     const [program = '', ...args] = line.split(' ');
     const client = this.client(async (request) => {
       // No commit waits for its confirmation.
@@ -111,15 +116,14 @@ export class SteppedCluster {
     const { daemons } = this;
     if (program === 'crm') {
       const { session, run, output } = bench(this.directory, {
-        env: { CIB_file: '' },
+        env: { ...env, CIB_file: '' },
         options: { wait: args[0] === '-w' },
         clock: () => this.time,
-        outside: { sleep, daemons, currentDc: async () => 'n1' },
+        outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
-      session.openCib = async () => client;
       return { status: (await run(args.filter((word) => word !== '-w').join(' '))) ? 0 : 1, output: output() };
     }
-    const embedder = { ...daemons, env: {}, now: () => new Date(this.time), sleep, cib: async () => client };
+    const embedder = { ...daemons, env, now: () => new Date(this.time), sleep, cib: async () => client };
     const { status, output, errorOutput } = await (program === 'pcs'
       ? capture(embedder, (make, streams) => runLine(NOUNS, args, make, streams))
       : runEmbedded(embedder, program, args));

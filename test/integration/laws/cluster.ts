@@ -134,7 +134,7 @@ export interface Outcome extends Ran {
 export type Run = (line: string, cib: string) => Promise<Outcome>;
 
 /** Installs stand-ins for the agents in a directory. PATH holds nothing else, so no command can reach another host. */
-export async function openCluster(top: string): Promise<{ readonly cib: string; readonly run: Run }> {
+export async function openCluster(top: string) {
   put(top, AGENTS);
   const agents = { OCF_ROOT: join(top, 'ocf'), METRONOME_FENCE_AGENTS: join(top, 'bin'), PATH: join(top, 'bin') };
   const run: Run = async (line, cib) => {
@@ -155,5 +155,5 @@ export async function openCluster(top: string): Promise<{ readonly cib: string; 
   // The first transition probes and starts, and the second promotes.
   for (let count = 0; count < 2; count++) ({ cib } = await run('crm_simulate -x $HOME/cib.xml --in-place', cib));
   // The simulation also upgrades the schema, which would rule out some spellings.
-  return { cib: STOPPED.replace(STATUS, () => STATUS.exec(cib)?.[0] ?? ''), run };
+  return { cib: STOPPED.replace(STATUS, () => STATUS.exec(cib)?.[0] ?? ''), run, agents };
 }

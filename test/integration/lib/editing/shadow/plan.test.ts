@@ -138,3 +138,38 @@ t.test('--no cancels if only the input is a terminal', async (t) => {
 t.test('crm_shadow advises a merge', async (t) => {
   t.match(await invoke(crmShadow, ['--commit', 's'], { env }), { code: 64, stderr: /use --merge/ });
 });
+
+t.test('configure plan shows the staged edits, and keeps them', async (t) => {
+  const before = await whole();
+  const { run, session, output, result } = bench(home, { env, now: 1_000_000 });
+  t.ok(await run('configure', 'plan'));
+  t.same([result().status, output()], [0, 'Nothing to change.\n']);
+  for (const line of ['plan', 'cib plan']) {
+    t.ok(await run('set web.meta.target-role Stopped', line));
+    t.equal(result().status, 2);
+    t.match(output(), /\+ meta target-role=Stopped[\s\S]*Stop +web on n2/);
+  }
+  t.notOk(await run('property stonith-enabled=true', 'plan'));
+  t.match(output(), /verification failed/);
+  t.ok(await run('impact'));
+  t.match(output(), /WARNING: verification would fail/);
+  t.ok(session.openWorkspace?.isChanged);
+  await session.close();
+  t.equal(await whole(), before);
+});
+
+t.test('during a trial, a preview has the refusal and the warning of its command', async (t) => {
+  await crm('cib reset s');
+  await copy('configure property batch-limit=8');
+  await crm('cib commit s confirm 5');
+  await copy('configure property migration-limit=2');
+  const pending = /another change is awaiting confirmation/;
+  for (const line of ['cib commit s confirm 5', 'cib restore 0.3.0 confirm 5']) {
+    t.match(await shell(`${line} --dry-run`), { status: 1, output: pending }, line);
+    t.match(await refused(line), pending);
+  }
+  const warningOf = async (line: string) => /WARNING: .*/.exec((await shell(line)).output)?.[0];
+  const previewed = await warningOf('configure property batch-limit=9 --dry-run');
+  t.ok(previewed);
+  t.equal(previewed, await warningOf('configure property batch-limit=9'));
+});

@@ -1,0 +1,137 @@
+/**
+ * A preview has the refusal, the diff and the interruptions of the real command. The oracle is that command on a
+ * stepped cluster: its exit status, the XML that it leaves, and the actions that ran.
+ */
+import t from 'tap';
+import { Cib } from '../../../cib/document/cib.js';
+import type { Request } from '../../../cib/operations/request.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { LiveDocument } from '../../../daemon/cib/document.js';
+import { fc } from '../../harness/property.js';
+import { scaled } from '../../harness/scale.js';
+import { SteppedCluster } from '../../harness/stepped-cluster.js';
+import { Random } from '../../simulator/random.js';
+import { openCluster } from './cluster.js';
+import { linesOf, tableCommands } from './commands.js';
+
+const { seed: SEED = 0 } = fc.readConfigureGlobal();
+const top = t.testdir();
+const { cib, agents: env } = await openCluster(top);
+
+/** The CIB manager's own code decides what needs quorum. */
+class Minority extends SteppedCluster {
+  override async call(request: Request) {
+    if (request.operation !== 'query') {
+      const document = new LiveDocument(new Cib(this.root.clone()), { term: 1, configurationTerm: 1 }, () => {});
+      const job = { client: 1, id: 1, now: 0, request: { ...request, input: request.input?.clone() } };
+      const result = await document.perform({ kind: 'request', job, quorate: false, established: true }, undefined);
+      if (result.kind === 'error') throw result.error;
+    }
+    return super.call(request);
+  }
+}
+
+const SITUATIONS = {
+  'a healthy cluster': { Cluster: SteppedCluster, user: 'root', xml: cib },
+  'no quorum': { Cluster: Minority, user: 'root', xml: cib },
+  'a user who may edit one group': { Cluster: SteppedCluster, user: 'nobody', xml: cib },
+  'an unmanaged dependant': {
+    Cluster: SteppedCluster,
+    user: 'root',
+    xml: cib.replace('name="resource-stickiness" value="7"', 'name="is-managed" value="false"'),
+  },
+};
+type Situation = keyof typeof SITUATIONS;
+
+const NAMED = /^(?:primitive|group|clone|bundle|rsc_(?:location|colocation|order|ticket)|tag|alert|acl_role)$/;
+
+/** The objects, and the values of pairs, each with a word that a diff must show. */
+function factsOf(root: Element): Map<string, string> {
+  const facts = new Map<string, string>();
+  for (const element of root.child('configuration')?.walk() ?? []) {
+    if (NAMED.test(element.name)) facts.set(`${element.name} ${element.id}`, element.id ?? '');
+    const [name, value = ''] = [element.get('name'), element.get('value')];
+    if (element.name === 'nvpair' && name !== 'password') facts.set(`${name}=${value}`, value);
+  }
+  return facts;
+}
+
+const namesIn = (text: string, pattern: RegExp): string =>
+  [...new Set([...text.matchAll(pattern)].map(([, id]) => id))].sort().join(' ');
+
+const counts = { refused: 0, changed: 0, interrupted: 0 };
+
+async function violations(line: string, situation: Situation): Promise<string[]> {
+  const { Cluster, user, xml } = SITUATIONS[situation];
+  const cluster = new Cluster(top, xml);
+  const [before, facts] = [cluster.configuration, factsOf(cluster.root)];
+  const preview = await cluster.run(`${line} --dry-run`, { user, env });
+  if (cluster.configuration !== before) return ['the preview changed the configuration'];
+  const real = await cluster.run(line, { user, env });
+  cluster.finish();
+  if (preview.status !== real.status)
+    return [`exit ${preview.status}, then ${real.status}: ${preview.output}${real.output}`];
+  if (real.status !== 0) {
+    counts.refused++;
+    return cluster.actions.length > 0 ? [`refused after ${cluster.actions}`] : [];
+  }
+  if (cluster.configuration !== before) counts.changed++;
+  const unshown = [...factsOf(cluster.root)].filter(
+    ([fact, word]) => !facts.has(fact) && !preview.output.includes(word),
+  );
+  const planned = namesIn(
+    preview.output.split(/^Total: /m)[0]?.split(/^Deferred/m)[0] ?? '',
+    /\* (?:Stop|Move|Restart|Recover|Demote|Re-promote) +([\w-]+)(?!.* - blocked$)/gm,
+  );
+  const interrupted = namesIn(cluster.actions.join('\n'), /^(?:stop|demote) ([\w-]+)/gm);
+  if (interrupted !== '') counts.interrupted++;
+  return [
+    ...unshown.map(([fact]) => `the diff lacks ${fact}`),
+    ...(cluster.configuration === before && /^(?:[-+~] (?!transient)|Planned changes)/m.test(preview.output)
+      ? ['a diff of nothing']
+      : []),
+    ...(planned === interrupted ? [] : [`planned to interrupt '${planned}', but did '${interrupted}'`]),
+  ];
+}
+
+const EDITS = /^pcs|^crm (?:configure|resource|node|maintenance) /;
+const READS =
+  / (?:show|status|config|list|get\S*|describe|ref|relations|query|why|locate|scores|operations|constraints|audit|test|ptest|verify|plan|cib|cibstatus|history|ra)\b/;
+const commands = (await tableCommands()).filter(({ name }) => EDITS.test(name) && !READS.test(name));
+
+t.test('a dry run agrees with its command', async (t) => {
+  const random = new Random(SEED);
+  const [healthy, ...troubled] = Object.keys(SITUATIONS) as [Situation, ...Situation[]];
+  const found: string[] = [];
+  for (const command of commands) {
+    const lines = linesOf(command, SEED).filter((line) => !/--wait|--simulate/.test(line));
+    for (const line of new Set(Array.from({ length: Math.min(lines.length, scaled(1)) }, () => random.pick(lines))))
+      for (const situation of [healthy, random.pick(troubled)])
+        for (const text of await violations(line, situation)) found.push(`${line} (${situation}): ${text}`);
+  }
+  t.same(found, [], `SEED=${SEED}`);
+  t.ok(counts.refused > 20 && counts.changed > 50 && counts.interrupted > 5, JSON.stringify(counts));
+});
+
+t.test('so does that of a removal, in every situation', async (t) => {
+  for (const line of [
+    'crm configure delete fs',
+    'crm configure rename fs data',
+    'crm configure delete ping-clone',
+    'pcs resource delete fs',
+    'pcs resource delete db',
+    'pcs resource delete db --no-stop --force',
+  ])
+    for (const situation of Object.keys(SITUATIONS) as Situation[])
+      t.same(await violations(line, situation), [], `${line} (${situation})`);
+});
+
+t.test('with --wait, a command that has changed the cluster returns when that is idle', async (t) => {
+  const random = new Random(SEED);
+  const lines = commands.filter(({ name }) => name.startsWith('crm')).map((each) => random.pick(linesOf(each, SEED)));
+  for (const line of [...lines, 'crm resource param vip set port 81', 'crm maintenance on vip']) {
+    const cluster = new SteppedCluster(top, cib);
+    await cluster.run(line.replace('crm', 'crm -w'), { env });
+    t.ok(cluster.isIdle, line);
+  }
+});
