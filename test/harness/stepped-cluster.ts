@@ -115,7 +115,7 @@ export class SteppedCluster {
     };
     const { daemons } = this;
     if (program === 'crm') {
-      const { session, run, output } = bench(this.directory, {
+      const { run, output } = bench(this.directory, {
         env: { ...env, CIB_file: '' },
         options: { wait: args[0] === '-w' },
         clock: () => this.time,

@@ -62,7 +62,7 @@ async function byCheck(cib: string): Promise<string[]> {
   writeFileSync(env.CIB_file, cib);
   await crm(`configure save ${home}/cluster.crm`);
   const { result } = await crm(`check ${home}/cluster.crm`);
-  return codesOf(result.diagnostics.filter(({ severity }: Finding) => severity !== 'note'));
+  return codesOf(result.filter(({ severity }: Finding) => severity !== 'note'));
 }
 
 /** The codes for replacing the base with this CIB, by the routes that take a whole configuration. */

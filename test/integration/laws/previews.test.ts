@@ -12,7 +12,7 @@ import { scaled } from '../../harness/scale.js';
 import { SteppedCluster } from '../../harness/stepped-cluster.js';
 import { Random } from '../../simulator/random.js';
 import { openCluster } from './cluster.js';
-import { linesOf, tableCommands } from './commands.js';
+import { linesOf, type TableCommand, tableCommands } from './commands.js';
 
 const { seed: SEED = 0 } = fc.readConfigureGlobal();
 const top = t.testdir();
@@ -97,15 +97,20 @@ async function violations(line: string, situation: Situation): Promise<string[]>
 const EDITS = /^pcs|^crm (?:configure|resource|node|maintenance) /;
 const READS =
   / (?:show|status|config|list|get\S*|describe|ref|relations|query|why|locate|scores|operations|constraints|audit|test|ptest|verify|plan|cib|cibstatus|history|ra)\b/;
-const commands = (await tableCommands()).filter(({ name }) => EDITS.test(name) && !READS.test(name));
+/** The stepped cluster has no remote nodes. */
+const linesFor = (command: TableCommand): string[] =>
+  linesOf(command, SEED).filter((line) => !/--wait|--simulate|\b(?:bundle|box|boxed|far|vm|guest)\b/.test(line));
+const commands = (await tableCommands()).filter(
+  (each) => EDITS.test(each.name) && !READS.test(each.name) && linesFor(each).length > 0,
+);
 
 t.test('a dry run agrees with its command', async (t) => {
   const random = new Random(SEED);
   const [healthy, ...troubled] = Object.keys(SITUATIONS) as [Situation, ...Situation[]];
   const found: string[] = [];
   for (const command of commands) {
-    const lines = linesOf(command, SEED).filter((line) => !/--wait|--simulate/.test(line));
-    for (const line of new Set(Array.from({ length: Math.min(lines.length, scaled(1)) }, () => random.pick(lines))))
+    const lines = linesFor(command);
+    for (const line of new Set(Array.from({ length: scaled(1) }, () => random.pick(lines))))
       for (const situation of [healthy, random.pick(troubled)])
         for (const text of await violations(line, situation)) found.push(`${line} (${situation}): ${text}`);
   }
@@ -128,7 +133,7 @@ t.test('so does that of a removal, in every situation', async (t) => {
 
 t.test('with --wait, a command that has changed the cluster returns when that is idle', async (t) => {
   const random = new Random(SEED);
-  const lines = commands.filter(({ name }) => name.startsWith('crm')).map((each) => random.pick(linesOf(each, SEED)));
+  const lines = commands.filter(({ name }) => name.startsWith('crm')).map((each) => random.pick(linesFor(each)));
   for (const line of [...lines, 'crm resource param vip set port 81', 'crm maintenance on vip']) {
     const cluster = new SteppedCluster(top, cib);
     await cluster.run(line.replace('crm', 'crm -w'), { env });
