@@ -226,7 +226,7 @@ export class SteppedCluster {
 function readyIn(synapses: readonly Synapse[]): Synapse[] {
   const byAction = new Map(synapses.map((each) => [each.action.id, each]));
   const isReady = ({ inputs }: Synapse): boolean =>
-    inputs.every(({ id, pseudo }) => pseudo && isReady(byAction.get(id) as Synapse));
+    inputs.every(({ id, pseudo }) => pseudo && byAction.has(id) && isReady(byAction.get(id) as Synapse));
   return synapses
     .filter(({ action }) => !action.pseudo && /^(?:start|stop|promote|demote|monitor)$/.test(action.task))
     .filter(isReady);

@@ -15,12 +15,17 @@ export interface Reply {
   readonly upgrade?: readonly UpgradeStep[];
 }
 
+/** Which running resources a commit stops before it removes them, if not those that the cluster would stop afterwards. */
+export type Stops = 'none' | 'all';
+
 /** The common interface to a CIB in a file, a shadow copy or a daemon. */
 export interface CibClient {
   /** Only a `live` CIB has daemons that act on it. A `preview` is the copy in memory that a dry run changes. */
   readonly backend: 'file' | 'shadow' | 'live' | 'preview';
   /** The CIB that a preview was made from. */
   readonly original?: CibClient | undefined;
+  /** Tells a preview how a commit would have removed resources. */
+  noteStops?(stops: Stops | undefined): void;
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
   /** The capabilities that this cluster's daemons lack: see `whyMissing`. */

@@ -5,7 +5,7 @@ import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler } from './capabilities.js';
-import type { CibClient, Reply } from './client.js';
+import type { CibClient, Reply, Stops } from './client.js';
 import { fileEnvironment } from './file-environment.js';
 import { queryCib } from './find.js';
 
@@ -14,6 +14,7 @@ export class PreviewClient implements CibClient {
   readonly backend = 'preview';
   /** The configuration was changed by a request that does not override a lack of quorum. */
   needsQuorum = false;
+  stops: Stops | undefined;
   private readonly copy: Cib;
 
   /** @param base the whole CIB as it was read */
@@ -39,6 +40,10 @@ export class PreviewClient implements CibClient {
   }
 
   installedScheduler = async (): Promise<InstalledScheduler | undefined> => this.original.installedScheduler?.();
+
+  noteStops(stops: Stops | undefined): void {
+    this.stops = stops;
+  }
 
   async call(request: Request): Promise<Reply> {
     const upgrade: UpgradeStep[] = [];

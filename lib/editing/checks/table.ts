@@ -73,6 +73,11 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
 
 export const checkObjects = (scope: ObjectScope): Promise<CheckFinding[]> => runObjectChecks(OBJECT_CHECKS, scope);
 
+/** An agent that hangs must not hold up a command such as `resource stop`. */
+const needsAgents = (scope: Scope): boolean =>
+  readsAgents(scope) && (!scope.settings.onlyNew || scope.changes.some(concernsAgent));
+const withoutAgents = (scope: Scope): Scope => ({ ...scope, settings: { ...scope.settings, frequency: 'on-verify' } });
+
 export const CHECKS: readonly Check[] = [
   {
     run: () => [finding('schema-unknown', 'cannot validate the CIB: validate-with is not a known schema')],
@@ -93,15 +98,11 @@ export const CHECKS: readonly Check[] = [
   { run: ({ workspace, now }) => heuristicsFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace, client, settings, now }) => watchdogFindings(workspace, client, settings.env, now.getTime()) },
   {
-    run: checkObjects,
+    run: (scope) => checkObjects(needsAgents(scope) ? scope : withoutAgents(scope)),
     when: checksObjects,
     existing: 'demote',
-    async isConcerned(scope, whole, finds) {
-      const { settings, changes, objects } = scope;
-      if (!readsAgents(scope) || (settings.onlyNew && !changes.some(concernsAgent)))
-        return finds({ ...scope, settings: { ...settings, frequency: 'on-verify' } });
-      return (await finds(scope)) || mayShareUnique(objects, whole, settings.agents);
-    },
+    isConcerned: async (scope, whole, finds) =>
+      (await finds(scope)) || (needsAgents(scope) && mayShareUnique(scope.objects, whole, scope.settings.agents)),
   },
   { run: identityFindings, when: notRegression },
   { run: secretFindings, when: notRegression },

@@ -41,7 +41,7 @@ export function prefetchStatus(client: CibClient): StatusReader {
  * @param at milliseconds since 1970-01-01 UTC
  */
 export async function impactOfEdits(
-  { base, cib, renames, revision = cib }: Edits,
+  { base, cib, renames, stops, revision = cib }: Edits,
   client: CibClient,
   at: number,
   readStatus: StatusReader = () => queryStatus(client),
@@ -50,7 +50,7 @@ export async function impactOfEdits(
   const { output: status, version } = await readStatus();
   const cached = cache.get(revision);
   if (cached && at - cached.at < CACHE_TTL_MS && isSameVersion(cached.version, version)) return cached.impact;
-  const whole = { base: withStatus(base, status), cib: withStatus(cib, status), renames };
+  const whole = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
   const impact = await predictEdits(whole, client, at, findExposures);
   cache.set(revision, { impact, version, at });
   return impact;
@@ -71,9 +71,10 @@ export async function predictEdits(
 
 /** A commit first stops the running resources that it deletes or renames. */
 async function orderedStop(edits: Edits, at: number): Promise<OrderedStop | undefined> {
-  const removed = removedIds(edits);
+  const removed = edits.stops === 'none' ? [] : removedIds(edits);
   if (removed.length === 0) return undefined;
-  const ids = await (await import('../live/removed.js')).resourcesToStop(removed, edits.base, edits.cib, at);
+  const after = edits.stops === 'all' ? undefined : edits.cib;
+  const ids = await (await import('../live/removed.js')).resourcesToStop(removed, edits.base, after, at);
   if (ids.length === 0) return undefined;
   const { heldCopy } = await import('../live/held.js');
   return { ids, cib: heldCopy(edits.base, ids), cause: `${ids.join(', ')} must stop before the change` };

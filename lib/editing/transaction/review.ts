@@ -1,10 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { CibClient } from '../../clients/cib/client.js';
+import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
 import { type Verdict, verifyChange } from '../checks/verify.js';
 import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
 import type { Edits } from '../workspace/merge.js';
+import { removedIds } from '../workspace/removed-ids.js';
 import type { TransactionSettings } from './settings.js';
 
 /** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
@@ -28,6 +29,9 @@ export const verificationFailed = (): CibError => new CibError('schema_validatio
 export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
   settings.checks === 'none' ? NO_FINDINGS : verifyChange(edits, client, settings.checks, settings.now());
 
+const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
+  removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';
+
 /** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
 export class Review {
   private readonly seen = new Set<string>();
@@ -46,8 +50,10 @@ export class Review {
   }
 
   /** @param discarded the warnings of the merge, which precede the findings */
-  async run(edits: Edits, discarded: readonly string[] = []): Promise<void> {
+  async run(merged: Edits, discarded: readonly string[] = []): Promise<void> {
     const { client, settings, reviewer } = this;
+    const edits = { ...merged, stops: stopsOf(settings) };
+    if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
     reviewer.merged?.(edits);
     const found = await verdictOn(client, edits, settings);
     const verdict = {

@@ -5,7 +5,7 @@ import type { Merged } from '../../../cib/merge/merge.js';
 import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type CibClient, liveSource } from '../../clients/cib/client.js';
+import { type CibClient, liveSource, type Stops } from '../../clients/cib/client.js';
 import { changesSince, revisionIn } from '../journal/past.js';
 import { MergeConflict } from './merge-conflict.js';
 
@@ -21,6 +21,7 @@ export interface Edits {
   /** Identifies the state of `cib` for caches, if that element is changed in place. */
   readonly revision?: object;
   readonly purpose?: Purpose;
+  readonly stops?: Stops | undefined;
   /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;
 }

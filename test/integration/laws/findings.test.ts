@@ -106,12 +106,12 @@ const MISTAKES = [
     'pcs resource update vip prot=1 --force',
   ],
   [
-    'value-invalid',
+    'setting-ignored',
     'crm resource meta vip set priority high',
     'crm configure set vip.meta.priority high',
     'pcs resource meta vip priority=high',
   ],
-  ['ordering-cycle', 'crm configure order back Mandatory: app fs', 'pcs constraint order set app fs'],
+  ['ordering-cycle', 'crm configure order back Mandatory: web db-clone', 'pcs constraint order web then db-clone'],
   ['node-unknown', 'crm configure location l vip 5: n9', 'pcs constraint location vip prefers n9=5 --force'],
   [
     'timeout-short',

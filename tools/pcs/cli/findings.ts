@@ -22,7 +22,13 @@ const OWN: ReadonlySet<FindingCode> = new Set([
 ] satisfies FindingCode[]);
 
 /** A file is built step by step, perhaps for another host. The rest is verified when it is pushed. */
-const ON_FILES: ReadonlySet<FindingCode> = new Set(['side-effect', 'side-effect-restart', 'heuristics-unpaired']);
+const ON_FILES: ReadonlySet<FindingCode> = new Set([
+  'side-effect',
+  'side-effect-restart',
+  'heuristics-unpaired',
+  'value-invalid',
+  'setting-ignored',
+]);
 
 export const reviewerFor = ({ reports, isAboutCluster }: PcsContext): Reviewer => ({
   verified({ findings }) {
