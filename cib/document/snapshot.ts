@@ -11,12 +11,15 @@ const FORMAT = '1';
 export interface Snapshot {
   /** The metadata of each agent, by its full name. */
   readonly agents: ReadonlyMap<string, string>;
+  /** The installed agents whose metadata it lacks. Release 0.5.0 did not record them. */
+  readonly omitted: readonly string[] | undefined;
   /** The quorum votes as JSON; undefined if they could not be read. */
   readonly votes: string | undefined;
 }
 
-export function snapshotElement({ agents, votes }: Snapshot): Element {
+export function snapshotElement({ agents, omitted, votes }: Snapshot): Element {
   const element = new Element(SNAPSHOT_ELEMENT, { format: FORMAT, ...(votes !== undefined && { votes }) });
+  if (omitted) element.set('omitted', omitted.join(' '));
   for (const [name, metadata] of agents) element.append(new Element('agent', { name, metadata }));
   return element;
 }
@@ -34,5 +37,5 @@ export function snapshotIn(cib: Element): Snapshot | undefined {
   const agents = element
     .elements('agent')
     .map((agent) => [agent.get('name') ?? '', agent.get('metadata') ?? ''] as const);
-  return { agents: new Map(agents), votes: element.get('votes') };
+  return { agents: new Map(agents), omitted: element.get('omitted')?.split(' '), votes: element.get('votes') };
 }

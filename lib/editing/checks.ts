@@ -1,9 +1,8 @@
-/** Verifies a configuration or a change. */
+/** The findings of verification, and single checks. A `Transaction` runs them all. */
 export { adviceOn } from './checks/advice.js';
 export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
 export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
-
 export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, didYouMean, finding, type Problem, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing } from './checks/heuristics.js';
@@ -14,5 +13,5 @@ export { validate } from './checks/schema.js';
 export { checkObjects } from './checks/table.js';
 export { checkTypos } from './checks/typos.js';
 export { schemaFaults } from './checks/values.js';
-export { blocks, type CheckSettings, defaultChecks, type Verdict, verify, verifyChange } from './checks/verify.js';
+export { blocks, type CheckSettings, defaultChecks, type Verdict } from './checks/verify.js';
 export { watchdogProblems } from './checks/watchdog.js';

@@ -44,11 +44,13 @@ export async function takeSnapshot(
     RESOURCES_AND_TEMPLATES.has(name),
   );
   const configured = resources.flatMap((each) => resourceView(each).agent ?? []);
-  const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installedAgents(env))], env, progress);
+  const installed = installedAgents(env);
+  const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installed)], env, progress);
+  const omitted = onlyConfigured ? installed.map(agentText).filter((name) => !agents.has(name)) : [];
   const { cib, count } = await maskedCib(output, configuredSecrets(env, obscurePattern), now);
   const status = cib.child('status') ?? cib.append(new Element('status'));
   status.child(SNAPSHOT_ELEMENT)?.remove();
-  status.append(snapshotElement({ agents, votes: votes && JSON.stringify(votes) }));
+  status.append(snapshotElement({ agents, omitted, votes: votes && JSON.stringify(votes) }));
   const missing = new Set(configured.map(agentText).filter((name) => !agents.has(name)));
   const warnings = [
     ...[...missing].map(

@@ -1,3 +1,4 @@
+import { snapshotIn } from '../../cib/document/snapshot.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import { resourcesIn, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -35,7 +36,7 @@ export async function uncheckedAgents(
         deployed && wouldBeInSnapshot(agent, deployed, env) && (await isRefused(object, workspace, env));
       const meant = isMissing ? nearestAgent(agent, installedAgents(env)) : intendedAgent(agent, env);
       const remedy = deployed
-        ? 'install it on the cluster, and take a snapshot of all agents'
+        ? `${isMissing ? 'install it on the cluster, and ' : ''}take a snapshot of all agents`
         : 'install the agent, or use a snapshot';
       const reason = deployed ? 'the snapshot lacks this agent' : 'its metadata is not available';
       const problem = {
@@ -57,16 +58,17 @@ export async function uncheckedAgents(
  */
 function wouldBeInSnapshot(agent: AgentName, deployed: Element, env: Environment): boolean {
   const { standard, type } = agent;
+  const omitted = snapshotIn(deployed)?.omitted;
   const used = new Set(
     resourcesIn(deployed)
       .flatMap((each) => agentOf(each) ?? [])
       .map(agentText),
   );
-  if (used.has(agentText(agent))) return false;
-  if (standard === 'ocf' || standard === 'stonith') return true;
-  return (
-    !/[@./]/.test(type) && installedAgents(env).some((each) => each.standard === standard && !used.has(agentText(each)))
-  );
+  if (used.has(agentText(agent)) || omitted?.includes(agentText(agent))) return false;
+  const unused = installedAgents(env).filter((each) => !used.has(agentText(each)));
+  // An older snapshot of only the agents in use does not say which others are installed.
+  if (standard === 'ocf' || standard === 'stonith') return omitted !== undefined || unused.length > 0;
+  return !/[@./]/.test(type) && unused.some((each) => each.standard === standard);
 }
 
 async function isRefused(object: ConfiguredObject, workspace: Workspace, env: Environment): Promise<boolean> {

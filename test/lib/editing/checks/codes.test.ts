@@ -1,11 +1,13 @@
 /** Each code of the reference has an example that produces it. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import type { CibClient } from '../../../../lib/clients/cib/client.js';
 import { documentClient } from '../../../../lib/clients/cib/document.js';
-import { defaultChecks, FINDING_CODES, type FindingCode, verify } from '../../../../lib/editing/checks.js';
+import { verify } from '../../../../lib/editing/checks/verify.js';
+import { defaultChecks, FINDING_CODES, type FindingCode } from '../../../../lib/editing/checks.js';
 import { update } from '../../../../lib/editing/edits.js';
 import { Workspace } from '../../../../lib/editing/workspace.js';
 import { checkNodeNamedAsCommand } from '../../../../shell/levels/configure/mistakes.js';

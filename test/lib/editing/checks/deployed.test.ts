@@ -1,10 +1,12 @@
 /** The checks that compare a change with the cluster that it is meant for. */
+
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import type { CibClient } from '../../../../lib/clients/cib/client.js';
-import { defaultChecks, verifyChange } from '../../../../lib/editing/checks.js';
+import { verifyChange } from '../../../../lib/editing/checks/verify.js';
+import { defaultChecks } from '../../../../lib/editing/checks.js';
 import { update } from '../../../../lib/editing/edits.js';
 import { Workspace } from '../../../../lib/editing/workspace.js';
 import { parseContextFor } from '../../../../shell/syntax/context.js';
