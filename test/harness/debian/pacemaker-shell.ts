@@ -92,6 +92,11 @@ const STAGES: Record<string, Stage> = {
     const before = await hosts.run('node1', VERSION);
     const renamed = await hosts.attempt('node1', 'metronome pcs property set fencing-enabled=true');
     t.match(renamed.output, /ignores fencing-enabled: use stonith-enabled; nothing was changed/);
+    for (const preview of ['metronome pcs property set', 'mcrm configure property'])
+      t.match(await hosts.attempt('node1', `${preview} start-interlock=true --dry-run`), {
+        status: 1,
+        output: /would be refused: start-interlock needs metronome's daemons/,
+      });
     for (const command of ['node delete node2', 'cluster remove -y -c node2'])
       t.match(
         (await hosts.attempt('node1', `mcrm --force ${command}`)).output,

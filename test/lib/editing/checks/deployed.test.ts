@@ -1,6 +1,6 @@
 /** The checks that compare a change with the cluster that it is meant for. */
 
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
@@ -111,5 +111,22 @@ t.test('check and apply compare files with a snapshot', async (t) => {
     await run(`configure apply ${file} --plan`);
     const planned = output();
     for (const { message } of found.filter(({ code }) => !/^(agent|secret)/.test(code))) t.match(planned, message);
+  }
+});
+
+t.test('an agent that a snapshot only omits is not missing', async (t) => {
+  const directory = t.testdir();
+  const [file, snapshot, older] = ['a.crm', 'new.xml', 'old.xml'].map((name) => join(directory, name)) as [
+    string,
+    string,
+    string,
+  ];
+  t.ok(await withAgent(directory, { cib: CIB }).run(`snapshot ${snapshot} configured`));
+  writeFileSync(older, readFileSync(snapshot, 'utf8').replace(/ omitted="[^"]*"/, ''));
+  writeFileSync(file, 'property stonith-enabled=false\nprimitive w ocf:heartbeat:Web');
+  for (const CIB_file of [snapshot, older]) {
+    const { run, output } = withAgent(directory, { env: { CIB_file } });
+    t.ok(await run(`check --strict ${file}`));
+    t.match(output(), /note: ocf:heartbeat:Web: not checked/);
   }
 });
