@@ -1,10 +1,12 @@
 /** The configuration that source files are checked in. */
+
 import { emptyCib } from '../../cib/document/empty.js';
 import { sectionIn } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
 import { openCib } from '../../lib/clients/cib/open.js';
-import { readCurrent, Workspace } from '../../lib/editing/workspace.js';
+import { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
 import type { Session } from '../session.js';
 import type { ParseContext } from '../syntax/kind.js';
@@ -39,7 +41,7 @@ export async function emptySurroundings(session: Session): Promise<Surroundings>
   const file = session.env['CIB_file'];
   if (!file) return surroundingsIn(session, emptyCib());
   const client = await openCib({ CIB_file: file }, 'crm', undefined, { unchecked: true });
-  const { cib } = await readCurrent(client).finally(() => client.close());
+  const cib = await queryCib(client).finally(() => client.close());
   const base = emptyCib(cib.get('validate-with'));
   for (const node of sectionIn(cib, 'nodes')?.elements('node') ?? []) {
     // Its attributes may refer to objects that the files lack.
