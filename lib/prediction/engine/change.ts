@@ -4,7 +4,7 @@
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { serviceOf } from '../../../cib/cluster/placement/services.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -56,6 +56,10 @@ const WORKING: Infrastructure = {
 const losesNode = ({ changes }: Cluster): boolean =>
   changes.some((change) => change.kind === 'node' && change.task !== 'Fence (on)');
 
+/** While a connection is down, the engine cannot tell an abort from the loss of the node and its running resources. */
+const reconnects = ({ task, primitive }: Step): boolean =>
+  task === 'start' && primitive.isRemoteConnection && primitive.activeNodes.length > 0 && !bundleOf(primitive);
+
 const mayChangeScore = ({ action, task, primitive, node }: Step, { keepsScores }: AgentModel): boolean =>
   maySetScore(action) && (!keepsScores || (task === 'start' && !hasScore(primitive, node)));
 
@@ -101,7 +105,8 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     const mayAbort =
       hasAwaited || whole.operations.some((each) => abortsTransition(each) || mayChangeScore(each, agents));
     // What follows the loss of a node depends on the votes, and on when the node returns.
-    if (!mayAbort || isSingle || losesNode(cluster) || stallOf(cluster) || world().controllers.length === 0) {
+    const isLast = isSingle || losesNode(cluster) || stallOf(cluster) || whole.operations.some(reconnects);
+    if (!mayAbort || isLast || world().controllers.length === 0) {
       transitions.push(whole);
       return end([cluster]);
     }

@@ -16,6 +16,8 @@ export function disconnect(world: World, { primitive, task }: Operation, earlier
   if (task !== 'stop') return;
   const node = primitive.cluster.nodes.find(({ remote }) => remote === primitive || remote?.container === primitive);
   if (!node || earlier.some((each) => each.primitive === primitive && each.task === 'migrate_to')) return;
+  // A node that still counted as connected would be fenced in the next transition.
+  if (primitive.isRemoteConnection && world.agents) world.stateOf(node).set('in_ccm', 'false');
   if (primitive.isRemoteConnection) world.deleteAttributes(node, (name) => NOT_RESTORED.test(name));
   else for (const each of node.running) if (!each.managed) world.facts.crashed.add(instanceKey(each, node));
 }

@@ -113,3 +113,11 @@ t.test('a plan invents nothing for an incomplete CIB', async (t) => {
   for (const edit of [SWITCHOVER, NIGHT, 'delete fs'])
     t.notMatch(await planOf(cluster, edit), / \* /, `without status: ${edit}`);
 });
+
+t.test('a remote node whose connection stops cleanly is not fenced', async (t) => {
+  const cluster = await clusterOf(t.testdir(), [POWER, DATABASE, 'primitive far ocf:pacemaker:remote'].join('\n'));
+  start(cluster);
+  const plan = await planOf(cluster, 'location nowhere far rule -inf: defined #uname');
+  t.match(plan, /Stop +far/);
+  t.notMatch(plan, /Fence/);
+});
