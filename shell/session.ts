@@ -102,7 +102,7 @@ export class Session implements SetupContext {
   /** The errors reported for the line being run. */
   errors: string[] = [];
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
-  commitWithheld: 'failed' | 'was a dry run' | 'was not run for them' | undefined;
+  commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | 'was not run for them' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
   /** The current line has committed to the cluster, or found nothing left to commit. So `--wait` applies. */

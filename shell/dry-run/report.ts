@@ -1,5 +1,6 @@
 /** The result of a dry run: what its commands did to the copies, and what the cluster would do about it. */
 
+import { liveSource } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { type Plan, Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -17,6 +18,7 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   const { previews } = session;
   if (!previews?.hasRun) return result;
   previews.hasRun = false;
+  const isScript = session.line > 0;
   session.line = 0;
   if (session.answer) session.answer.ran = true;
   const changed = [...previews.copies].filter(
@@ -28,6 +30,10 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   const plan = copy && (await planOf(session, copy, shadow));
   const { diff, impact, warnings = [], refusal } = plan ?? {};
   for (const text of warnings) session.say('warning', text);
+  if (isScript && copy && copy.writes > 1 && liveSource(copy)) {
+    const risk = 'the cluster acts on each, and may interrupt more';
+    session.say('warning', `the script commits ${copy.writes} times, but the plan is for their sum: ${risk}`);
+  }
   await show(session, PREVIEW, { value: { changes: [], ...diff, ...(impact && { impact }) } });
   if (refusal) session.say('error', `the change would be refused: ${refusal.message}`);
   session.narrate('Dry run: nothing was changed.\n');

@@ -68,3 +68,10 @@ export function planResult(session: Session, plan: Plan<Preview>): CommandResult
   report(session, errorOf(refusal));
   return { ...(diff && { value }), failed: true };
 }
+
+/** The command `plan` for the staged edits. The end of a script then no longer commits them. */
+export async function planStaged(session: Session, words: CommitWords): Promise<CommandResult<Preview>> {
+  const staged = await session.workspace({ showsConflicts: false });
+  if (staged.isChanged) session.commitWithheld ??= 'did not follow `plan`';
+  return planResult(session, await planOfStaged(session, staged, words));
+}

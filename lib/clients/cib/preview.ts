@@ -1,6 +1,7 @@
 import { Cib } from '../../../cib/document/cib.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
@@ -14,6 +15,8 @@ export class PreviewClient implements CibClient {
   readonly backend = 'preview';
   /** The configuration was changed by a request that does not override a lack of quorum. */
   needsQuorum = false;
+  /** The number of requests that have changed the copy. */
+  writes = 0;
   stops: Stops | undefined;
   private readonly copy: Cib;
 
@@ -54,6 +57,7 @@ export class PreviewClient implements CibClient {
     };
     const options = { ...request.options, noModificationTime: true };
     const { output, version, edits } = await perform(this.copy, { ...request, options }, { ...environment, validate });
+    if (edits) this.writes++;
     if (edits?.changesConfiguration && !request.options?.withoutQuorum) this.needsQuorum = true;
     return { output: output?.clone(), version, upgrade };
   }
@@ -68,6 +72,8 @@ export class PreviewClient implements CibClient {
 
   private async isBaseValid(): Promise<boolean> {
     const { validateConfigured } = await import('../../../cib/schema/validate.js');
-    return this.original.backend !== 'live' || (await validateConfigured(this.base)).length === 0;
+    return (
+      this.original.backend !== 'live' || (await validateConfigured(this.base).catch(ignoreCibError))?.length === 0
+    );
   }
 }

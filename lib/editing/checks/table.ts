@@ -81,7 +81,7 @@ const withoutAgents = (scope: Scope): Scope => ({ ...scope, settings: { ...scope
 export const CHECKS: readonly Check[] = [
   {
     run: () => [finding('schema-unknown', 'cannot validate the CIB: validate-with is not a known schema')],
-    when: ({ schema }) => schema === 'unknown',
+    when: ({ schema, settings }) => schema === 'unknown' && !settings.onlyNew,
   },
   {
     run: ({ workspace, now }) => schedulerFindings(workspace.cib, now.getTime()),

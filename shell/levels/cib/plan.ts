@@ -18,10 +18,9 @@ export const PLAN = command({
     'test',
   ]),
   async run(words, session) {
-    const { planOfCopy, planOfStaged, planResult } = await import('../plans.js');
-    const staged = session.openWorkspace;
-    if (!words.name && !session.env['CIB_shadow'] && staged?.isChanged)
-      return planResult(session, await planOfStaged(session, staged, words));
+    const { planOfCopy, planResult, planStaged } = await import('../plans.js');
+    if (!words.name && !session.env['CIB_shadow'] && session.openWorkspace?.isChanged)
+      return planStaged(session, words);
     const shadow = await readShadow(session, words.name);
     warnOfStaged(session, shadow);
     return planResult(session, await planOfCopy(session, shadow, words));

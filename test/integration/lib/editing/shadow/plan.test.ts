@@ -1,6 +1,8 @@
 /** Previews of a shadow copy and of single commands on a live CIB. The oracle is the commit that follows. */
+
 import assert from 'node:assert';
 import t from 'tap';
+import { reportDryRun } from '../../../../../shell/dry-run/report.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmShadow } from '../../../../../tools/crm_shadow.js';
 import { invoke } from '../../../../harness/invoke.js';
@@ -113,6 +115,24 @@ t.test('a script does not commit edits that it only previewed', async (t) => {
   t.equal(await whole(), before);
 });
 
+t.test('nor edits that it only planned', async (t) => {
+  const before = await whole();
+  const { run, session, output } = bench(home, { env });
+  t.ok(await run('configure', 'set web.priority 7', 'plan', 'quit'));
+  await session.close();
+  t.match(output(), /\+ meta priority=7[\s\S]*not committed, because `commit` did not follow `plan`/);
+  t.equal(await whole(), before);
+});
+
+t.test("a script's dry run admits that it plans only the sum of its commits", async (t) => {
+  const { run, session, output } = bench(home, { env, options: { dryRun: true } });
+  session.line = 1;
+  await run('resource stop web', 'resource start web');
+  await reportDryRun(session, { ok: true, status: 0 });
+  await session.close();
+  t.match(output(), /WARNING: the script commits 2 times/);
+});
+
 t.test('a dry run fails without the right to change the status', async (t) => {
   const acls =
     '<acls><acl_role id="r"><acl_permission id="p" kind="read" xpath="/cib"/></acl_role><acl_target id="nobody"><role id="r"/></acl_target></acls>';
@@ -172,4 +192,16 @@ t.test('during a trial, a preview has the refusal and the warning of its command
   const previewed = await warningOf('configure property batch-limit=9 --dry-run');
   t.ok(previewed);
   t.equal(previewed, await warningOf('configure property batch-limit=9'));
+});
+
+t.test('a user who cannot read the name of the schema gets no message about it', async (t) => {
+  for (const line of [
+    'role own write ref:web read xpath:/cib/status',
+    'acl_target nobody own',
+    'property enable-acl=true',
+  ])
+    await crm(`configure ${line}`);
+  const asOwner = (line: string) => shell(line, { env: { CIB_user: 'nobody' } });
+  t.match(await asOwner('resource stop web --dry-run'), { status: 0, output: /target-role=Stopped/ });
+  t.same(await asOwner('resource stop web'), { status: 0, output: '' });
 });
