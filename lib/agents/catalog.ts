@@ -11,8 +11,8 @@ export interface AgentCatalog {
 }
 
 /** The agents of this host, or of the snapshot that the environment names. */
-export const agentCatalog = (env: Environment): AgentCatalog => ({
-  metadata: async (agent) => (await import('./read.js')).findAgent(agent, env),
+export const agentCatalog = (env: Environment, timeoutMs?: number): AgentCatalog => ({
+  metadata: async (agent) => (await import('./read.js')).findAgent(agent, env, timeoutMs),
   isInstalled: async (agent) => (await import('./list.js')).agentFile(agent, env) !== undefined,
   installed: async () => (await import('./list.js')).installedAgents(env),
 });

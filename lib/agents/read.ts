@@ -29,11 +29,15 @@ const metadataCache = new Map<string, { readonly metadata: Promise<AgentMetadata
  * An agent's metadata, cached in memory and on disk.
  * @throws CibError `ENOENT` if there is no such agent, `EIO` if it fails, `bad_xml` if its output is invalid
  */
-export async function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
-  const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)}`;
+export async function readAgent(
+  agent: AgentName,
+  env: Environment,
+  timeout = AGENT_TIMEOUT_MS,
+): Promise<AgentMetadata> {
+  const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)} ${timeout}`;
   const known = metadataCache.get(key);
   if (known && systemClock.monotonic() < known.expiresAt) return known.metadata;
-  const entry = { metadata: readMetadata(agent, env).then(parseMetadata), expiresAt: Infinity };
+  const entry = { metadata: readMetadata(agent, env, timeout).then(parseMetadata), expiresAt: Infinity };
   metadataCache.set(key, entry);
   try {
     return await entry.metadata;
@@ -44,8 +48,8 @@ export async function readAgent(agent: AgentName, env: Environment): Promise<Age
 }
 
 /** Like `readAgent`, but undefined if the agent is missing or broken. */
-export const findAgent = (agent: AgentName, env: Environment): Promise<AgentMetadata | undefined> =>
-  readAgent(agent, env).catch(ignoreCibError);
+export const findAgent = (agent: AgentName, env: Environment, timeout?: number): Promise<AgentMetadata | undefined> =>
+  readAgent(agent, env, timeout).catch(ignoreCibError);
 
 /** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
 function revisionOf(agent: AgentName, env: Environment): string {
@@ -57,7 +61,7 @@ function revisionOf(agent: AgentName, env: Environment): string {
 const mayBeUnit = ({ standard }: AgentName): boolean => standard === 'systemd' || standard === 'service';
 
 /** An agent's metadata as XML text. @throws as `readAgent`, apart from `bad_xml` */
-export async function readMetadata(agent: AgentName, env: Environment): Promise<string> {
+export async function readMetadata(agent: AgentName, env: Environment, timeout = AGENT_TIMEOUT_MS): Promise<string> {
   const name = agentText(agent);
   const saved = snapshotAgents(env);
   if (saved) {
@@ -80,26 +84,32 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
   // Some agents use the resource id in their metadata.
   const agentEnv = { ...env, OCF_ROOT: dirname(ocfDirectory(env)), OCF_RESOURCE_INSTANCE: agent.type };
   const output = isPlugin
-    ? await pluginMetadata(agent.type, file, agentEnv, outputOf)
-    : await (fencing ? readFenceMetadata(file, agentEnv) : outputOf(file, ['meta-data'], agentEnv));
+    ? await pluginMetadata(agent.type, file, agentEnv, outputOf.bind(undefined, timeout))
+    : await (fencing ? readFenceMetadata(file, agentEnv, timeout) : outputOf(timeout, file, ['meta-data'], agentEnv));
   const metadata = fencing && !isPlugin ? adjustFenceMetadata(output) : output;
   writeCached(name, file, metadata, env);
   return metadata;
 }
 
-async function outputOf(file: string, args: readonly string[], env: Environment, input?: string): Promise<string> {
-  const end = await startProgram(file, args, { env, timeout: AGENT_TIMEOUT_MS, input }).ended;
+async function outputOf(
+  timeout: number,
+  file: string,
+  args: readonly string[],
+  env: Environment,
+  input?: string,
+): Promise<string> {
+  const end = await startProgram(file, args, { env, timeout, input }).ended;
   if (end.kind === 'exited' && end.status === 0) return end.stdout;
   throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
 }
 
 /** Passes the action on standard input, like Pacemaker. Some agents only support `-o`, which release 0.1.0 used. */
-async function readFenceMetadata(file: string, env: Environment): Promise<string> {
+async function readFenceMetadata(file: string, env: Environment, timeout: number): Promise<string> {
   const input = 'action=metadata\n';
-  const end = await startProgram(file, [], { env, timeout: AGENT_TIMEOUT_MS, input }).ended;
+  const end = await startProgram(file, [], { env, timeout, input }).ended;
   if (end.kind !== 'exited') throw new CibError('EIO', `${file} failed: ${endText(end)}`);
   if (end.status === 0 && end.stdout.includes('<resource-agent')) return end.stdout;
-  return outputOf(file, ['-o', 'metadata'], env, input);
+  return outputOf(timeout, file, ['-o', 'metadata'], env, input);
 }
 
 /** The fencer supplies these parameters, so they are never required. */

@@ -10,6 +10,7 @@ export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';
 export { validate } from './checks/schema.js';
+export { advisoryChecks } from './checks/settings.js';
 export { checkObjects } from './checks/table.js';
 export { checkTypos } from './checks/typos.js';
 export { schemaFaults } from './checks/values.js';

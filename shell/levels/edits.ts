@@ -53,9 +53,8 @@ async function immediately(
   { named, withoutQuorum }: Immediate,
 ): Promise<[TransactionSettings, Reviewer]> {
   noteCommit(session, await session.cib());
-  const usual = await checkSettings(session);
-  // crmsh's regression tests expect no check of objects here.
-  const checks = { ...usual, named, onlyNew: true, frequency: usual.isRegression ? 'never' : usual.frequency } as const;
+  const { advisoryChecks } = await import('../../lib/editing/checks.js');
+  const checks = advisoryChecks(await checkSettings(session), named);
   const verified: Reviewer['verified'] = ({ findings }) => {
     for (const each of findings) session.tell({ ...each, level: 'warning' });
   };

@@ -1,6 +1,5 @@
-import { ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
 import type { ExposureFinder } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
@@ -45,7 +44,7 @@ export async function warnIfUnreliable(session: Session, client: CibClient): Pro
 }
 
 export async function warnIfRestricted(session: Session, client: CibClient): Promise<void> {
-  const { isRestricted } = await import('../../lib/clients/cib/restricted.js');
-  if (liveSource(client) && (await isRestricted(session.env).catch(ignoreCibError)))
-    session.say('warning', 'the prediction may be wrong: ACLs restrict this user, so it covers only the readable CIB');
+  const { restrictionWarning } = await import('../../lib/clients/cib/restricted.js');
+  const warning = await restrictionWarning(client, session.env);
+  if (warning !== undefined) session.say('warning', warning);
 }

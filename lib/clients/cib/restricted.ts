@@ -1,5 +1,7 @@
+import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Environment } from '../../os/environment.js';
 import { withClient } from '../with-client.js';
+import { type CibClient, liveSource } from './client.js';
 import { isSubjectToAcls } from './guard.js';
 import { openLive } from './live.js';
 
@@ -7,4 +9,12 @@ import { openLive } from './live.js';
 export function isRestricted(env: Environment): Promise<boolean> {
   // The test subscribes to changes, so it gets a connection of its own.
   return withClient(openLive(env, 'crm'), isSubjectToAcls);
+}
+
+/** The warning for a prediction from a CIB of which ACLs may hide parts. */
+export async function restrictionWarning(client: CibClient, env: Environment): Promise<string | undefined> {
+  const isPartial = liveSource(client) && (await isRestricted(env).catch(ignoreCibError));
+  return isPartial
+    ? 'the prediction may be wrong: ACLs restrict this user, so it covers only the readable CIB'
+    : undefined;
 }

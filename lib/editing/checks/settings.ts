@@ -42,6 +42,19 @@ export const defaultChecks = (env: Environment): CheckSettings => ({
   ignoreMissing: false,
 });
 
+/** An agent that hangs must not hold up a repair for the sake of a warning. */
+const ADVISORY_TIMEOUT_MS = 3000;
+
+/** The settings for a command that writes at once, and only warns of the problems that it adds. */
+export const advisoryChecks = (usual: CheckSettings, named: CheckSettings['named']): CheckSettings => ({
+  ...usual,
+  named,
+  onlyNew: true,
+  agents: agentCatalog(usual.env, ADVISORY_TIMEOUT_MS),
+  // crmsh's regression tests expect no check of objects there.
+  frequency: usual.isRegression ? 'never' : usual.frequency,
+});
+
 /** Whether a finding blocks a commit. */
 export const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
   serious === true || (strict && level === 'error');

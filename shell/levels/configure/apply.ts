@@ -171,7 +171,10 @@ async function planChanges(
   const transaction = Transaction.of(await session.cib(), workspace, await planSettings(session, options));
   await warnIfRestricted(session, transaction.client);
   const plan = await transaction.plan(() => ({ changes }));
-  const { failed } = planResult(session, plan);
+  // A job that looks for drift often runs as a user who may only read.
+  const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);
+  if (isOnlyDenied) session.say('warning', `this user's \`apply\` would be refused: ${plan.refusal?.message}`);
+  const { failed } = planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan);
   const value = { changes, ...(plan.impact && { impact: plan.impact }), applied: false };
   return failed ? { value, failed } : { value, status: EXIT_CHANGES };
 }

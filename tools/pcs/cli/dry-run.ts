@@ -3,6 +3,7 @@ import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
+import { restrictionWarning } from '../../../lib/clients/cib/restricted.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { impactText } from '../../../lib/editing/impact.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
@@ -25,7 +26,8 @@ export async function dryRun(command: PcsCommand, words: readonly string[], cont
   const answer = (await command.run(words, context.onCopy(copy))) ?? undefined;
   const settings = { now, findExposures: exposureFinder({ env: context.env, now, cib: async () => original }) };
   const { diff: lines = [], impact, warnings, refusal } = await Transaction.planPreview(copy, settings, describe);
-  for (const text of warnings) context.reports.warning(text);
+  const partial = impact && (await restrictionWarning(original, context.env));
+  for (const text of warnings.concat(partial ?? [])) context.reports.warning(text);
   if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
   else if (lines.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
   return {

@@ -1,5 +1,5 @@
 /** pcs's side of a transaction. Its commands refuse by their own validation, so findings only warn. */
-import { defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
+import { advisoryChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
 import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
 import type { PcsContext } from './context.js';
 
@@ -10,7 +10,7 @@ export function settingsFor(
   changed?: Iterable<string>,
 ): TransactionSettings {
   const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
-  const checks = { ...defaultChecks(env), named, onlyNew: true };
+  const checks = advisoryChecks(defaultChecks(env), named);
   return { now: () => world.now(), checks, acceptsErrors: true, removal };
 }
 

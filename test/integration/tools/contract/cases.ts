@@ -201,7 +201,7 @@ const REMOVALS: readonly Case[] = [
   {
     run: "printf 'primitive s ocf:test:Service key=lrm://\\nrename s z\\nrefresh\\n' | crm configure",
     status: 0,
-    output: /z cannot start until you run `crm resource secret z set key/,
+    output: /z cannot start: first run `cibsecret --no-cib set z key`/,
   },
   refused(
     `printf 'scenario quiet\\nexpect b not restarted\\nexpect g2 not restarted\\n' > quiet

@@ -205,3 +205,12 @@ t.test('a user who cannot read the name of the schema gets no message about it',
   t.match(await asOwner('resource stop web --dry-run'), { status: 0, output: /target-role=Stopped/ });
   t.same(await asOwner('resource stop web'), { status: 0, output: '' });
 });
+
+t.test("a reader's plan of files reports the drift, and that the reader could not apply them", async (t) => {
+  for (const line of ['role all read cib', 'acl_target daemon all', `save ${home}/all.crm`, 'set web.priority 3'])
+    await crm(`configure ${line}`);
+  t.match(await shell(`configure apply ${home}/all.crm --plan`, { env: { CIB_user: 'daemon' } }), {
+    status: 2,
+    output: /WARNING: this user's `apply` would be refused: Permission denied/,
+  });
+});
