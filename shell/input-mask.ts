@@ -5,11 +5,11 @@ import { glob } from '../lib/command/glob.js';
 import { InputSecrets, type InputWord } from '../lib/command/input-secrets.js';
 import { logicalLines, scanWords } from './grammar/words.js';
 
-/** `resource secret`, also abbreviated. */
+/** `resource secret`, also abbreviated. In another position, a word such as `st` is an ID. */
 const SECRET_COMMAND = /^se?c?r?e?t?$/i;
 
 /** Of other lines, such as a long group, only the command and the ID matter. */
-const MAY_HAVE_SECRET = /[=:"'<\\]|set|pass/i;
+const MAY_HAVE_SECRET = /[=:"'<>\\]|set|pass/i;
 const HEAD_LENGTH = 200;
 
 /** The built-in names and those of `core.obscure_pattern`. Undefined if that option is empty. */
@@ -49,9 +49,10 @@ function addText(secrets: InputSecrets, input: string): void {
   const lines = (tryOrUndefined(() => logicalLines(input)) ?? []).map(({ text }) => text);
   // An argument of the program can contain a line break.
   const isOneLine = lines.length > 1 && scanWords(lines[0] as string).at(-1)?.open !== undefined;
-  for (const line of isOneLine ? [input, ...lines] : lines) {
-    if (line.startsWith('#') && !line.includes('=')) continue;
-    const scanned = scanWords(MAY_HAVE_SECRET.test(line) ? line : line.slice(0, HEAD_LENGTH));
+  for (const whole of isOneLine ? [input, ...lines] : lines) {
+    if (whole.startsWith('#') && !whole.includes('=')) continue;
+    const line = MAY_HAVE_SECRET.test(whole) ? whole : whole.slice(0, HEAD_LENGTH);
+    const scanned = scanWords(line);
     const words = scanned.map(({ text, start, end }) => ({ text, typed: line.slice(start, end) }));
     secrets.addWords(words).addQuoted(line);
     addSetValue(secrets, words);
@@ -65,7 +66,9 @@ function addSetValue(secrets: InputSecrets, words: readonly InputWord[]): void {
   const verb = words.findIndex(({ text }) => text === 'set');
   if (verb < 0) return;
   const operands = words.slice(verb + 1).filter(({ text }) => !/^--(?:dry-run|force)$/.test(text));
-  const isStored = words.slice(Math.max(verb - 3, 0), verb).some(({ text }) => SECRET_COMMAND.test(text));
+  const isStored =
+    SECRET_COMMAND.test(words[verb - 2]?.text ?? '') ||
+    words.slice(Math.max(verb - 3, 0), verb).some(({ text }) => text === 'secret');
   const isSecret = ({ text }: InputWord): boolean =>
     text.startsWith('/')
       ? text.split(/[^\w-]+/).some((name) => secrets.isSecretName(name))

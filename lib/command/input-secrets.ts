@@ -14,6 +14,9 @@ export interface InputWord {
 
 /** A shorter secret also occurs by chance. */
 const MIN_DISTINCT_LENGTH = 4;
+/** A value such as `mysql`, `test` or `true` also occurs in IDs, file names and the text of messages. */
+const ORDINARY_WORD = /^[a-z]{4,9}$/;
+const QUOTES = ['""', "''", '<>'];
 /** How many words at the start of a line can be the command and the ID of its object. */
 const HEAD_WORDS = 4;
 
@@ -68,7 +71,7 @@ export class InputSecrets {
   }
 
   private addWithin({ text, typed = text }: InputWord, label: string, value: string, isWhole: boolean): void {
-    this.addValue(label, { text: value });
+    this.addValue(label, { text: value }, isWhole);
     if (isWhole) this.addPhrase(typed, `${label}=${HIDDEN}`);
     else if (!typed.includes(value)) this.addPhrase(typed, text.replaceAll(value, HIDDEN));
   }
@@ -104,20 +107,26 @@ export class InputSecrets {
       if (name === undefined || !this.names.test(name)) continue;
       for (const [, head, ...groups] of tag.matchAll(XML_VALUE)) {
         const [text = '', quote = ''] = groups.filter((group) => group !== undefined).reverse();
-        this.addValue(`${head}${quote}`, { text });
+        this.addValue(`${head}${quote}`, { text }, head === 'value=');
         // Without its closing quote, the value includes the markup that follows it.
-        this.addValue(name, { text: text.replace(/\s*\/>.*|\/$|\s+[\w-]+=$/s, '') });
+        this.addValue(name, { text: text.replace(/\s*\/>.*|\/$|\s+[\w-]+=$/s, '') }, true);
       }
     }
   }
 
-  /** @param label the text that precedes the value */
-  addValue(label: string, { text, typed = text }: InputWord): void {
+  /**
+   * @param label the text that precedes the value
+   * @param isAssigned no parser takes the value for a word of its own, so a message has it with its label or in quotes
+   */
+  addValue(label: string, { text, typed = text }: InputWord, isAssigned = false): void {
     if (text.trim() === '' || text === HIDDEN) return;
     this.labels.add(label);
     const isDistinct = text.length >= MIN_DISTINCT_LENGTH && !(/^[a-z]+$/.test(text) && this.names.test(text));
+    const isOrdinary = isAssigned && ORDINARY_WORD.test(text);
+    if (isDistinct && isOrdinary)
+      for (const [open, close] of QUOTES) this.addPhrase(open + text + close, open + HIDDEN + close);
     const separators = /\w$/.test(label) ? ['=', ' ', ' = ', '= ', ' =', ' value='] : [''];
-    const prefixes = [...separators.map((separator) => label + separator), ...(isDistinct ? [''] : [])];
+    const prefixes = [...separators.map((separator) => label + separator), ...(isDistinct && !isOrdinary ? [''] : [])];
     for (const form of new Set([text, typed, escapeAttribute(text), JSON.stringify(text).slice(1, -1)]))
       for (const prefix of prefixes) this.addPhrase(prefix + form, prefix + HIDDEN);
   }
@@ -153,7 +162,7 @@ export class InputSecrets {
       const end = start + length;
       if (end > message.length || INSIDE_WORD.test(message.slice(end - 1, end + 1))) continue;
       const phrase = message.slice(start, end);
-      if (this.phrases.has(phrase) && !this.publicWords.has(phrase)) return phrase;
+      if (this.phrases.has(phrase) && !this.publicWords.has(phrase.replace(/^["'<]|["'>]$/g, ''))) return phrase;
     }
     return undefined;
   }

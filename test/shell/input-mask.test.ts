@@ -12,6 +12,7 @@ t.test('a line without a secret stays as it is', async (t) => {
     'resource start vault-token website',
     'resource param website show passwd',
     'resource secret website show delay',
+    'resource meta st set target-role Stopped',
     'corosync set totem.token 5000',
     'cluster config update totem token=5000',
     'configure set secret-store.meta.priority 1000',
@@ -39,4 +40,17 @@ t.test('only the secret is masked', async (t) => {
 t.test('a message need not name the parameter', async (t) => {
   t.equal(hidden('primitive a Dummy password=\\\n  MadeUp1', 'near <MadeUp1>'), 'near <******>');
   t.equal(hidden('password=MadeUp1', 'near <MadeUp1>', ''), 'near <MadeUp1>', 'an empty option turns masking off');
+});
+
+t.test('a password that is an ordinary word does not garble messages', async (t) => {
+  for (const input of [
+    'primitive p_mysql ocf:heartbeat:mysql test_passwd="mysql"',
+    '<nvpair id="a" name="test_passwd" value="mysql"/>',
+  ]) {
+    t.equal(hidden(input, 'mysql.crm:1: p_mysql: no such agent'), 'mysql.crm:1: p_mysql: no such agent');
+    t.equal(hidden(input, `"mysql", 'mysql', <mysql>`), `"******", '******', <******>`);
+  }
+  t.equal(hidden('primitive mysql Dummy password=mysql', "Set 'mysql' option"), "Set 'mysql' option");
+  t.equal(hidden('xml <nvpair name="password" value = "mysql"/>', 'value = mysql'), 'value = ******');
+  t.equal(hidden('group g password mysql', 'missing object mysql'), 'missing object ******');
 });
