@@ -97,6 +97,9 @@ const OPTION_ADVICE: ReadonlyMap<string, string> = new Map([
 /** Without a value, these are more likely the ids of objects that an earlier run has deleted. */
 const NEEDS_VALUE = ['test', 'comment'];
 
+/** Scripts pass --force to avoid questions, so it must not turn a preview or a trial into a plain commit. */
+const SAFEGUARDS = ['plan', 'dry-run', 'keep-operations', 'test', 'confirm'];
+
 const notAnOption = (word: string): CibError =>
   new CibError(
     'EINVAL',
@@ -106,11 +109,17 @@ const notAnOption = (word: string): CibError =>
 /**
  * As a selector, such a word would have no effect other than to prevent the deletions.
  * @param unknown the selectors that name no object of the configuration or of the files
+ * @returns the errors that force can override
+ * @throws CibError for a safeguard
  */
-export const mistakenOptions = (words: readonly string[], unknown: readonly string[]): CibError[] =>
-  unknown
-    .filter((word) => OPTION_ADVICE.has(word) && !(NEEDS_VALUE.includes(word) && word === words.at(-1)))
-    .map(notAnOption);
+export function mistakenOptions(words: readonly string[], unknown: readonly string[]): CibError[] {
+  const options = unknown.filter(
+    (word) => OPTION_ADVICE.has(word) && !(NEEDS_VALUE.includes(word) && word === words.at(-1)),
+  );
+  const safeguard = options.find((word) => SAFEGUARDS.includes(word));
+  if (safeguard) throw notAnOption(safeguard);
+  return options.map(notAnOption);
+}
 
 /** Minutes, a comment or a file of tests. */
 const OPTION_VALUE = /^\d\w*$|^[^/]*\s[^/.]*$|\/.*\.test$/;

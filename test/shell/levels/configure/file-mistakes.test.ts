@@ -138,6 +138,15 @@ t.test("the options of commit are not taken for apply's selectors", async (t) =>
     t.ok(await run(`configure apply ${file} ${words}`), output());
 });
 
+t.test('force does not drop a safeguard that was mistaken for a selector', async (t) => {
+  const { run, output, saved, file } = await deployed(t, BASE, `${BASE}primitive a Web`, { options: { force: true } });
+  const before = saved();
+  for (const words of ['plan', 'dry-run', 'keep-operations', 'confirm', 'test checks'])
+    t.notOk(await run(`configure apply ${file} ${words}`), words);
+  t.equal(saved(), before);
+  t.ok(await run(`configure apply ${file} force`), output());
+});
+
 for (const [purpose, previous, kept, said] of [
   ['removal', 'noset', undefined, 'cancels the deletion or rename of db'],
   ['removal', 'Stopped', 'Stopped', 'Left in place: the stop of db'],
