@@ -24,11 +24,21 @@ export function areLastFenceDevices(cib: Element, ids: ReadonlySet<string | unde
   return enabled.length > 0 && enabled.every(({ id }) => ids.has(id));
 }
 
+/** A file lacks have-watchdog, so its other settings decide. */
+function reliesOnSbd(cib: Element): boolean {
+  const options = clusterOptions(cib);
+  return (
+    options.usual('have-watchdog') === undefined &&
+    (/[1-9]/.test(options.usual('fencing-watchdog-timeout') ?? '') ||
+      configuredPrimitives(cib).some((device) => device.agent?.type === 'fence_sbd' && isEnabled(device)))
+  );
+}
+
 /** The scheduler reports a cluster that has no device at all. */
 export function disabledFencing(cib: Element): CheckFinding[] {
   if (booleanValue(clusterOptions(cib).usual('fencing-enabled')) === false) return [];
   const devices = neededDevices(cib);
-  if (devices.length === 0 || devices.some(isEnabled)) return [];
+  if (devices.length === 0 || devices.some(isEnabled) || reliesOnSbd(cib)) return [];
   const resources = devices.map(({ id }) => id);
   const text = `every fence device is disabled (${firstOf(resources, MAX_LISTED)}), so the cluster cannot fence a lost node or recover its resources`;
   return [{ ...finding('fence-devices-disabled', text), resources, word: 'target-role' }];

@@ -8,9 +8,11 @@ import { type CheckFinding, finding, findingOn } from './finding.js';
 
 type Override = readonly [loser: Definition, winner: Definition];
 
+/** Pacemaker 2 ranks sets of equal score differently. */
+export const hasKnownPrecedence = (cib: Element): boolean => !dcVersionOf(cib)?.startsWith('2.');
+
 function overridesIn(owner: Element | undefined, kind: string): Override[] {
-  // Pacemaker 2 ranks sets of equal score differently.
-  if (!owner || owner.elements(kind).length < 2 || dcVersionOf(rootOf(owner))?.startsWith('2.')) return [];
+  if (!owner || owner.elements(kind).length < 2 || !hasKnownPrecedence(rootOf(owner))) return [];
   const settings = settingsOf(owner, kind);
   return settings.names().flatMap((name) => {
     const all = settings.definitions(name);

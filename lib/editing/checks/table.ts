@@ -16,7 +16,7 @@ import { heuristicsFindings } from './heuristics.js';
 import { checkIgnored } from './ignored.js';
 import { checkMisplaced } from './misplaced.js';
 import { secretFindings } from './missing-secrets.js';
-import { checkOverriddenRules, overriddenRules } from './overridden.js';
+import { checkOverriddenRules, hasKnownPrecedence, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
 import { checkGroupedRemotes, checkOrderedActions, checkReferences } from './references.js';
 import { removalFindings } from './removals.js';
@@ -51,6 +51,9 @@ export interface Check {
 
 /** crmsh's regression tests expect only crmsh's findings. */
 const notRegression = ({ settings }: ObjectScope): boolean => !settings.isRegression;
+/** Files do not name the release of their cluster, but its snapshot does. */
+const ranksSets = ({ settings: { isRegression, deployed } }: ObjectScope): boolean =>
+  !isRegression && (!deployed || hasKnownPrecedence(deployed));
 const checksObjects = ({ settings }: Scope): boolean => settings.frequency !== 'never';
 
 /** These run on each changed object, and also at the prompt after each statement. */
@@ -66,7 +69,7 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkOrderedActions, elements: ['rsc_order'], when: (scope) => !scope.isLocal && notRegression(scope) },
   { run: checkMisreadDurations, when: notRegression },
   { run: checkDates, when: notRegression },
-  { run: checkOverriddenRules, when: notRegression },
+  { run: checkOverriddenRules, when: ranksSets },
   { run: checkMisplaced, when: notRegression },
   { run: checkAgent, elements: ['primitive', 'template'], when: readsAgents },
 ];
@@ -109,7 +112,7 @@ export const CHECKS: readonly Check[] = [
   { run: unsupportedSettings, when: isOnSnapshot },
   { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
-  { run: ({ workspace }) => overriddenRules(workspace.cib), when: notRegression, existing: 'omit' },
+  { run: ({ workspace }) => overriddenRules(workspace.cib), when: ranksSets, existing: 'omit' },
   { run: ({ workspace }) => disabledFencing(workspace.cib), when: notRegression, existing: 'omit' },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),

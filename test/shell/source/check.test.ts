@@ -200,3 +200,15 @@ t.test('an object gets a limited number of errors for missing references', async
     t.match(output, 'g refers to 200 more missing objects');
   }
 });
+
+t.test('a file that relies on SBD may disable its other fence devices', async (t) => {
+  const directory = t.testdir();
+  for (const [statement, warns] of [
+    ['primitive s stonith:fence_sbd params devices=/dev/a', false],
+    ['property stonith-watchdog-timeout=10s', false],
+    ['property stonith-watchdog-timeout=0s', true],
+  ] as const) {
+    writeFileSync(join(directory, 'a.crm'), `primitive f stonith:fence_x meta target-role=Stopped\n${statement}`);
+    t.equal((await check(directory, 'DIR/a.crm')).output.includes('every fence device'), warns, statement);
+  }
+});

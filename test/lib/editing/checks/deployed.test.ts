@@ -58,7 +58,7 @@ const CHANGES: readonly (readonly [Target, text: string, found: string])[] = [
   ['file', 'property node-pending-timeout=60s', ''],
 ];
 
-const CODES = /^(?:node-id|node-renamed|cluster-|secret-|setting-unsupported|agent-)/;
+const CODES = /^(?:node-id|node-renamed|cluster-|secret-|setting-unsupported|agent-|attribute-overridden)/;
 
 t.test('a change is refused only where it would do harm', async (t) => {
   const directory = t.testdir({ stored: { password: 'x' }, 'unique:0': { password: 'x' } });
@@ -86,6 +86,8 @@ const FILES: readonly (readonly [text: string, found: string])[] = [
   [secretOf('a'), 'note secret-missing'],
   ['property node-pending-timeout=60s', 'warning setting-unsupported'],
   ['property fence-remote-without-quorum=true', ''],
+  ['primitive a Web params rule #uname eq n1 state=x params state=y', ''],
+  ['rsc_defaults day: rule date gt 2001-01-01 priority=2\nrsc_defaults priority=1', ''],
   ['primitive a ocf:example:billing', 'warning agent-missing'],
   ['primitive a systemd:scrub@pool', 'note agent-not-checked'],
   ['primitive a ocf:example:billing\nproperty symmetric-cluster=false', 'note agent-not-checked'],
