@@ -21,7 +21,7 @@ export const plainWords = (texts: readonly string[]): Word[] => {
 };
 
 /** Includes the no-break and other Unicode spaces that come with text from web pages. */
-const SPACE = /\s/;
+const isSpace = (char: string): boolean => char.trim() === '';
 /** Characters without a special meaning. */
 const PLAIN = /[^\s"'\\]+/y;
 
@@ -33,7 +33,7 @@ export function scanWords(line: string): Word[] {
   const words: Word[] = [];
   let at = 0;
   while (at < line.length) {
-    if (SPACE.test(line[at] as string)) {
+    if (isSpace(line[at] as string)) {
       at++;
       continue;
     }
@@ -43,16 +43,15 @@ export function scanWords(line: string): Word[] {
     for (; at < line.length; at++) {
       if (open === undefined) {
         PLAIN.lastIndex = at;
-        const run = PLAIN.exec(line);
-        if (run) {
-          text += run[0];
-          at += run[0].length;
+        if (PLAIN.test(line)) {
+          text += line.slice(at, PLAIN.lastIndex);
+          at = PLAIN.lastIndex;
           if (at === line.length) break;
         }
       }
       const char = line[at] as string;
       const next = line[at + 1];
-      if (open === undefined && SPACE.test(char)) break;
+      if (open === undefined && isSpace(char)) break;
       if (char === open) open = undefined;
       else if (open === undefined && (char === '"' || char === "'")) open = char;
       else if (char === '\\' && open !== "'" && next !== undefined && (open === undefined || '"\\'.includes(next))) {
@@ -60,7 +59,7 @@ export function scanWords(line: string): Word[] {
         at++;
       } else text += char;
     }
-    words.push({ text, start, end: at, ...(open === undefined ? {} : { open }) });
+    words.push(open === undefined ? { text, start, end: at } : { text, start, end: at, open });
   }
   return words;
 }

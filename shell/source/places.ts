@@ -48,13 +48,13 @@ export function offsetOf(logical: LogicalLine, line: number, column: number): nu
 }
 
 /** The places where a text has a name, other than as a part of a longer one. */
-export function spansOf(text: string, name: string, from = 0): Span[] {
-  const spans: Span[] = [];
+export const spansOf = (text: string, name: string): Span[] => [...spansFrom(text, name, 0)];
+
+function* spansFrom(text: string, name: string, from: number): Generator<Span, undefined> {
   for (let start = name === '' ? -1 : text.indexOf(name, from); start >= 0; start = text.indexOf(name, start + 1)) {
     const end = start + name.length;
-    if (!NAME_CHARACTER.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`)) spans.push({ start, end });
+    if (!NAME_CHARACTER.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`)) yield { start, end };
   }
-  return spans;
 }
 
 const scanned = new WeakMap<LogicalLine, readonly Word[]>();
@@ -69,7 +69,7 @@ export function wordsIn({ statement }: Entry): readonly Word[] {
 /** The statement's id, or its keyword if it has none. */
 export function headSpan(entry: Entry): Span {
   const [keyword = { start: 0, end: 0 }] = wordsIn(entry);
-  return spansOf(entry.statement?.line.text ?? '', entry.ids[0] ?? '', keyword.end)[0] ?? keyword;
+  return spansFrom(entry.statement?.line.text ?? '', entry.ids[0] ?? '', keyword.end).next().value ?? keyword;
 }
 
 /** Where a statement has the word at fault, if it does. */
@@ -78,9 +78,9 @@ export function culpritSpan(entry: Entry, { word, after = [] }: Culprit): Span |
   if (text === undefined || !word) return undefined;
   const head = headSpan(entry);
   const next = (name: string, from: number): Span | undefined => {
-    const spans = spansOf(text, name, from);
     // A description or a path may contain the word by chance.
-    return spans.find((span) => standsAlone(text, wordsIn(entry), span)) ?? spans[0];
+    for (const span of spansFrom(text, name, from)) if (standsAlone(text, wordsIn(entry), span)) return span;
+    return spansFrom(text, name, from).next().value;
   };
   const from = after.reduce((at: number, name) => next(name ?? '', at)?.end ?? at, head.end);
   return next(word, from) ?? next(word, head.end) ?? next(word, head.start);

@@ -12,7 +12,9 @@ export interface Misjoin {
 
 /** A text that is too large has none: its reader reports that. */
 export const misjoinsOf = (source: SourceText): Misjoin[] =>
-  (tryOrUndefined(() => linesIn(source)) ?? []).flatMap((line) => misjoinsIn(line, source.file));
+  ((source.text.includes('\\') && tryOrUndefined(() => linesIn(source))) || []).flatMap((line) =>
+    misjoinsIn(line, source.file),
+  );
 
 export function misjoinsIn(logical: LogicalLine, file?: string): Misjoin[] {
   if (logical.joints.length === 0) return [];

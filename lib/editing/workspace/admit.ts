@@ -59,13 +59,15 @@ export function admit(
 /** Point references to `ID-clone` or `ID-master` at the existing clone, unless the text defines that id or drops the clone. */
 function resolveCloneIds({ configuration, part }: Admission, drafts: readonly PlacedDraft[]): void {
   const isDefined = (id: string): boolean => drafts.some(({ element }) => element.some((each) => ownId(each) === id));
-  for (const element of drafts.flatMap((draft) => (draft.isUnchanged ? [] : [...draft.element.walk()]))) {
+  const visit = (element: Element): void => {
     for (const name of targetsOf(element)) {
       const id = configuration.actualId(name);
       if (id === name || isDefined(name)) continue;
       if (isDefined(id) || !part.some((object) => object.id === id)) retarget(element, name, id);
     }
-  }
+    for (const child of element.children) if (child.kind === 'element') visit(child);
+  };
+  for (const { element, isUnchanged } of drafts) if (!isUnchanged) visit(element);
 }
 
 function convertToSchema(

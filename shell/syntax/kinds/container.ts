@@ -28,7 +28,7 @@ function readContainerOptions(
 ): Element {
   readDescription(reader, container);
   readArguments(reader, context, container, CONTAINER_SETS, { implicit: 'params' });
-  for (const id of children) container.append(new Element(REFERENCE, { id }));
+  for (const id of children) container.append(new Element(REFERENCE, ['id', id]));
   return container;
 }
 
