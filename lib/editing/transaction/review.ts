@@ -27,7 +27,9 @@ export const NO_FINDINGS: Verdict = { errors: [], findings: [], accepted: true }
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 
 export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
-  settings.checks === 'none' ? NO_FINDINGS : verifyChange(edits, client, settings.checks, settings.now());
+  settings.checks === 'none'
+    ? NO_FINDINGS
+    : verifyChange(edits, client, { ...settings.checks, stops: edits.stops }, settings.now());
 
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
   removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';

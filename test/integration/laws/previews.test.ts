@@ -140,3 +140,11 @@ t.test('with --wait, a command that has changed the cluster returns when that is
     t.ok(cluster.isIdle, line);
   }
 });
+
+t.test('a command that stops nothing first warns of no restart', async (t) => {
+  const cluster = new SteppedCluster(top, cib);
+  const { output } = await cluster.run('pcs resource unclone ping-clone', { env });
+  cluster.finish();
+  t.match(output, /side effect/);
+  t.same([/restarts ping/.test(output), cluster.actions.includes('start ping')], [false, false]);
+});
