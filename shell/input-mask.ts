@@ -68,7 +68,7 @@ function addSetValue(secrets: InputSecrets, words: readonly InputWord[]): void {
   const operands = words.slice(verb + 1).filter(({ text }) => !/^--(?:dry-run|force)$/.test(text));
   const isStored =
     SECRET_COMMAND.test(words[verb - 2]?.text ?? '') ||
-    words.slice(Math.max(verb - 3, 0), verb).some(({ text }) => text === 'secret');
+    words.slice(Math.max(verb - 3, 0), verb).some(({ text }) => text.length > 2 && 'secret'.startsWith(text));
   const isSecret = ({ text }: InputWord): boolean =>
     text.startsWith('/')
       ? text.split(/[^\w-]+/).some((name) => secrets.isSecretName(name))

@@ -54,3 +54,8 @@ t.test('a password that is an ordinary word does not garble messages', async (t)
   t.equal(hidden('xml <nvpair name="password" value = "mysql"/>', 'value = mysql'), 'value = ******');
   t.equal(hidden('group g password mysql', 'missing object mysql'), 'missing object ******');
 });
+
+t.test('an abbreviated secret command is masked also if it is malformed', async (t) => {
+  for (const line of ['resource sec set key MadeUp1', 'resource sec d --force set key MadeUp1 extra'])
+    t.notMatch(hidden(line), 'MadeUp1');
+});

@@ -58,6 +58,9 @@ t.test('interleaving is not advised where it would stop instances', async (t) =>
   t.notMatch((await step('configure verify')).said, 'interleave');
   const bound = await clusterOf(t.testdir(), `${clones}\n${service('c')}\ncolocation near inf: as c`);
   t.notMatch((await bound.step('configure verify')).said, 'interleave');
-  const away = await clusterOf(t.testdir(), `${POWER}\n${MISTAKES[2]?.[1]}\nlocation never ip -inf: node1`);
+  const away = await clusterOf(
+    t.testdir(),
+    `${POWER}\n${MISTAKES.find(([code]) => code === 'address-not-colocated')?.[1]}\nlocation never ip -inf: node1`,
+  );
   t.notMatch((await away.step('configure verify')).said, 'address-not-colocated');
 });

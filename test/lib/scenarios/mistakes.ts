@@ -8,6 +8,17 @@ export const MISTAKES: [code: string, statements: string, scenario: string, corr
     'fail monitor of db:Promoted\nexpect db promoted',
   ],
   [
+    'replica-unmonitored',
+    `${service('db')} role=Promoted\nclone dbs db meta promotable=true`,
+    'ban db:Promoted from node3\nfail monitor of db on node3\nexpect db started on node3',
+  ],
+  [
+    'clone-follows-single',
+    `${service('a')}\n${service('b')}\nclone as a\ncolocation c inf: as b`,
+    'expect a started on node1\nexpect a started on node2',
+    `configure filter "sed 's/as b/b as/'" c`,
+  ],
+  [
     'colocation-without-effect',
     `${DATABASE}\n${service('ip')}\ncolocation c inf: ip:Promoted dbs:Promoted\nlocation l ip 50: node3`,
     'ban db:Promoted from node3\nexpect ip started with db:Promoted',

@@ -195,6 +195,7 @@ export const CONFIGURE_ROWS: LevelRows = {
     graph: [{ run: 'configure graph dot DIR/g.dot', prints: '', check: holds('g.dot', /digraph/) }],
     audit: [{ run: 'configure audit', fails: true, prints: /failures simulated/ }],
     test: [{ run: 'configure test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
+    plan: [{ run: 'configure plan', prints: 'Nothing to change.\n' }],
     impact: [{ run: 'configure impact', prints: 'Nothing will be started, stopped or moved.\n' }],
     commit: [
       {

@@ -178,7 +178,7 @@ export const RESOURCE_ROWS: LevelRows = {
       { run: 'resource param vip show ip', prints: '10.0.0.1\n' },
       {
         run: 'resource param vip delete ip',
-        prints: "Deleted 'vip' option: id=vip-params-ip name=ip\n",
+        prints: `WARNING: vip: required parameter "ip" not defined\nDeleted 'vip' option: id=vip-params-ip name=ip\n`,
         changes: ['- vip-params <nvpair id="vip-params-ip">'],
       },
     ],
