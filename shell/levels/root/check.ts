@@ -54,6 +54,7 @@ export const CHECK = command({
       endLine: number(),
       endColumn: number('The column after the word at fault'),
       severity: oneOf(['error', 'warning', 'note']),
+      code: text('As in the reference of findings'),
       message: text(),
       replacement: maybe(text('What was probably meant in that place')),
       source: maybe(text('The line of the file')),

@@ -94,7 +94,8 @@ async function violations(line: string, situation: Situation): Promise<string[]>
   ];
 }
 
-const EDITS = /^pcs|^crm (?:configure|resource|node|maintenance) /;
+/** The commands of `pcs cluster node` also act on hosts, which their dry run skips. */
+const EDITS = /^pcs (?!cluster node)|^crm (?:configure|resource|node|maintenance) /;
 const READS =
   / (?:show|status|config|list|get\S*|describe|ref|relations|query|why|locate|scores|operations|constraints|audit|test|ptest|verify|plan|cib|cibstatus|history|ra)\b/;
 /** The stepped cluster has no remote nodes. */
@@ -141,10 +142,11 @@ t.test('with --wait, a command that has changed the cluster returns when that is
   }
 });
 
-t.test('a command that stops nothing first warns of no restart', async (t) => {
+t.test('a command that stops nothing first warns of a restart only if there is one', async (t) => {
   const cluster = new SteppedCluster(top, cib);
-  const { output } = await cluster.run('pcs resource unclone ping-clone', { env });
+  const { output } = await cluster.run('pcs resource unclone db-clone', { env });
   cluster.finish();
   t.match(output, /side effect/);
-  t.same([/restarts ping/.test(output), cluster.actions.includes('start ping')], [false, false]);
+  for (const id of ['db', 'fs', 'app'])
+    t.equal(new RegExp(`this change restarts .*${id}`).test(output), cluster.actions.includes(`start ${id}`), id);
 });
