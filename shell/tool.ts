@@ -65,28 +65,24 @@ const embedder = (session: Session, name: string, { input, cib = () => session.c
 
 /**
  * Run a tool and print its output, or append that to the command's structured result.
- * @param reasons messages that replace the tool's error output, by exit status
  * @returns whether it succeeded
  */
 export async function showTool(
   session: Session,
   name: string,
   args: readonly string[],
-  { reasons = {}, ...given }: ToolInput & { readonly reasons?: Readonly<Record<number, string>> } = {},
+  given: ToolInput = {},
 ): Promise<boolean> {
   const { answer } = session;
   if (!answer) {
     const { status, output, errorOutput } = await runTool(session, name, args, given);
-    const reason = reasons[status];
-    if (reason !== undefined) session.say('error', reason);
-    else if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
+    if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
     if (status !== 0) session.errors.push(errorOutput);
     if (output !== '') session.console.out(session.previews?.isReading === false ? session.mask.hide(output) : output);
     return status === 0;
   }
   const { status, elements, errorOutput } = await askTool(session, name, args, given);
-  const reason = reasons[status];
-  for (const line of reason === undefined ? errorOutput : [reason]) {
+  for (const line of errorOutput) {
     session.say(status === 0 ? 'warning' : 'error', line);
   }
   answer.elements = [...answer.elements, ...elements];
