@@ -29,3 +29,15 @@ export function firstOf(names: readonly (string | undefined)[], limit: number, s
   const shown = names.slice(0, limit).join(separator);
   return names.length > limit ? `${shown} and ${names.length - limit} more` : shown;
 }
+
+/** Multiset difference: each of `others` removes the first remaining item with the same key. */
+export function withoutEach<T>(items: readonly T[], others: readonly T[], keyOf: (item: T) => string): T[] {
+  const counts = new Map<string, number>();
+  for (const key of others.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return items.filter((item) => {
+    const key = keyOf(item);
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count - 1);
+    return count <= 0;
+  });
+}

@@ -4,6 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { withoutEach } from '../../../cib/order/lists.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
@@ -57,14 +58,9 @@ export class ChangeComparison {
 
   /** The changes that `others` lacks. Shutdowns are left out, because `crm_simulate` omits them from its XML. */
   without(changes: readonly TransitionChange[], others: readonly TransitionChange[]): TransitionChange[] {
-    const unmatched = new Map<string, number>();
-    for (const key of others.map(this.keyOf)) unmatched.set(key, (unmatched.get(key) ?? 0) + 1);
-    return changes.filter((change) => {
-      const key = this.keyOf(change);
-      const count = unmatched.get(key) ?? 0;
-      unmatched.set(key, count - 1);
-      return count <= 0 && !(change.kind === 'node' && change.task === 'Shutdown');
-    });
+    return withoutEach(changes, others, this.keyOf).filter(
+      (change) => !(change.kind === 'node' && change.task === 'Shutdown'),
+    );
   }
 
   /** Whether a change is a promotion or demotion that another summary lists as part of a move, restart or stop. */

@@ -2,6 +2,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
+import { withoutEach } from '../../../cib/order/lists.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import type { Effect } from './impact.js';
 
@@ -17,20 +18,8 @@ export const decisionOf = ({ what, subject, from, to, blocked }: Effect): string
 export const withCause = (effect: Effect, cause: string | undefined): Effect =>
   cause === undefined ? effect : { ...effect, cause };
 
-/** Multiset difference: each of `others` removes one effect with the same key. */
-export function without(
-  effects: readonly Effect[],
-  others: readonly Effect[],
-  key: (effect: Effect) => string = decisionOf,
-): Effect[] {
-  const counts = new Map<string, number>();
-  for (const each of others.map(key)) counts.set(each, (counts.get(each) ?? 0) + 1);
-  return effects.filter((effect) => {
-    const count = counts.get(key(effect)) ?? 0;
-    if (count > 0) counts.set(key(effect), count - 1);
-    return count === 0;
-  });
-}
+export const without = (effects: readonly Effect[], others: readonly Effect[], key = decisionOf): Effect[] =>
+  withoutEach(effects, others, key);
 
 export const keyOf = ({ what, subject, from, to, blocked }: Effect): string =>
   [what, subject, from, to, blocked].join('\u0000');
