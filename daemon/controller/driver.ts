@@ -1,16 +1,14 @@
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
 import type { Request } from '../../cib/operations/request.js';
-import { configuredOptions } from '../../cib/options/read.js';
-import { selfFences, watchdogNodes } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
-import { Element } from '../../cib/xml/element.js';
+import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { withRootAttribute } from '../../cib/xml/root-attribute.js';
 import type { Attributes } from '../../lib/clients/attributes/attributes.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
 import { attributePath } from '../../lib/clients/cib/start-state.js';
-import { touches, touchesOptions } from '../../lib/clients/cib/touches.js';
+import { touches } from '../../lib/clients/cib/touches.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
@@ -25,6 +23,7 @@ import { AlertSender } from './alerts.js';
 import { AttributeQueue } from './attribute-queue.js';
 import { withChanges } from './cib/assumptions.js';
 import { mentionsLegacyAgent, usesLegacyAgent } from './cib/legacy-agents.js';
+import { type OptionHost, OptionReader } from './cib/option-reader.js';
 import { isOverwriting } from './cib/overwritten.js';
 import { CibProgress } from './cib/progress.js';
 import { readRequest } from './clients/permission.js';
@@ -34,15 +33,14 @@ import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from 
 import { FencerLink } from './fencing/link.js';
 import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
-import { loadOf, type NodeLoad } from './nodes/load.js';
+import { type LoadHost, LoadMonitor } from './nodes/load-monitor.js';
 import { type StartStateEffect, standbyFor } from './nodes/start-state.js';
-import { CONTROLLER_OPTIONS } from './options.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
 
 /** The controller's I/O. */
-export interface ControllerHost {
+export interface ControllerHost extends LoadHost, OptionHost {
   readonly clock: Clock;
   readonly log: Log;
   readonly uuid: () => string;
@@ -53,12 +51,6 @@ export interface ControllerHost {
   readonly scheduler: () => Promise<Scheduler>;
   readonly fencer: () => Promise<Fencer>;
   readonly attributes: () => Promise<Attributes>;
-  /** This host's watchdog timeout in seconds (0 if unknown); undefined without a watchdog. */
-  readonly watchdog?: number | undefined;
-  /** The one-minute load average, and the number of cores. */
-  readonly processors?: () => { readonly average: number; readonly cores: number };
-  /** Overrides `node-action-limit` for this node, unless it is 0. */
-  readonly actionLimit?: number;
   /** Identifies this boot of the node. */
   readonly boot?: string;
   /** Set while this node is fenced in its current boot. */
@@ -71,8 +63,6 @@ export interface ControllerHost {
   readonly isRespawned?: boolean;
   exit(status: number): void;
 }
-
-const LOAD_INTERVAL_MS = 30_000;
 
 const toError = (error: unknown): CibError => {
   if (error instanceof CibError) return error;
@@ -96,9 +86,8 @@ export class ControllerDriver implements Service {
   private requests = 0;
   private readonly progress = new CibProgress();
   private hadQuorum = false;
-  /** The watchdog is missing or too slow, so this node may run only if the watchdog device's host list excludes it. */
-  private lacksWatchdog = false;
-  private load: NodeLoad | undefined;
+  private readonly options: OptionReader;
+  private readonly load: LoadMonitor;
 
   private constructor(
     private readonly host: ControllerHost,
@@ -106,6 +95,11 @@ export class ControllerDriver implements Service {
   ) {
     this.controller = controller;
     this.alerts = new AlertSender(host);
+    this.load = new LoadMonitor(host, controller.options, (load) => this.group.send({ kind: 'load', load }));
+    this.options = new OptionReader(host, controller.options, (options) => {
+      this.machine.post({ kind: 'options', options });
+      this.load.optionsChanged();
+    });
     this.attributes = new AttributeQueue(host, (effect) => this.isObsolete(effect));
     this.fencer = new FencerLink(host, {
       ended: (action) => {
@@ -143,7 +137,7 @@ export class ControllerDriver implements Service {
     const { machine } = driver;
     await cib.subscribe(driver.handleCibChange, { skipsRoutine: true });
     await Promise.all([
-      driver.readOptions(),
+      driver.options.read(),
       driver.readLegacyAgents(),
       driver.readNodes(),
       driver.alerts.readConfiguration(),
@@ -170,14 +164,14 @@ export class ControllerDriver implements Service {
     machine.post({ kind: 'view', view: membership.view });
     await driver.group.join(membership, host.log, {
       changed: (members, joined, left) => {
-        if (joined.length > 0) driver.announceLoad();
+        if (joined.length > 0) driver.load.announce();
         machine.post({ kind: 'group', members, left });
       },
       received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
       echoed: () => machine.post({ kind: 'echoed' }),
       skips: (body) => isAskForOther(body, membership.self.id),
     });
-    driver.watchLoad();
+    driver.load.start();
     return driver;
   }
 
@@ -187,30 +181,10 @@ export class ControllerDriver implements Service {
     const isMerge = change.isTakeover === true;
     this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
     if (isMerge || changesNodeList(patch)) this.background(this.readNodes());
-    const mayNeedWatchdog = this.lacksWatchdog && touches(patch, ['configuration/resources']);
     if (this.concernsLegacyAgents(patch)) this.background(this.readLegacyAgents());
-    if (mayNeedWatchdog || touchesOptions(patch, CONTROLLER_OPTIONS)) this.background(this.readOptions());
+    if (this.options.isAffectedBy(patch)) this.background(this.options.read());
     if (touches(patch, ['configuration/alerts'])) this.background(this.alerts.readConfiguration());
   };
-
-  private announceLoad(): void {
-    if (this.load) this.group.send({ kind: 'load', load: this.load });
-  }
-
-  /** The DC throttles actions on a busy node. */
-  private measureLoad(): void {
-    const { processors, actionLimit } = this.host;
-    if (!processors) return;
-    const { average, cores } = processors();
-    const before = this.load;
-    this.load = { ...loadOf(average, cores, this.controller.options.loadThreshold), limit: actionLimit };
-    if (before?.strain !== this.load.strain) this.announceLoad();
-  }
-
-  private watchLoad(): void {
-    this.measureLoad();
-    this.host.clock.after(LOAD_INTERVAL_MS, () => this.watchLoad());
-  }
 
   /** Answer a client. @throws CibError */
   async request(body: unknown, caller?: Caller): Promise<unknown> {
@@ -270,32 +244,6 @@ export class ControllerDriver implements Service {
     return this.attempt('read the configured agents', async () => {
       this.machine.post({ kind: 'legacy-agents', areConfigured: await usesLegacyAgent(this.host.cib) });
     });
-  }
-
-  private async readOptions(): Promise<void> {
-    try {
-      const { output } = await this.host.cib.call({ operation: 'query', section: 'crm_config' });
-      const configuration = new Element('configuration', {}, output ? [output] : []);
-      const options = configuredOptions(new Element('cib', {}, [configuration]), this.host.clock.now());
-      this.machine.post({ kind: 'options', options });
-      // A new load-threshold applies at once.
-      if (this.load) this.measureLoad();
-      const { watchdog } = this.host;
-      const problem = this.controller.options.watchdogProblem(watchdog !== undefined, watchdog ?? 0);
-      this.lacksWatchdog = problem !== undefined;
-      if (problem !== undefined && (await this.mustSelfFence())) {
-        this.host.log('error', `Shutting down: ${problem}`);
-        this.host.exit(FATAL);
-      }
-    } catch (error) {
-      this.host.log('warning', `Could not read cluster options: ${toError(error).message}`);
-    }
-  }
-
-  private async mustSelfFence(): Promise<boolean> {
-    const { cib, membership } = this.host;
-    const { output } = await cib.call({ operation: 'query', section: 'resources' });
-    return selfFences(watchdogNodes(output), membership.self.name);
   }
 
   private readNodes(): Promise<void> {
