@@ -12,7 +12,7 @@ import { touches } from '../../lib/clients/cib/touches.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
-import { MessageGroup } from '../../lib/clients/membership/messages.js';
+import { MessageGroup, type MessageListener } from '../../lib/clients/membership/messages.js';
 import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
@@ -30,11 +30,13 @@ import { readRequest } from './clients/permission.js';
 import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
+import { EventRelay, type RelayHost } from './events/relay.js';
 import { FencerLink } from './fencing/link.js';
 import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { type LoadHost, LoadMonitor } from './nodes/load-monitor.js';
 import { type StartStateEffect, standbyFor } from './nodes/start-state.js';
+import type { ControllerMessage } from './protocol/messages.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
@@ -61,6 +63,8 @@ export interface ControllerHost extends LoadHost, OptionHost {
   readonly startedMark?: Mark;
   /** The launcher has respawned the controller after a failure. */
   readonly isRespawned?: boolean;
+  /** Without it, clients get no events. */
+  readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
   exit(status: number): void;
 }
 
@@ -74,6 +78,7 @@ const ticketOf = ({ term, id }: Ticket): Ticket => ({ term, id });
 /** Runs the controller's state machine, and performs its effects. */
 export class ControllerDriver implements Service {
   readonly controller: Controller;
+  readonly relay: EventRelay | undefined;
   private readonly machine: Running<ControllerEvent>;
   private readonly group = new MessageGroup(CONTROLLER_PROTOCOL);
   /** The CIB writes in flight. */
@@ -94,6 +99,7 @@ export class ControllerDriver implements Service {
     controller: Controller,
   ) {
     this.controller = controller;
+    this.relay = host.eventLog && new EventRelay({ ...host, ...host.eventLog, group: this.group });
     this.alerts = new AlertSender(host);
     this.load = new LoadMonitor(host, controller.options, (load) => this.group.send({ kind: 'load', load }));
     this.options = new OptionReader(host, controller.options, (options) => {
@@ -162,7 +168,7 @@ export class ControllerDriver implements Service {
     driver.hadQuorum = membership.view.quorate;
     driver.background(driver.fencer.keepConnected());
     machine.post({ kind: 'view', view: membership.view });
-    await driver.group.join(membership, host.log, {
+    const listener: MessageListener<ControllerMessage> = {
       changed: (members, joined, left) => {
         if (joined.length > 0) driver.load.announce();
         machine.post({ kind: 'group', members, left });
@@ -170,7 +176,8 @@ export class ControllerDriver implements Service {
       received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
       echoed: () => machine.post({ kind: 'echoed' }),
       skips: (body) => isAskForOther(body, membership.self.id),
-    });
+    };
+    await driver.group.join(membership, host.log, driver.relay?.listening(listener) ?? listener);
     driver.load.start();
     return driver;
   }
@@ -266,6 +273,7 @@ export class ControllerDriver implements Service {
     switch (effect.kind) {
       case 'log':
         host.log(effect.level, effect.text, effect.event);
+        this.relay?.noteLogged(effect.event);
         return;
       case 'send':
         this.group.send(effect.message);

@@ -18,6 +18,7 @@ import { runDaemon } from '../../lib/os/processes/lifetime.js';
 import { findSbd } from '../../lib/os/processes/panic.js';
 import { nodeBootId } from '../../lib/os/processes/process.js';
 import { localSystem } from '../../lib/os/processes/system.js';
+import { systemClock } from '../../lib/os/time/clock.js';
 import { equivalentRequests } from './clients/permission.js';
 import { labCopyScheduler } from './lab-copy.js';
 import { startController } from './startup.js';
@@ -26,7 +27,7 @@ const NAME = 'pacemaker-controld';
 
 /** Runs the controller until it is stopped. @returns the exit status */
 export const runController = (args: readonly string[]): Promise<number> =>
-  runDaemon(NAME, args, async ({ log }, lifetime) => {
+  runDaemon(NAME, args, async ({ log, events }, lifetime) => {
     const { env } = process;
     const [runDirectory = ''] = runDirectories(env);
     createExitMarker(runDirectory);
@@ -35,6 +36,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
     const driver = await startController({
       ...{ env, lifetime, clock, log, runDirectory, files: localSystem.files, boot: nodeBootId(env) },
+      eventLog: { file: events, clock: systemClock },
       uuid: () => crypto.randomUUID(),
       openMembership: () => openMembership(env, clock),
       openCib: (node) => openLive(env, NAME, { node }),
@@ -53,5 +55,5 @@ export const runController = (args: readonly string[]): Promise<number> =>
     });
     const path = `${runDirectory}/controller`;
     const service = guarded(driver, (body) => equivalentRequests(body, driver.controller.self.name), env, NAME);
-    return serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
+    return serve(driver.relay?.serving(service) ?? service, { path, mode: 0o666, accounts: systemAccounts, log });
   });

@@ -15,7 +15,7 @@ const EXIT_CONNECTION_LOST = 1;
 export interface StartupHost
   extends Pick<
     ControllerHost,
-    'clock' | 'log' | 'uuid' | 'scheduler' | 'fencer' | 'attributes' | 'processors' | 'boot'
+    'clock' | 'log' | 'uuid' | 'scheduler' | 'fencer' | 'attributes' | 'processors' | 'boot' | 'eventLog'
   > {
   readonly env: Environment;
   readonly lifetime: Pick<Lifetime, 'stop' | 'end' | 'lose'>;

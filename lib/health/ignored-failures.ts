@@ -3,17 +3,16 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { toleranceText, toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
-import { CibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
+import { withClient } from '../clients/with-client.js';
+import { openEventAccess } from '../history/live/access.js';
+import { searchByLogin, searchNode } from '../history/live/search.js';
 import type { SetupContext } from '../hosts/context.js';
-import { describeIgnored, EVENTS_FILE } from '../os/logging/events.js';
+import type { FailureSearch } from '../os/logging/event-search.js';
+import { describeIgnored } from '../os/logging/events.js';
 import type { Explanation } from '../scheduler/explain/explanation.js';
-import { parseEvent } from './collect/events.js';
 
 const SHOWN_FAILURES = 3;
-/** The node's own environment decides where its log is. */
-const READ_EVENTS = `directory=/var/log/pacemaker
-[ -z "$METRONOME_DIR" ] || directory=\${METRONOME_DIR%%:*}/log
-grep -aF '"kind":"ignored"' "$directory/${EVENTS_FILE}" || [ $? = 1 ]`;
 
 /** Adds lines on the tolerance of each primitive of an explanation, and on its latest ignored failures. */
 export async function withIgnoredFailures(
@@ -34,20 +33,14 @@ export async function withIgnoredFailures(
 }
 
 async function failuresOn(context: SetupContext, node: string, resource: string): Promise<string[]> {
-  try {
-    const { status, stdout, stderr } = await (await context.runner()).run(node, ['sh', '-c', READ_EVENTS]);
-    if (status !== 0) throw new CibError('EIO', stderr.trim());
-    return stdout
-      .split('\n')
-      .flatMap(parseEvent)
-      .flatMap((event) =>
-        event.kind === 'ignored' && withoutInstance(event.resource) === resource
-          ? [`${event.time} ${node}: ${describeIgnored(event)}`]
-          : [],
-      )
-      .slice(-SHOWN_FAILURES);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    return [`cannot read the ignored failures on ${node}: ${error.message}`];
-  }
+  const search: FailureSearch = { of: 'ignored', selectors: [{ resource }], count: SHOWN_FAILURES };
+  const relayed = await withClient(openEventAccess(context), (access) =>
+    searchNode(access, { node, state: 'ready' }, search),
+  ).catch(ignoreCibError);
+  const { events, problem } =
+    relayed && relayed.problem === undefined ? relayed : await searchByLogin(context, node, search);
+  if (problem !== undefined) return [`cannot read the ignored failures on ${node}: ${problem}`];
+  return events
+    .flatMap((event) => (event.kind === 'ignored' ? [`${event.time} ${node}: ${describeIgnored(event)}`] : []))
+    .reverse();
 }

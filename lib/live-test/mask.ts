@@ -1,10 +1,11 @@
 /** Makes the free text of agents, probes and users fit for a terminal and a report. */
+import { MIN_DISTINCT_LENGTH } from '../../cib/options/secret-text.js';
 import { withMaskedParts } from '../../cib/options/secrets.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { SECRET, type SecretStore } from '../agents/secrets.js';
-import { MIN_DISTINCT_LENGTH, maskFor } from '../history/report/mask.js';
+import { maskFor } from '../history/report/mask.js';
 import type { LiveResult } from './result.js';
 
 export type Mask = (text: string) => string;

@@ -24,6 +24,10 @@ export function hasFailed({ status, exitStatus }: OperationResult, expected: num
 const recordedTask = ({ status, request: { action } }: OperationResult): string =>
   action === 'reload' || action === 'reload-agent' ? (status === 'done' ? 'start' : 'monitor') : action;
 
+/** `last-rc-change`, in seconds. */
+export const lastChangeOf = ({ request, changedAt, ranAt }: OperationResult): number =>
+  request.interval > 0 && changedAt > 0 ? changedAt : ranAt;
+
 const isMigration = (task: string): boolean => task === 'migrate_to' || task === 'migrate_from';
 
 /**
@@ -61,7 +65,7 @@ export function historyEntries(
   flat.push('rc-code', `${exitStatus}`);
   flat.push('op-status', `${Execution[status]}`);
   flat.push('interval', `${interval}`);
-  flat.push('last-rc-change', `${interval > 0 && result.changedAt > 0 ? result.changedAt : result.ranAt}`);
+  flat.push('last-rc-change', `${lastChangeOf(result)}`);
   flat.push('exec-time', `${Math.round(result.executionTime)}`);
   flat.push('queue-time', `${Math.round(result.queueTime)}`);
   for (const name of migration ? ['migrate_source', 'migrate_target'] : []) {

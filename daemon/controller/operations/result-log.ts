@@ -5,7 +5,7 @@ import type { ActionResult } from '../../../lib/clients/executor/executor.js';
 import type { ClusterEvent } from '../../../lib/os/logging/events.js';
 import type { LogEffect } from '../../../lib/os/logging/log.js';
 import { readKey } from '../transition/key.js';
-import { hasFailed } from './entry.js';
+import { hasFailed, lastChangeOf } from './entry.js';
 
 const HEALTHY: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted];
 
@@ -48,6 +48,7 @@ function eventOf(result: ActionResult, target: string, outcome: string): Cluster
     ...{ kind: 'action', resource, action, interval, target, result: outcome, failed, took },
     ...(exitReason !== '' && { reason: exitReason }),
     ...(failed && output !== '' && { output: output.trimEnd() }),
+    ...(failed && { changedAt: lastChangeOf(result) }),
     ...(transition >= 0 && { transition, coordinator }),
   };
 }

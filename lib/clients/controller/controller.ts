@@ -2,6 +2,7 @@ import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import type { AgentReference } from '../executor/executor.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
+import type { RequestEvents } from './events.js';
 
 /** The reply to `crmadmin --status`. */
 export interface ControllerStatus {
@@ -78,6 +79,8 @@ export interface ControllerClient {
   purge(removed: string, node?: string): Promise<void>;
   /** Move a node's resources away, then stop its controller; resolves when the shutdown has begun. */
   shutDown(node?: string): Promise<void>;
+  /** Absent on Pacemaker. */
+  readonly events?: RequestEvents;
   close(): void;
 }
 
@@ -98,6 +101,7 @@ export function controllerOver(connection: Connection): ControllerClient {
     fail: (resource, agent, route) => send({ kind: 'fail', resource, agent, ...route }),
     purge: (removed, node) => send({ kind: 'purge', removed, node }),
     shutDown: (node) => send({ kind: 'shutdown', node }),
+    events: (request) => connection.request(request),
     close: () => connection.close(),
   };
 }

@@ -1,6 +1,5 @@
 /** Durations from a node's event log, which retains the operations that the CIB has overwritten. */
-import { tryParseJson } from '../../os/json.js';
-import type { EventRecord } from '../../os/logging/events.js';
+import { readEvents } from '../../os/logging/events.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 
 const KEPT_PER_OPERATION = 5;
@@ -12,7 +11,7 @@ export function durationsIn(log: string): RecordedDuration[] {
     if (duration.ms >= 0) recent.set(key, [...(recent.get(key) ?? []), duration].slice(-KEPT_PER_OPERATION));
   };
   const requested = new Map<string, number>();
-  for (const event of log.split('\n').flatMap(parseEvent)) {
+  for (const event of readEvents(log)) {
     const at = Date.parse(event.time);
     if (event.kind === 'action' && !event.failed) {
       keep({
@@ -38,10 +37,4 @@ export function durationsIn(log: string): RecordedDuration[] {
     }
   }
   return [...recent.values()].flat();
-}
-
-/** Skips truncated lines: the first line of a log's tail, or any line after a crash. */
-export function parseEvent(line: string): EventRecord[] {
-  const event = line.startsWith('{') ? tryParseJson(line) : undefined;
-  return event ? [event as EventRecord] : [];
 }

@@ -1,16 +1,15 @@
 /** Masks secrets in the files of a report. */
+import { patternOf } from '../../../cib/options/secret-text.js';
 import { HIDDEN, maskedCopy, secretFields, secretNamesWith, secretsOf } from '../../../cib/options/secrets.js';
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { escapeAttribute, openTag, serialize, serializePretty } from '../../../cib/xml/serialize.js';
+import { openTag, serialize, serializePretty } from '../../../cib/xml/serialize.js';
 
 export const DEFAULT_RULES: readonly string[] = ['passw.*'];
 
 /** Logs and damaged files have fragments of XML, so each start tag and comment is read by itself. */
 const MARKUP = /(<[\w-]+(?:\s+[\w:.-]+="[^"<]*")+|<!--(?:(?!--).)*-->)/s;
-/** A shorter secret is replaced only as a whole word, since it also occurs by chance. */
-export const MIN_DISTINCT_LENGTH = 4;
 
 export interface Mask {
   /** The CIB has secrets. */
@@ -30,29 +29,6 @@ function maskedMarkup(markup: string, secret: RegExp): string {
   if (secretFields(element, secret).length === 0) return markup;
   const masked = maskedCopy(element, secret);
   return masked.children[0] ? serialize(masked.children[0]) : openTag(masked);
-}
-
-/** Matches the secrets verbatim, or escaped for crm syntax, XML or JSON. */
-function patternOf(secrets: readonly string[]): RegExp {
-  const forms = new Set(
-    secrets.flatMap((text) => [
-      text,
-      text.replaceAll('"', '\\"'),
-      escapeAttribute(text),
-      JSON.stringify(text).slice(1, -1),
-    ]),
-  );
-  const sourceOf = (form: string): string => {
-    const literal = form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    return form.length < MIN_DISTINCT_LENGTH ? `(?<!\\w)${literal}(?!\\w)` : literal;
-  };
-  return new RegExp(
-    [...forms]
-      .sort((a, b) => b.length - a.length)
-      .map(sourceOf)
-      .join('|'),
-    'g',
-  );
 }
 
 /**

@@ -5,8 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { statUnlessPlanted } from '../../os/fs/link.js';
-import { EVENTS_FILE, type EventRecord } from '../../os/logging/events.js';
-import { readEvents } from './timeline.js';
+import { EVENTS_FILE, type EventRecord, readEvents } from '../../os/logging/events.js';
 
 /** The source name of the live cluster. */
 export const LIVE = 'live';

@@ -1,4 +1,3 @@
-import { tryParseJson } from '../../os/json.js';
 import type { ClusterEvent, EventRecord } from '../../os/logging/events.js';
 import { clockErrors, type LoggedEvent } from './clocks.js';
 
@@ -70,11 +69,3 @@ function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
 /** Ignores fields that differ between nodes, including `took`, which only the fencing delegate records. */
 const mergeKey = (event: EventRecord): string =>
   JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });
-
-/** Parses an event log, skipping lines that a crash or a full disk truncated. */
-export function readEvents(text: string): EventRecord[] {
-  return text.split('\n').flatMap((line): EventRecord[] => {
-    const record = tryParseJson(line) as EventRecord | null | undefined;
-    return typeof record?.kind === 'string' && !Number.isNaN(Date.parse(record.time)) ? [record] : [];
-  });
-}

@@ -1,4 +1,5 @@
 import type { Refusal } from '../../../cib/document/blocks.js';
+import { tryParseJson } from '../json.js';
 import { LogFile } from './log-file.js';
 import { LogOutput } from './output.js';
 
@@ -45,6 +46,8 @@ export type ClusterEvent =
       readonly reason?: string | undefined;
       /** The agent's output, if it failed. */
       readonly output?: string | undefined;
+      /** A failure's `last-rc-change`, in seconds by the target's clock. Absent in the logs of older builds. */
+      readonly changedAt?: number | undefined;
       /** Milliseconds. */
       readonly took: number;
     }
@@ -147,4 +150,12 @@ export function openEvents(file: string, node: string, program: string, now: () 
   const lossLine = (text: string): string => lineOf({ kind: 'problem', level: 'warning', text });
   const output = new LogOutput({ file: new LogFile(file, MODE), now, lossLine });
   return (event) => output.append(lineOf(event));
+}
+
+/** Parses an event log, skipping lines that a crash or a full disk truncated. */
+export function readEvents(text: string): EventRecord[] {
+  return text.split('\n').flatMap((line): EventRecord[] => {
+    const record = tryParseJson(line) as EventRecord | null | undefined;
+    return typeof record?.kind === 'string' && !Number.isNaN(Date.parse(record.time)) ? [record] : [];
+  });
 }

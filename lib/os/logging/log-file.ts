@@ -10,7 +10,7 @@ import { enqueue } from './output.js';
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
 
 /** How long lines may still go to a file that has been rotated. */
-const ROTATION_CHECK_MS = 1000;
+export const ROTATION_CHECK_MS = 1000;
 
 /** Renames a file to FILE.1 once it has reached this size. Its writers then reopen it. */
 export function rotate(file: string, maxBytes: number): void {

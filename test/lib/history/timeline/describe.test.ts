@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
 import { describeTimeline } from '../../../../lib/history/timeline/describe.js';
-import { readEvents } from '../../../../lib/history/timeline/timeline.js';
 import type { EventRecord } from '../../../../lib/os/logging/events.js';
+import { readEvents } from '../../../../lib/os/logging/events.js';
 import { repository } from '../../../harness/repository.js';
 
 const directory = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'history');

@@ -20,7 +20,7 @@ import type { Incident } from '../../../../../lib/history/incidents/incident.js'
 import { readEvidence } from '../../../../../lib/history/incidents/read/report.js';
 import { interruptionText } from '../../../../../lib/history/incidents/text.js';
 import { openReport } from '../../../../../lib/history/timeline/report.js';
-import { readEvents } from '../../../../../lib/history/timeline/timeline.js';
+import { readEvents } from '../../../../../lib/os/logging/events.js';
 import { repository } from '../../../../harness/repository.js';
 import { SCENARIOS } from '../../../../long/incidents/scenarios.js';
 

@@ -1,0 +1,27 @@
+/** Makes an agent's output fit to be shown. */
+import { stripVTControlCharacters } from 'node:util';
+import { textMask } from '../../../cib/options/secret-text.js';
+import { SECRET_NAMES, secretFields, secretsOf } from '../../../cib/options/secrets.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { printable } from '../../os/logging/printable.js';
+
+const MAX_LINE_LENGTH = 300;
+
+export type Quote = (output: string | undefined, maxLines: number) => string[];
+
+/**
+ * Quotes the last non-empty lines. The executor has masked the secrets that the operation had, unless it is of an older
+ * release; this masks those of the present configuration too.
+ */
+export function quoting(configuration: Element | undefined, names: RegExp = SECRET_NAMES): Quote {
+  const fields = configuration ? secretFields(configuration, names) : [];
+  const mask = textMask(fields.flatMap(({ name, value }) => secretsOf(name, value, names).map(({ text }) => text)));
+  return (output = '', maxLines) => {
+    const lines = mask(stripVTControlCharacters(output))
+      .split(/[\r\n]/)
+      .filter((line) => line.trim() !== '');
+    return lines
+      .slice(Math.max(0, lines.length - maxLines))
+      .map((line) => printable(line, MAX_LINE_LENGTH).trim() + (line.length > MAX_LINE_LENGTH ? '...' : ''));
+  };
+}
