@@ -4,20 +4,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
+import { cachedImpact } from './cache.js';
 import type { ExposureFinder, Impact } from './impact.js';
 import type { OrderedStop } from './predict.js';
-
-/** How long a result is reused while edits and CIB are unchanged: `impact` is often followed by `commit`. */
-const CACHE_TTL_MS = 30_000;
-
-interface CachedImpact {
-  readonly impact: Impact;
-  readonly version: Version;
-  readonly at: number;
-}
-
-/** Keyed by a workspace revision, or by an immutable CIB. */
-const cache = new WeakMap<object, CachedImpact>();
 
 /** Gives the current status section. */
 export type StatusReader = () => Promise<Reply>;
@@ -47,13 +36,10 @@ export async function impactOfEdits(
   readStatus: StatusReader = () => queryStatus(client),
   findExposures?: ExposureFinder,
 ): Promise<Impact> {
-  const { output: status, version } = await readStatus();
-  const cached = cache.get(revision);
-  if (cached && at - cached.at < CACHE_TTL_MS && isSameVersion(cached.version, version)) return cached.impact;
-  const whole = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
-  const impact = await predictEdits(whole, client, at, findExposures);
-  cache.set(revision, { impact, version, at });
-  return impact;
+  const { output: status } = await readStatus();
+  const edits = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
+  const inputs = { edits, at, findsExposures: findExposures !== undefined };
+  return cachedImpact(revision, inputs, () => predictEdits(edits, client, at, findExposures));
 }
 
 /** As `impactOfEdits`, for CIBs that have their status. */

@@ -105,3 +105,11 @@ t.test('impact says what maintenance mode defers', async (t) => {
   await run('configure property maintenance-mode=true', 'configure', 'set ip.x 2');
   t.match((await step('impact')).said, /Deferred until maintenance mode ends.*\n.*Restart +ip .*\n.*Restart +site /);
 });
+
+t.test('a verify that predicts restarts hides no outage from the next plan', async (t) => {
+  const shared = 'rsc_template base ocf:heartbeat:Dummy params x=1\nprimitive user @base';
+  const { run, step } = await running(t, {}, `${SITE}\n${shared}`);
+  await run('configure', PIN, 'set base.x 2');
+  t.match((await step('verify')).said, 'this change restarts user');
+  t.match((await step('plan')).said, 'new single point of failure: if node1 fails');
+});

@@ -1,0 +1,41 @@
+import t from 'tap';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { documentClient } from '../../../lib/clients/cib/document.js';
+import { impactOfEdits, withStatus } from '../../../lib/editing/impact.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
+
+const NOW = Date.parse('2030-01-01T00:00:00Z');
+const BAN = `<rsc_location id="ban" rsc="web"><rule id="r" score="-INFINITY">
+<date_expression id="d" operation="gt" start="2030-01-01 00:00:05Z"/></rule></rsc_location>`;
+const configuration = (inner: string, constraints = ''): Element =>
+  parseXml(onlineCib({ resources: primitive('web', inner), constraints }));
+
+t.test('an impact is reused only for the same inputs', async (t) => {
+  const { root } = new SteppedCluster(t.testdir(), onlineCib({ resources: primitive('web') }));
+  const client = documentClient(root, NOW);
+  const base = withStatus(root, undefined);
+  const stop = () => ({ base, cib: configuration(meta('web', { 'target-role': 'Stopped' })) });
+
+  const edits = stop();
+  const first = await impactOfEdits(edits, client, NOW);
+  t.ok(first.interrupts);
+  t.equal((await impactOfEdits({ ...edits, base: base.clone() }, client, NOW + 1000)).effects, first.effects);
+
+  const stopped = withStatus(root, configuration('').child('status')).clone();
+  for (const [name, changed, other] of [
+    ['another status of the same version', {}, documentClient(stopped, NOW)],
+    ['another base', { base: stop().cib }, client],
+    ['another way to stop', { stops: 'all' }, client],
+    ['a rename', { renames: [['old', 'web']] }, client],
+  ] as const) {
+    const own = stop();
+    const { effects } = await impactOfEdits(own, client, NOW);
+    t.not((await impactOfEdits({ ...own, ...changed }, other, NOW)).effects, effects, name);
+  }
+
+  const timed = { base, cib: configuration('', BAN) };
+  t.same((await impactOfEdits(timed, client, NOW)).effects, []);
+  t.match((await impactOfEdits(timed, client, NOW + 10_000)).effects, [{ what: 'Stop' }], 'a rule has begun');
+});
