@@ -307,8 +307,8 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   let lines: string[] = [];
   const { warnings } = await run.withRealCib(async (client) =>
     (await verifiedCommit(run, client)).commit({
-      verified({ errors, findings }) {
-        lines = [...errors, ...findings.map(({ text }) => text)];
+      verified({ violations, findings }) {
+        lines = [...violations, ...findings].map(({ text }) => text);
       },
       overrides() {
         throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
@@ -333,7 +333,7 @@ async function plan(run: Run): Promise<CommandResult<Value>> {
       diff(configurationOf(base), configurationOf(cib), { ignoreVersion: true }),
     ),
   );
-  committed(run, [...warnings, ...verdict.errors, ...verdict.findings.map(({ text }) => text)]);
+  committed(run, [...warnings, ...[...verdict.violations, ...verdict.findings].map(({ text }) => text)]);
   const errors = refusal && [`${context.program}: the commit would be refused: ${refusal.message}`, ...refusal.details];
   if (!patch?.changes.length)
     return errors

@@ -1,5 +1,5 @@
 /** The findings of verification, and single checks. A `Transaction` runs them all. */
-export { adviceOn } from './checks/advice.js';
+export { adviceOn, isIgnored } from './checks/advice.js';
 export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
 export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';

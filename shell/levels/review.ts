@@ -110,7 +110,7 @@ function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
 export const testGateFor = async (session: Session, file: string | undefined): Promise<TransactionSettings['test']> =>
   file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
-export function showVerdict(session: Session, { violations = [], findings }: Verdict): void {
+export function showVerdict(session: Session, { violations, findings }: Verdict): void {
   for (const each of [...violations, ...findings]) session.tell(each);
   if (session.env['METRONOME_LAB'] && findings.some(({ code }) => code === 'fence-device-missing'))
     session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');

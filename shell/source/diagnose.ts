@@ -94,7 +94,7 @@ async function verify(
   const advice = errors.length === 0 && { notes: { ignored: [...ignoredAdvice(env), 'resource-unmonitored'] } };
   const settings = isRepeated ? { ...checks, frequency: 'never' as const } : { ...checks, ...advice };
   const transaction = Transaction.of(NO_CLUSTER, workspace, { checks: settings, now });
-  const { violations = [], findings, notes = [] } = await transaction.verify();
+  const { violations, findings, notes = [] } = await transaction.verify();
   const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {

@@ -1,4 +1,5 @@
 import { canonicalValue } from '../../cib/merge/equivalence.js';
+import { isIgnored } from '../../lib/editing/checks.js';
 import { idOf } from '../../lib/editing/objects.js';
 import { type Diagnostic, diagnosticAt } from './diagnostic.js';
 import type { Entries } from './entries.js';
@@ -14,7 +15,7 @@ export function restatedOptions(entries: Entries, ignored: readonly string[]): D
   const stated = new Map<string, { readonly value: string | undefined; readonly line: number }>();
   return entries.drafts.flatMap(({ kind, element, file, line }) => {
     const set = idOf(kind, element);
-    if (kind.defaultId === undefined || ignored.includes(code) || ignored.includes(`${code}:${set}`)) return [];
+    if (kind.defaultId === undefined || isIgnored(ignored, code, set)) return [];
     return element.elements().flatMap((pair) => {
       const [word, value] = [pair.get('name'), canonicalValue(pair, 'value')];
       const key = JSON.stringify([file, set, word]);

@@ -52,7 +52,8 @@ export async function review(client: CibClient, draft: Draft, now: () => number)
   const { commands, edits } = draft;
   const planned = await Transaction.of(client, edits, settingsAt(now)).plan(changesOf);
   const { diff: changes = [], verdict, warnings, impact = { effects: [], interrupts: false }, refusal } = planned;
-  if (verdict.errors.length > 0) throw new CibError('schema_validation', undefined, {}, verdict.errors);
+  const violations = verdict.violations.map(({ text }) => text);
+  if (violations.length > 0) throw new CibError('schema_validation', undefined, {}, violations);
   if (refusal) throw errorOf(refusal);
   const textsOf = (isError: boolean): string[] =>
     verdict.findings

@@ -65,7 +65,7 @@ export async function adviceOn(cib: Element, ignored: readonly string[], now: nu
   return [...new Map(found.map((each) => [each.text, each])).values()];
 }
 
-const isIgnored = (ignored: readonly string[], code: string, id: string | undefined): boolean =>
+export const isIgnored = (ignored: readonly string[], code: string, id: string | undefined): boolean =>
   ignored.includes(code) || ignored.includes(`${code}:${id}`);
 
 const UNMONITORED = 'resource-unmonitored';

@@ -3,6 +3,7 @@
  * excerpt. The reverse need not hold, so an excerpt can only show that there is nothing to report.
  */
 import { addTo } from '../../../cib/order/lists.js';
+import { isConstraint } from '../../../cib/references/constraints.js';
 import { ownId, targetsOf } from '../../../cib/references/names.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -101,7 +102,6 @@ function names(part: Element, ids: ReadonlySet<string>): boolean {
 }
 
 const isOrder = ({ name }: Element): boolean => name === 'rsc_order';
-const isConstraint = ({ parent }: Element): boolean => parent?.name === 'constraints';
 
 /** A constraint can apply to a resource through its tag or template. */
 function addIndirectConstraints(kept: Set<Element>, entries: readonly Element[]): void {

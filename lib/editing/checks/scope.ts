@@ -1,6 +1,7 @@
 import type { CibClient } from '../../clients/cib/client.js';
 import type { ObjectChange } from '../objects/changes.js';
 import type { ConfiguredObject } from '../objects/configured.js';
+import type { Edits } from '../workspace/merge.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { CheckFinding } from './finding.js';
 import type { CheckSettings } from './settings.js';
@@ -19,6 +20,8 @@ export interface ObjectScope {
 
 /** The input of a check. */
 export interface Scope extends ObjectScope {
+  /** The edits of `workspace`, as the commit makes them. */
+  readonly edits: Edits;
   readonly client: CibClient;
   readonly now: Date;
   readonly changes: readonly ObjectChange[];

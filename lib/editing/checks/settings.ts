@@ -1,6 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type AgentCatalog, agentCatalog } from '../../agents/catalog.js';
-import type { Stops } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import type { CheckFinding } from './finding.js';
 
@@ -26,8 +25,6 @@ export interface CheckSettings {
   readonly deployed?: Element | undefined;
   /** The `cluster-name` in the files of `apply`, which does not store it. */
   readonly statedClusterName?: string | undefined;
-  /** How the commit removes running resources, which decides what it restarts. */
-  readonly stops?: Stops | undefined;
   /** Report a warning for each object, even if many share it. */
   readonly keepsRepeats?: boolean;
   /** The ids that the command names; by default those of all changed objects. Changes to others are side effects. */

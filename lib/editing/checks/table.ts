@@ -93,8 +93,7 @@ export const CHECKS: readonly Check[] = [
     isDistinct: true,
   },
   {
-    run: ({ workspace: { base, cib, renames, revision }, client, now, settings, changes }) =>
-      sideEffectFindings({ base, cib, renames, revision, stops: settings.stops }, client, now, settings.named, changes),
+    run: ({ edits, client, now, settings, changes }) => sideEffectFindings(edits, client, now, settings.named, changes),
     isConcerned: ({ workspace, changes, settings }) => mayHaveSideEffects(workspace, changes, settings.named),
     when: (scope) => scope.schema !== 'refused' && (!scope.isWhole || notRegression(scope)),
   },

@@ -18,9 +18,7 @@ export { blocks, type CheckSettings, defaultChecks } from './settings.js';
 
 export interface Verdict {
   /** Schema and reference errors. */
-  readonly errors: readonly string[];
-  /** The same errors, with their codes and subjects. */
-  readonly violations?: readonly Problem[];
+  readonly violations: readonly Problem[];
   /** Semantic problems. The user's options decide whether they block a commit. */
   readonly findings: readonly Problem[];
   /** Advice, if the settings ask for it. */
@@ -41,7 +39,8 @@ export async function verify(
   const violations = isChecked ? await violationsIn(workspace) : [];
   const schema = !isChecked ? 'unknown' : violations.length > 0 ? 'refused' : 'valid';
   const changes = base === cib ? [] : changedObjects(base, cib);
-  const found = await runChecks({ workspace, client, settings, now, objects, changes, schema, isWhole: true });
+  const input = { workspace, edits: workspace, client, settings, now, objects, changes };
+  const found = await runChecks({ ...input, schema, isWhole: true });
   return verdictOn(violations, found, settings);
 }
 
@@ -75,7 +74,17 @@ export async function isClearByExcerpt(
   const { base, cib, renames } = excerpt;
   const [workspace, changes] = [Workspace.resumed(base, cib, [], renames), changedObjects(base, cib)];
   const objects = affectedBy(changes, workspace);
-  const scope: Scope = { workspace, client, settings, now, objects, changes, schema: 'valid', reported: [] };
+  const scope: Scope = {
+    workspace,
+    edits: excerpt,
+    client,
+    settings,
+    now,
+    objects,
+    changes,
+    schema: 'valid',
+    reported: [],
+  };
   for (const check of CHECKS.filter(({ when }) => when?.(scope) ?? true)) {
     const finds = async (given: Scope): Promise<boolean> =>
       (await comparedWithBase(check, await check.run(given), given)).length > 0;
@@ -101,7 +110,7 @@ export async function verifyChangeInFull(
   const objects = affectedBy(changes, workspace);
   const found = [
     ...(schema === 'invalid' ? violations.filter((each) => !known.match(each)).map(demoted) : []),
-    ...(await runChecks({ workspace, client, settings, now, objects, changes, schema })),
+    ...(await runChecks({ workspace, edits, client, settings, now, objects, changes, schema })),
   ];
   const shown = settings.isRegression || settings.keepsRepeats ? found : withoutRepeats(found);
   return verdictOn(schema === 'refused' ? violations : [], shown, settings);
@@ -136,7 +145,7 @@ async function comparedWithBase(
     changes.flatMap(({ earlier }) => earlier ?? []),
     workspace,
   );
-  const known = new KnownProblems(changes, await run({ ...scope, workspace, objects }));
+  const known = new KnownProblems(changes, await run({ ...scope, workspace, edits: workspace, objects }));
   return found.flatMap((each) =>
     !isCompared(each) || !known.match(each) ? each : existing === 'omit' ? [] : demoted(each),
   );
@@ -167,7 +176,6 @@ function verdictOn(
     : all.map((each) => ({ ...each, text: withHint(each) }));
   const findings = shown.filter(isProblem);
   return {
-    errors: violations.map(({ text }) => text),
     violations: violations.filter(isProblem),
     findings,
     ...(settings.notes && { notes: shown.filter((each) => !isProblem(each)) }),

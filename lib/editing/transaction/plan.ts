@@ -52,7 +52,7 @@ export async function planOf<Diff>(
     verified(verdict) {
       seen.verdict = verdict;
       // The scheduler needs a valid configuration, and no CIB manager accepts another.
-      if (verdict.errors.length > 0) throw byFindings;
+      if (verdict.violations.length > 0) throw byFindings;
     },
     // Go on, to show what a forced commit would do.
     overrides() {

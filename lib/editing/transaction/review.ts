@@ -22,14 +22,12 @@ export interface Reviewer {
   readonly alwaysPlans?: boolean | undefined;
 }
 
-export const NO_FINDINGS: Verdict = { errors: [], findings: [], accepted: true };
+export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: true };
 
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 
 export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
-  settings.checks === 'none'
-    ? NO_FINDINGS
-    : verifyChange(edits, client, { ...settings.checks, stops: edits.stops }, settings.now());
+  settings.checks === 'none' ? NO_FINDINGS : verifyChange(edits, client, settings.checks, settings.now());
 
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
   removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';
@@ -62,7 +60,7 @@ export class Review {
       ...found,
       findings: [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings],
     };
-    if (this.isNew([...verdict.errors, ...verdict.findings.map(({ text }) => text)])) {
+    if (this.isNew([...verdict.violations, ...verdict.findings].map(({ text }) => text))) {
       await reviewer.verified?.(verdict);
       if (!verdict.accepted && !settings.acceptsErrors && !(await reviewer.overrides?.(verdict)))
         throw verificationFailed();

@@ -84,7 +84,7 @@ async function warnOf(session: Session, { verdict, warnings, refusal }: Plan<unk
   const { blocks } = await import('../../../lib/editing/checks.js');
   const settings = await checkSettings(session);
   for (const text of warnings) session.say('warning', text);
-  for (const finding of [...(verdict.violations ?? []), ...verdict.findings])
+  for (const finding of [...verdict.violations, ...verdict.findings])
     session.tell({
       ...finding,
       level: 'warning',

@@ -17,7 +17,7 @@ export const VERIFY = command({
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const checks = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
     const transaction = Transaction.of(client, workspace, { checks, now: session.now });
-    const { violations = [], findings, notes = [], accepted } = await transaction.verifyAll();
+    const { violations, findings, notes = [], accepted } = await transaction.verifyAll();
     // A missing monitor is often intended.
     const advice = notes.map(
       (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,

@@ -80,7 +80,7 @@ async function verifyConfiguration(session: Session, actions: readonly Action[])
   });
   const drafts = await readStatements(session, transaction.edits, actions.map(commandsOf).join(''));
   update(transaction.edits, drafts, [], () => {}, true);
-  const { errors, findings } = await transaction.verify();
-  const problems = [...errors, ...findings.filter(({ level }) => level === 'error').map((finding) => finding.text)];
+  const { violations, findings } = await transaction.verify();
+  const problems = [...violations, ...findings.filter(({ level }) => level === 'error')].map(({ text }) => text);
   if (problems.length > 0) throw new CibError('EINVAL', problems[0] as string, {}, problems.slice(1));
 }

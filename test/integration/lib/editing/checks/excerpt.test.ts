@@ -96,7 +96,7 @@ t.test('the excerpt hides no finding', async (t) => {
       const isClear = await isClearByExcerpt(edits, client, settings, NOW);
       counts[isClear ? 'clear' : 'inconclusive']++;
       if (!isClear) continue;
-      const { violations = [], findings } = await verifyChangeInFull(edits, client, settings, NOW);
+      const { violations, findings } = await verifyChangeInFull(edits, client, settings, NOW);
       for (const { text } of [...violations, ...findings]) failures.push(`SEED=${seed}, round ${round}: ${text}`);
     }
   }
