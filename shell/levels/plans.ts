@@ -1,5 +1,6 @@
 /** The plans of staged edits and of shadow copies. All of crm's previews show one of these. */
 import { ignoreCibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
 import { EXIT_CHANGES } from '../../lib/editing/impact.js';
 import { Branch, type Shadow } from '../../lib/editing/shadow.js';
 import { errorOf, type Plan, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
@@ -11,7 +12,7 @@ import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { branchToMerge, transactionOn } from './cib/commit.js';
 import { withStaged } from './cib/present.js';
-import { readShadow, withCluster } from './cib/shadow.js';
+import { openCluster, readShadow, withCluster } from './cib/shadow.js';
 import type { CommitWords } from './commit-words.js';
 import { type ReviewOptions, showVerdict, transactionSettings } from './review.js';
 import { exposureFinder, warnIfRestricted } from './schedule.js';
@@ -33,28 +34,52 @@ export const planSettings = async (
   findExposures: exposureFinder(session),
 });
 
-async function planFor(session: Session, transaction: Transaction): Promise<Plan<Preview>> {
+type Describe<Diff> = (session: Session, edits: Edits) => Promise<Diff> | Diff;
+
+async function planFor<Diff>(
+  session: Session,
+  transaction: Transaction,
+  describe: Describe<Diff>,
+): Promise<Plan<Diff>> {
   await warnIfRestricted(session, transaction.client);
-  return transaction.plan((edits) => describeEdits(session, edits));
+  return transaction.plan((edits) => describe(session, edits));
 }
 
-export async function planOfCopy(session: Session, shadow: Shadow, words: CommitWords): Promise<Plan<Preview>> {
+async function commitOfCopy(
+  session: Session,
+  shadow: Shadow,
+  client: CibClient,
+  words: CommitWords,
+): Promise<Transaction> {
   const settings = await planSettings(session, words, `cib commit ${shadow.store.name}`);
-  return withCluster(session, async (client) => {
-    const branch = await branchToMerge(session, shadow, client, words);
-    return planFor(session, await transactionOn(shadow, branch, client, settings));
-  });
+  return transactionOn(shadow, await branchToMerge(session, shadow, client, words), client, settings);
 }
+
+export const planOfCopy = (session: Session, shadow: Shadow, words: CommitWords): Promise<Plan<Preview>> =>
+  withCluster(session, async (client) =>
+    planFor(session, await commitOfCopy(session, shadow, client, words), describeEdits),
+  );
 
 /** In a shadow copy, this is the plan of `cib commit` after `commit`, if the copy's cluster is within reach. */
-export async function planOfStaged(session: Session, staged: Edits, words: CommitWords): Promise<Plan<Preview>> {
+export async function planOfStaged<Diff>(
+  session: Session,
+  staged: Edits,
+  words: CommitWords,
+  describe: Describe<Diff>,
+): Promise<Plan<Diff>> {
   if (session.env['CIB_shadow']) {
     const shadow = withStaged(await readShadow(session), staged);
-    const branch = await withCluster(session, (client) => Branch.open(shadow, client)).catch(ignoreCibError);
-    if (branch) return planOfCopy(session, shadow, words);
+    const client = await openCluster(session).catch(ignoreCibError);
+    try {
+      if (client && (await Branch.open(shadow, client).catch(ignoreCibError)))
+        return await planFor(session, await commitOfCopy(session, shadow, client, words), describe);
+    } finally {
+      await client?.close();
+    }
     session.say('warning', 'this covers only the staged edits, with the status in the shadow copy; see `cib plan`');
   }
-  return planFor(session, Transaction.of(await session.cib(), staged, await planSettings(session, words, 'commit')));
+  const transaction = Transaction.of(await session.cib(), staged, await planSettings(session, words, 'commit'));
+  return planFor(session, transaction, describe);
 }
 
 /** Shows the findings and the refusal. The exit status is 0 without changes, 2 with changes, and 1 for a refusal. */
@@ -73,5 +98,5 @@ export function planResult(session: Session, plan: Plan<Preview>): CommandResult
 export async function planStaged(session: Session, words: CommitWords): Promise<CommandResult<Preview>> {
   const staged = await session.workspace({ showsConflicts: false });
   if (staged.isChanged) session.commitWithheld ??= 'did not follow `plan`';
-  return planResult(session, await planOfStaged(session, staged, words));
+  return planResult(session, await planOfStaged(session, staged, words, describeEdits));
 }

@@ -29,7 +29,10 @@ export function checkNewName(name: string): string {
 
 /** Work on the CIB that copies are made from and committed to, even while a copy is in use. */
 export const withCluster = <T>(session: Session, use: (client: CibClient) => Promise<T>): Promise<T> =>
-  withClient(session.openCib({ ...session.env, CIB_shadow: undefined }), use);
+  withClient(openCluster(session), use);
+
+export const openCluster = (session: Session): Promise<CibClient> =>
+  session.openCib({ ...session.env, CIB_shadow: undefined });
 
 /** Read the named shadow copy, or the one in use. */
 export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {

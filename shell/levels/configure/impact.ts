@@ -63,10 +63,12 @@ export const IMPACT = command({
       import('../../following.js'),
     ]);
     const staged = await pendingCommit(session);
-    let plan = await planOfStaged(session, staged, { force: false });
+    const isMerged = (): boolean => true;
+    let plan = await planOfStaged(session, staged, { force: false }, isMerged);
     await warnOf(session, plan);
     // If a shadow copy conflicts with the cluster, show the impact with the copy's side.
-    if (plan.refusal && !plan.diff) plan = await planOfStaged(session, staged, { force: false, prefer: 'mine' });
+    if (plan.refusal && !plan.diff)
+      plan = await planOfStaged(session, staged, { force: false, prefer: 'mine' }, isMerged);
     const value = plan.impact ?? {
       effects: [],
       interrupts: false,
