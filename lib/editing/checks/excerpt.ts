@@ -9,6 +9,7 @@ import { resourceView } from '../../../cib/view/view.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import { withoutEqual } from '../objects/changes.js';
 import type { Edits } from '../workspace/merge.js';
+import { withoutRunTimeOptions } from './run-time-options.js';
 
 /** The sections of which an excerpt has only some entries. It has the others whole. */
 const LISTS: readonly string[] = ['resources', 'constraints', 'tags'];
@@ -23,8 +24,9 @@ const targetsIn = (entry: Element): string[] => [...entry.walk()].flatMap(target
 
 /** @returns undefined if the change can affect any object */
 export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
-  const nodes = changedNodes(base, cib);
-  if (!nodes) return undefined;
+  const outside = changedOutsideLists(base, cib);
+  if (!outside) return undefined;
+  const hasNodes = outside.some(({ name }) => name === 'node');
   const entries = entriesOf(cib);
   const [earlier, later] = withoutEqual(
     entriesOf(base),
@@ -34,9 +36,8 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
   const changed = [...earlier, ...later];
   if (changed.length > MAX_CHANGED || changed.some((entry) => entry.name === 'tag' || entry.some(isGlobal)))
     return undefined;
-  const ids = new Set([...changed, ...nodes].flatMap(idsIn));
-  const isNeeded = (part: Element): boolean =>
-    isGlobal(part) || names(part, ids) || (nodes.length > 0 && part.name === 'rule');
+  const ids = new Set([...changed, ...outside].flatMap(idsIn));
+  const isNeeded = (part: Element): boolean => isGlobal(part) || names(part, ids) || (hasNodes && part.name === 'rule');
   const kept = new Set([...later, ...entries.filter((entry) => entry.some(isNeeded))]);
   const others = sectionsOf(cib).filter(({ name }) => !LISTS.includes(name));
   if ([...kept, ...others].some((entry) => entry.some((part) => ids.has(part.get('id-ref') ?? '')))) return undefined;
@@ -48,22 +49,29 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
   return { base: copyWith(base, [...unchanged, ...earlier]), cib: copyWith(cib, [...unchanged, ...later]), renames };
 }
 
-/** Both versions of the nodes whose attributes differ. Undefined if anything else outside the lists does. */
-function changedNodes(base: Element, cib: Element): Element[] | undefined {
+/**
+ * Both versions of the nodes whose attributes differ, and of the sets whose run-time options do. Undefined if anything
+ * else outside the lists differs.
+ */
+function changedOutsideLists(base: Element, cib: Element): Element[] | undefined {
   const [before, after] = [sectionsOf(base), sectionsOf(cib)];
   const hasSameRoot = ['validate-with', 'crm_feature_set'].every((name) => base.get(name) === cib.get(name));
   if (!hasSameRoot || before.length !== after.length) return undefined;
-  let nodes: Element[] = [];
+  const changed: Element[] = [];
   for (const [at, section] of after.entries()) {
     const old = before[at] as Element;
     if (old.name !== section.name) return undefined;
     if (LISTS.includes(section.name) || equal(old, section)) continue;
     const [earlier, later] = withoutEqual(old.elements(), section.elements(), equal);
     const identities = (list: readonly Element[]): string => JSON.stringify(list.map(({ flat }) => flat));
-    if (section.name !== 'nodes' || identities(earlier) !== identities(later)) return undefined;
-    nodes = [...earlier, ...later];
+    const isLocal =
+      section.name === 'nodes'
+        ? identities(earlier) === identities(later)
+        : section.name === 'crm_config' && equal(withoutRunTimeOptions(old), withoutRunTimeOptions(section));
+    if (!isLocal) return undefined;
+    changed.push(...earlier, ...later);
   }
-  return nodes;
+  return changed;
 }
 
 /** Whether it acts on objects that do not refer to it: it fences, defines a node, or applies by a pattern. */

@@ -1,5 +1,6 @@
 /** A change that is clear by its excerpt has no findings in the whole configuration. */
 import t from 'tap';
+import { CLUSTER_OPTIONS } from '../../../../../cib/options/cluster.js';
 import { Element } from '../../../../../cib/xml/element.js';
 import { parseXml } from '../../../../../cib/xml/parse.js';
 import type { AgentCatalog } from '../../../../../lib/agents/catalog.js';
@@ -122,4 +123,37 @@ t.test('a stop reads only the neighbours of its resource, and no agent', async (
   );
   const settings = { ...defaultChecks({}), agents: { ...agents, metadata: () => Promise.reject() }, onlyNew: true };
   t.ok(await isClearByExcerpt(edits, documentClient(base, 0), settings, NOW));
+});
+
+t.test('the excerpt of a cluster option hides no finding', async (t) => {
+  const clear = new Set<string>();
+  const failures: string[] = [];
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(scaled(4)); seed++) {
+    const random = new Random(seed);
+    const base = seed % 2 === 0 ? drawCib(random) : drawOrdinary(random);
+    const optionsOf = (cib: Element): Element | undefined => cib.child('configuration')?.child('crm_config');
+    optionsOf(base)?.append(new Element('cluster_property_set', { id: 'tested', score: 'INFINITY' }));
+    const client = documentClient(base.clone(), NOW.getTime());
+    for (const { name, type } of CLUSTER_OPTIONS.options) {
+      const cib = base.clone();
+      const id = (random.chance(0.1) && random.pick([...base.walk()]).id) || 'tested-pair';
+      const value = random.pick(type === 'boolean' ? ['true', 'false'] : ['3', '3', 'ignore']);
+      optionsOf(cib)?.child('cluster_property_set', 'tested')?.append(new Element('nvpair', { id, name, value }));
+      const settings = { ...defaultChecks({}), agents, onlyNew: random.chance(0.7) };
+      for (const edits of [
+        { base, cib },
+        { base: cib, cib: base },
+      ]) {
+        if (!(await isClearByExcerpt(edits, client, settings, NOW))) continue;
+        clear.add(name);
+        const { violations, findings } = await verifyChangeInFull(edits, client, settings, NOW);
+        for (const { text } of [...violations, ...findings]) failures.push(`SEED=${seed}, ${name}: ${text}`);
+      }
+    }
+  }
+  t.same(failures.slice(0, 10), []);
+  t.same(
+    ['batch-limit', 'maintenance-mode', 'fencing-enabled'].map((name) => clear.has(name)),
+    [true, true, false],
+  );
 });
