@@ -3,6 +3,7 @@
  * the cluster's configuration, its node then submits it as a change.
  */
 import { resolveRequest } from '../../cib/document/dropped.js';
+import { PARTITION_ATTRIBUTES } from '../../cib/document/partition.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import type { mergeThreeWay } from '../../cib/merge/merge.js';
 import type { Request } from '../../cib/operations/request.js';
@@ -16,7 +17,6 @@ import type { Lineage } from '../../lib/store/entry.js';
 import { areRelated, countMissing, endsWithFile } from '../../lib/store/lineage.js';
 import type { LiveDocument } from './document.js';
 import type { ReplicaDocument } from './replication/message.js';
-import { PARTITION_ATTRIBUTES } from './running-status.js';
 
 /** From this protocol version on, the members agree on what an edit is. */
 export const EDITS_SINCE = 3;

@@ -1,17 +1,11 @@
 /** Keeps the status of a running partition whose configuration has lost a round. */
+import { adoptPartition } from '../../cib/document/partition.js';
 import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 
-/** The attributes of `cib` that describe the partition, not its configuration. */
-export const PARTITION_ATTRIBUTES: readonly string[] = ['dc-uuid', 'have-quorum', 'no-quorum-panic'];
-
 /** Changes `winner` in place. All replicas must get the same result, so this is part of the protocol. */
 export function adoptStatus(winner: Element, running: Element): void {
-  for (const name of PARTITION_ATTRIBUTES) {
-    const value = running.get(name);
-    if (value === undefined) winner.unset(name);
-    else winner.set(name, value);
-  }
+  adoptPartition(winner, running);
   winner.child('status')?.remove();
   winner.append(statusOf(running));
 }

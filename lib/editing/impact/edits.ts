@@ -1,3 +1,4 @@
+import { adoptPartition } from '../../../cib/document/partition.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -38,6 +39,8 @@ export async function impactOfEdits(
 ): Promise<Impact> {
   const { output: status } = await readStatus();
   const edits = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
+  // Staged edits keep the root of the CIB that they began with.
+  adoptPartition(edits.cib, base);
   const inputs = { edits, at, findsExposures: findExposures !== undefined };
   return cachedImpact(revision, inputs, () => predictEdits(edits, client, at, findExposures));
 }

@@ -39,3 +39,9 @@ t.test('an impact is reused only for the same inputs', async (t) => {
   t.same((await impactOfEdits(timed, client, NOW)).effects, []);
   t.match((await impactOfEdits(timed, client, NOW + 10_000)).effects, [{ what: 'Stop' }], 'a rule has begun');
 });
+
+t.test('edits that were staged without quorum are judged with the present quorum', async (t) => {
+  const { root } = new SteppedCluster(t.testdir(), onlineCib({ resources: primitive('web') }));
+  const cib = configuration(meta('web', { priority: '1' })).set('have-quorum', '0');
+  t.same((await impactOfEdits({ base: root, cib }, documentClient(root, NOW), NOW)).effects, []);
+});
