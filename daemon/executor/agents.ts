@@ -18,8 +18,13 @@ import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clie
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { isLab } from '../../lib/os/lab.js';
+import type { Log } from '../../lib/os/logging/log.js';
 import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js';
 import { logFacility } from '../../lib/os/settings.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+import { AgentMessages } from './diagnostics/agent-messages.js';
+import { journalctl, UnitMessages } from './diagnostics/unit-messages.js';
+import { type WatchOptions, withDiagnostics } from './diagnostics/watch.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
 import type { ActionJournal } from './journal.js';
@@ -34,7 +39,13 @@ export interface OtherAgents {
 }
 
 /** The agents of this host. */
-export function hostAgents(env: Environment, { devices, units, nodes }: OtherAgents, journal: ActionJournal): Agents {
+export function hostAgents(
+  env: Environment,
+  { devices, units, nodes }: OtherAgents,
+  journal: ActionJournal,
+  log: Log = () => {},
+): Agents {
+  const watch: WatchOptions = { clock: systemClock, log };
   return {
     start(action) {
       const { type } = action.agent;
@@ -42,13 +53,13 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
       const kind = standard === 'service' ? serviceClass(type, env) : standard;
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
-      if (kind === 'systemd')
-        return nodes.watchContainer(
-          action,
-          journal.track(action, () => units.start(action)),
-        );
+      if (kind === 'systemd') {
+        const messages = new UnitMessages(action, watch.clock, journalctl(env));
+        const running = journal.track(action, () => withDiagnostics(action, units.start(action), messages, watch));
+        return nodes.watchContainer(action, running);
+      }
       if (kind === 'ocf' || kind === 'lsb') {
-        const running = journal.track(action, (onSpawn) => startProgramAgent(action, env, onSpawn));
+        const running = journal.track(action, (onSpawn) => startProgramAgent(action, env, watch, onSpawn));
         const onEnd = isLab(env) ? undefined : units.loginSessions.begin(action);
         if (onEnd) running.ended.then(onEnd, onEnd);
         return nodes.watchContainer(action, running);
@@ -65,12 +76,18 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
 function startProgramAgent(
   action: ResourceAction,
   env: Environment,
+  watch: WatchOptions,
   onSpawn?: (pid: number) => void,
 ): RunningOperation {
   const parameters = new Map(Object.entries(action.parameters));
   const keepsRemoved = action.action !== 'start' && !isProbe(action.action, action.interval);
   const revealed = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
-  const start = (failure?: Execution): RunningOperation => startWithSecrets(action, parameters, failure, env, onSpawn);
+  const start = (failure?: Execution): RunningOperation => {
+    const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
+    const secrets = (): string[] =>
+      [...parameters].flatMap(([name, value]) => (value === action.parameters[name] ? [] : [value]));
+    return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
+  };
   if (!(revealed instanceof Promise)) return start(revealed);
   let running: RunningOperation | undefined;
   return {
@@ -119,6 +136,7 @@ function startWithSecrets(
       return running.pid;
     },
     ended,
+    printed: () => running.printed?.(),
     kill: running.kill,
   };
 }

@@ -20,6 +20,7 @@ export interface RunResult {
   readonly exitStatus: number;
   readonly exitReason: string;
   readonly output: string;
+  readonly diagnostics?: string;
 }
 
 export type CoreEvent =

@@ -299,7 +299,7 @@ export class ExecutorDriver implements Service {
     const startedAt = seconds(clock.now());
     const operation = this.start(action);
     this.runs.set(run, operation);
-    void operation.ended.catch(failureOf).then(({ status, exit, reason = '', stdout, stderr }) => {
+    void operation.ended.catch(failureOf).then(({ status, exit, reason = '', stdout, stderr, diagnostics }) => {
       this.runs.delete(run);
       const how = status === 'done' ? `exited with status ${exit}` : `could not be executed: ${status}`;
       const pid = operation.pid === undefined ? '' : `, PID ${operation.pid}`;
@@ -310,7 +310,8 @@ export class ExecutorDriver implements Service {
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
       const output = (stderr ?? stdout ?? '').slice(-OUTPUT_LIMIT);
-      const outcome = { status, exitStatus: exit, exitReason: printable(reason, MAX_REASON_LENGTH), output };
+      const exitReason = printable(reason, MAX_REASON_LENGTH);
+      const outcome = { status, exitStatus: exit, exitReason, output, ...(diagnostics && { diagnostics }) };
       this.checkSurvivors();
       this.machine.post({ kind: 'ended', run, outcome, startedAt, endedAt: seconds(clock.now()) });
       this.releaseRecords();

@@ -122,7 +122,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const journal = new ActionJournal(`${directory}/actions`, localJournalHost(env), log);
     const copy = CopyStore.of(env);
     const standIns = copy && new (await import('./stand-ins.js')).StandInAgents(copy, env, { devices, nodes });
-    const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal);
+    const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal, log);
     const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: nodeClock(env), log, journal });
     const close = await open(settings, driver, directory);
     standIns?.watchInjectedFaults(driver);

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
 import type { Environment } from '../os/environment.js';
-import { type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { type Printed, type ProgramEnd, startProgram } from '../os/processes/program.js';
 import { agentLimits } from './environment.js';
 import { agentFile, initScript, ocfDirectory, unitFile } from './list.js';
 import { CopyStore } from './stand-ins/store.js';
@@ -17,6 +17,8 @@ export interface Execution {
   readonly reason?: string | undefined;
   readonly stdout?: string;
   readonly stderr?: string;
+  /** See `ActionResult`. */
+  readonly diagnostics?: string;
 }
 
 export interface Operation {
@@ -33,6 +35,8 @@ export interface Operation {
 export interface RunningOperation {
   readonly pid?: number | undefined;
   readonly ended: Promise<Execution>;
+  /** The agent's output so far. */
+  printed?(): Printed | undefined;
   kill(): void;
 }
 
@@ -98,6 +102,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
       return program.pid;
     },
     ended,
+    printed: () => program.printed(),
     kill: program.kill,
   };
 }

@@ -37,7 +37,8 @@ export function logResult(result: ActionResult, node: string): LogEffect[] {
 }
 
 function eventOf(result: ActionResult, target: string, outcome: string): ClusterEvent {
-  const { request, exitReason, output, executionTime: took } = result;
+  const { request, exitReason, executionTime: took } = result;
+  const output = result.diagnostics ?? result.output;
   const { resource, action, interval, userData } = request;
   const { transition = -1, term: coordinator, expected = Exit.ok } = readKey(userData) ?? {};
   // The DC expects a probe to find nothing, but a healthy service is no failure.

@@ -55,6 +55,11 @@ export interface ActionResult {
   readonly exitReason: string;
   /** The agent's standard error, or else its standard output; truncated if it is long. */
   readonly output: string;
+  /**
+   * After a failure: the agent's output and logged errors, or the unit's journal. Only for the event log, which fewer
+   * users can read than the detail log.
+   */
+  readonly diagnostics?: string;
   /** Seconds since 1970-01-01 UTC: when it ran, and when its result last changed. 0: it never ran. */
   readonly ranAt: number;
   readonly changedAt: number;

@@ -32,6 +32,8 @@ export function eventText(event: ClusterEvent): string {
     }
     case 'action':
       return actionText(event);
+    case 'slow':
+      return `${event.action} of ${event.resource} is still running after ${duration(event.took)}`;
     case 'ignored':
       return describeIgnored(event);
     case 'fencing':
@@ -89,6 +91,8 @@ export function isNoteworthy(event: ClusterEvent): boolean {
   switch (event.kind) {
     case 'action':
       return event.failed || findsRunning(event) || !['monitor', 'notify'].includes(event.action);
+    case 'slow':
+      return false;
     case 'attribute':
       return !MINOR.test(event.name);
     case 'transition':
@@ -108,7 +112,9 @@ const LOCAL_KINDS: ReadonlySet<ClusterEvent['kind']> = new Set([
 
 /** The node or resource that an event concerns, if any. */
 export function subjectsOf(event: ClusterEvent, node: string): { readonly node?: string; readonly resource?: string } {
-  if (event.kind === 'action' || event.kind === 'ignored' || event.kind === 'refusal')
+  if (event.kind === 'action' && event.failed && !findsRunning(event))
+    return { node: event.target, resource: event.resource };
+  if (event.kind === 'action' || event.kind === 'slow' || event.kind === 'ignored' || event.kind === 'refusal')
     return { resource: event.resource };
   if (event.kind === 'attribute') {
     const resource = /^(?:fail-count|last-failure)-(.*?)(?:#.*)?$/.exec(event.name)?.[1];

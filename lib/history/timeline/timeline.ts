@@ -23,7 +23,7 @@ const MERGE_WINDOW_MS = 10_000;
 /** The order of simultaneous events: causes come first. */
 const ORDER: readonly ClusterEvent['kind'][] = [
   ...(['started', 'stopping', 'daemon', 'lost', 'left', 'member', 'quorum', 'coordinator', 'configuration'] as const),
-  ...(['transition', 'fencing', 'fenced', 'refusal', 'ignored', 'action', 'problem', 'attribute'] as const),
+  ...(['transition', 'fencing', 'fenced', 'refusal', 'ignored', 'slow', 'action', 'problem', 'attribute'] as const),
   ...(['transition-end', 'stopped'] as const),
 ];
 

@@ -44,12 +44,21 @@ export type ClusterEvent =
       readonly failed: boolean;
       /** The exit reason. */
       readonly reason?: string | undefined;
-      /** The agent's output, if it failed. */
+      /** If it failed: the agent's output and logged errors, or the unit's journal. */
       readonly output?: string | undefined;
       /** A failure's `last-rc-change`, in seconds by the target's clock. Absent in the logs of older builds. */
       readonly changedAt?: number | undefined;
       /** Milliseconds. */
       readonly took: number;
+    }
+  /** A non-recurring action is still running on this node, and has new output. */
+  | {
+      readonly kind: 'slow';
+      readonly resource: string;
+      readonly action: string;
+      /** Milliseconds so far. */
+      readonly took: number;
+      readonly output: string;
     }
   | IgnoredFailure
   | {

@@ -3,8 +3,13 @@ import { type Libc, loadLibc } from '../ffi/libc.js';
 import { Pipe } from './pipes.js';
 import { spawnProcess } from './spawn.js';
 
+export interface Printed {
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
 /** How a program ended. */
-export type ProgramEnd = { readonly stdout: string; readonly stderr: string } & Outcome;
+export type ProgramEnd = Printed & Outcome;
 
 type Outcome =
   | { readonly kind: 'exited'; readonly status: number }
@@ -42,6 +47,8 @@ export interface Program {
   /** Undefined until it has been started. */
   readonly pid: number | undefined;
   readonly ended: Promise<ProgramEnd>;
+  /** Its output so far, while it runs. */
+  printed(): Printed;
   /** Terminates it, with its process group unless `spareGroup` is set. */
   kill(): void;
 }
@@ -106,6 +113,11 @@ class RunningProgram implements Program {
   }
 
   kill = (): void => this.terminate('killed');
+
+  printed(): Printed {
+    const [stdout, stderr] = this.pipes;
+    return { stdout: stdout?.text ?? '', stderr: stderr?.text ?? '' };
+  }
 
   private attempt(libc: Libc, file: string, args: readonly string[]): void {
     const failed = (error: unknown) => {
@@ -200,8 +212,7 @@ class RunningProgram implements Program {
     this.state = 'ended';
     for (const timer of this.timers) clearTimeout(timer);
     this.transfer();
-    const [stdout, stderr] = this.pipes;
-    this.resolve({ ...outcome, stdout: stdout?.text ?? '', stderr: stderr?.text ?? '' });
+    this.resolve({ ...outcome, ...this.printed() });
     for (const pipe of this.pipes) pipe.release();
   }
 

@@ -20,3 +20,11 @@ for (const { interval, expected, exit, failed, text } of CASES)
     t.match(event, { failed });
     t.match(eventText(event), text);
   });
+
+t.test('diagnostics go only to the event log', async (t) => {
+  const request = { resource: 'a', action: 'start', interval: 0, userData: '' };
+  const result = { request, status: 'error', exitStatus: 1, exitReason: '', output: '', diagnostics: 'journal' };
+  const effects = logResult(result as ActionResult, 'node1');
+  t.match(effects[0]?.event, { output: 'journal' });
+  t.notMatch(effects.map(({ text }) => text).join(), 'journal');
+});
