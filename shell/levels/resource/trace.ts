@@ -76,7 +76,7 @@ export const TRACE = command({
   help:
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
-    'Other operations, except monitors, are traced the next time they run.',
+    'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
@@ -100,7 +100,7 @@ export const TRACE = command({
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
     let type = '';
     const ok = await editPrimitive(session, id, (editor, primitive) => {
-      type = resourceView(primitive).agent?.type ?? '';
+      type = tracedAgentType(primitive);
       const operations = ownOperations(editor, primitive, selector.name, (text) => session.say('info', text));
       enableTracing(editor, operations, selector, directory);
     });
@@ -116,6 +116,15 @@ export const TRACE = command({
     );
   },
 });
+
+/** @throws CibError unless it is an OCF agent: any other would ignore `trace_ra`, and be restarted for nothing */
+function tracedAgentType(primitive: Element): string {
+  const { standard = 'ocf', type = '' } = resourceView(primitive).agent ?? {};
+  if (standard.toLowerCase() === 'ocf') return type;
+  const journal = /^(?:systemd|service)$/i.test(standard) ? `, or \`journalctl -u ${type}\` on its node` : '';
+  const problem = `Cannot trace ${primitive.id}: ${standard}:${type} is not an OCF agent`;
+  throw new CibError('EINVAL', `${problem}. See \`crm resource logs ${primitive.id}\`${journal}`);
+}
 
 function enableTracing(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
   const resource = operations.parent as Element;

@@ -148,6 +148,12 @@ t.test('trace does not ask for a restart that it causes', async (t) => {
   t.match(await command('crm resource trace p start'), { stdout: /Trace set\n$/, stderr: /restarts p/ });
 });
 
+t.test('trace refuses a unit, which it would only restart', async (t) => {
+  const { command } = await running(t.testdir(), 'primitive p systemd:web');
+  t.match(await command('crm resource trace p start'), { code: 1, stderr: /not an OCF agent.*journalctl -u web/ });
+  t.notMatch((await command('crm configure show p')).stdout, 'trace_ra');
+});
+
 t.test('a refused change has no side effects', async (t) => {
   const { command } = await running(t.testdir(), SHARED);
   for (const line of ['crm -F configure delete p', 'pcs resource delete p --force']) {

@@ -1,5 +1,6 @@
 /** Deleting, renaming, grouping or tracing one object changes no other without saying so. */
 import assert from 'node:assert/strict';
+import { resourceView } from '../../../../cib/view/view.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { assertSameLines, type Editor, law } from './law.js';
 import { configurationOf, meaningOf, objectsIn } from './oracle.js';
@@ -81,7 +82,7 @@ law('group leaves a valid CIB, and names what else it changes', 25, async ({ cib
 });
 
 law('trace and untrace change no action or timeout', 12, async ({ cib, open, random, transition }) => {
-  const id = random.pick(named(cib, 'primitive'))?.id;
+  const id = random.pick(named(cib, 'primitive').filter((each) => resourceView(each).agent?.standard === 'ocf'))?.id;
   // A list that refers to another has no use for operations of its own, and `trace` fails if they are referred to.
   if (!id || cib.some((list) => list.has('id-ref') && list.some(({ id: part }) => isReferredTo(cib, part))))
     return false;
