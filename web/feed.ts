@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { unpack } from '../cib/cluster/unpack.js';
+import { waitsOf } from '../cib/cluster/waits/waits.js';
 import { CibError } from '../cib/result/error.js';
 import { upgradeConfigured } from '../cib/upgrade/configured.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
@@ -11,6 +12,7 @@ import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';
 import type { State, Update } from './view/update.js';
 import type { ClusterView, TrialView } from './view/view.js';
+import { withWaits } from './view/waits.js';
 
 /** Changes come in bursts. */
 const DEBOUNCE_MS = 25;
@@ -18,6 +20,8 @@ const DEBOUNCE_MS = 25;
 const DUTY_CYCLE_DIVISOR = 4;
 /** How long the connection stays open after the last listener leaves. */
 const IDLE_TIMEOUT_MS = 60_000;
+/** A wait grows longer without any change of the CIB. */
+const WAIT_REFRESH_MS = 5000;
 
 /** One user's view of the cluster. It is refreshed only on request, or while it has listeners. */
 export class Feed {
@@ -27,6 +31,7 @@ export class Feed {
   private state: State | undefined;
   private refreshing: Promise<void> | undefined;
   private refreshTimer: Cancel | undefined;
+  private waitTimer: Cancel | undefined;
   private isStale = true;
   private lastRefreshMs = 0;
   private client: LiveClient | undefined;
@@ -112,7 +117,11 @@ export class Feed {
     const cib = await withTimeout(readCib(client), this.clock);
     const trial = await withTimeout(pendingTrial(client), this.clock);
     const { root } = await upgradeConfigured(cib);
-    return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client), trial);
+    const cluster = unpack(root, { now: this.clock.now() });
+    const waits = waitsOf(cluster, { isLive: true, program: 'pcs' });
+    this.waitTimer?.();
+    if (waits.some(({ since }) => since)) this.waitTimer = this.clock.after(WAIT_REFRESH_MS, () => this.changed());
+    return withWaits(viewOf(cluster, await this.fencing(client), trial), waits);
   }
 
   private async connect(): Promise<LiveClient> {

@@ -1,5 +1,5 @@
 /** The actions that the cluster's safeguards are blocking, each with the command that releases it. */
-import { describeRefusal, describeWait, readRefusals, readWaits } from '../document/blocks.js';
+import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits } from '../document/blocks.js';
 import { withoutInstance } from './find.js';
 import { currentRole } from './kinds/status.js';
 import type { Cluster } from './model/cluster.js';
@@ -34,13 +34,15 @@ export const blocksOf = (cluster: Cluster): Block[] => [
 export const blockWarnings = (cluster: Cluster): string[] =>
   blocksOf(cluster).flatMap(({ text, release }) => [text, release]);
 
+export function peerBlock(wait: PeerWait): Block {
+  const option = wait.phase === 'election' ? 'election-timeout' : 'join-integration-timeout';
+  const commands = wait.nodes.map((node) => `stonith_admin --reboot ${node}`).join('; ');
+  return { kind: 'peer', text: describeWait(wait), release: `The wait ends after ${option}, or with: ${commands}` };
+}
+
 function* controllerBlocks({ cib }: Cluster): IterableIterator<Block> {
   const states = cib.child('status')?.elements('node_state') ?? [];
-  for (const wait of readWaits(states)) {
-    const option = wait.phase === 'election' ? 'election-timeout' : 'join-integration-timeout';
-    const commands = wait.nodes.map((node) => `stonith_admin --reboot ${node}`).join('; ');
-    yield { kind: 'peer', text: describeWait(wait), release: `The wait ends after ${option}, or with: ${commands}` };
-  }
+  yield* readWaits(states).map(peerBlock);
   for (const refusal of readRefusals(states)) {
     const resource = withoutInstance(refusal.resource);
     const commands = refusal.holders.map((node) => `crm_resource --refresh --resource ${resource} --node ${node}`);

@@ -1,12 +1,26 @@
 /** Reasons for which a controller blocks actions. It stores them in its own `node_state`, for the status displays. */
 import type { Element } from '../xml/element.js';
 
+/** Holds a `PeerWait`, or else delays. Releases up to 0.5.0 ignore delays, and erase their own node's when they join. */
 export const WAIT_ATTRIBUTE = 'awaiting';
 export const REFUSALS_ATTRIBUTE = 'interlock-refusals';
 
 /** Controllers that have not responded. The DC schedules nothing until they do. */
 export interface PeerWait {
   readonly phase: 'election' | 'join';
+  readonly nodes: readonly string[];
+}
+
+const DELAY_KINDS = ['dc-deadtime', 'transition-delay', 'fencing', 'unfencing', 'load'] as const;
+
+/** A wait of the DC that the rest of the CIB does not show. */
+export interface DelayNotice {
+  readonly kind: (typeof DELAY_KINDS)[number];
+  /** Seconds since 1970-01-01 UTC. */
+  readonly since: number;
+  /** Failed attempts to fence or unfence, and the number at which the DC gives up. 0 for other kinds. */
+  readonly failures: number;
+  readonly maxFailures: number;
   readonly nodes: readonly string[];
 }
 
@@ -28,6 +42,11 @@ export interface RefusalNotice extends Refusal {
 
 export const waitValue = ({ phase, nodes }: PeerWait): string => [phase, ...nodes].join(' ');
 
+export const delaysValue = (notices: readonly DelayNotice[]): string =>
+  notices
+    .map(({ kind, since, failures, maxFailures, nodes }) => [kind, since, failures, maxFailures, ...nodes].join(' '))
+    .join(',');
+
 export const refusalsValue = (notices: readonly RefusalNotice[]): string =>
   notices
     .map(({ time, node, action, resource, target, holders }) => [time, node, action, resource, target, ...holders])
@@ -44,6 +63,18 @@ export function readWaits(states: readonly Element[]): PeerWait[] {
     const [phase, ...nodes] = value.split(' ');
     return phase === 'election' || phase === 'join' ? [{ phase, nodes }] : [];
   });
+}
+
+/** @param states `node_state` elements */
+export function readDelays(states: readonly Element[]): DelayNotice[] {
+  return valuesOf(states, WAIT_ATTRIBUTE)
+    .flatMap((value) => value.split(','))
+    .flatMap((text) => {
+      const [name, ...words] = text.split(' ');
+      const kind = DELAY_KINDS.find((each) => each === name);
+      const [since = 0, failures = 0, maxFailures = 0] = words.map((word) => Number(word) || 0);
+      return kind ? [{ kind, since, failures, maxFailures, nodes: words.slice(3) }] : [];
+    });
 }
 
 /** @param states `node_state` elements */

@@ -179,7 +179,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.join.syncIfDue();
     this.startState.advance();
     this.departure.advance();
-    this.notices.publish(this.wait, this.dc?.refusals.notices ?? []);
+    this.notices.publish(this.wait, this.dc?.refusals.notices ?? [], this.dc?.delays ?? []);
     this.resources.local.batch.flushIfDue(now);
     if (this.delivery.needsEcho(this.isWaitingForPeers)) this.emit({ kind: 'echo' });
     this.check();

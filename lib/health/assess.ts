@@ -14,6 +14,7 @@ import { checkCorosyncOnly, checkQuorum } from './checks/quorum.js';
 import { checkSessions } from './checks/sessions.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
+import { checkWaits } from './checks/waits.js';
 import { finding, type HealthFinding } from './codes.js';
 import type { NodeFacts } from './facts.js';
 import { type Survey, survey } from './survey.js';
@@ -32,6 +33,7 @@ const CHECKS = [
   checkFencing,
   checkQuorum,
   checkCorosyncOnly,
+  checkWaits,
   checkLinks,
   checkAgents,
   checkAlertAgents,

@@ -39,6 +39,7 @@ export const CODES = {
   'mount-point-missing': ['takeover', 'warning'],
   'node-offline': ['takeover', 'warning'],
   'corosync-only': ['takeover', 'error'],
+  'long-wait': ['takeover', 'warning'],
   'node-unhealthy': ['takeover', 'warning'],
   'node-standby': ['takeover', 'warning'],
   'leftover-constraint': ['takeover', 'warning'],

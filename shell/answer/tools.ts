@@ -80,6 +80,7 @@ export const STATUS_OUTPUT: Shape = elements({
   failed_rollback: element('id revision user time reason'),
   interlock_refusal: element('time node action resource target holders'),
   storage_failure: element('node reason'),
+  wait: element('kind subject node? resource? task? since? deadline? detail remedy elapsed_seconds? timeout_seconds?'),
 });
 
 const LOCATIONS = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };

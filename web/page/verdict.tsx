@@ -3,20 +3,25 @@ import type { ClusterView } from '../view/view.js';
 import { linkTo } from './route.js';
 
 const MAX_LISTED = 5;
+const MAX_LISTED_WAITS = 2;
 
 /** The status banner, headed by the worst problem. The compact form is one line. */
 export function Verdict({ view, isCompact }: { readonly view: ClusterView; readonly isCompact: boolean }) {
   const { level, headline, worst, rest } = verdictOn(view);
+  // A wait often explains the problems before it, so they must not crowd it out.
+  const waits = rest.filter(({ advice }) => advice).slice(0, MAX_LISTED_WAITS);
+  const listed = rest.filter((problem, at) => at < MAX_LISTED || waits.includes(problem));
   return (
     <section class={`verdict ${level}${isCompact ? ' compact' : ''}`} aria-live="polite">
       <h1>{worst ? <Subject problem={worst} /> : headline}</h1>
+      {worst?.advice && !isCompact && <p class="soft">{worst.advice}</p>}
       <p class="counts">{countsOf(view)}</p>
       {rest.length > 0 && !isCompact && (
         <ul>
-          {rest.slice(0, MAX_LISTED).map((problem) => (
+          {listed.map((problem) => (
             <Line key={problem.text} problem={problem} />
           ))}
-          {rest.length > MAX_LISTED && <li class="more">and {rest.length - MAX_LISTED} more</li>}
+          {rest.length > listed.length && <li class="more">and {rest.length - listed.length} more</li>}
         </ul>
       )}
     </section>
@@ -36,6 +41,7 @@ export function verdictOn(view: ClusterView) {
 const Line = ({ problem }: { readonly problem: Problem }) => (
   <li class={problem.level}>
     <Subject problem={problem} />
+    {problem.advice && <div class="soft">{problem.advice}</div>}
   </li>
 );
 

@@ -26,6 +26,9 @@ export function Why({ resource, view }: Props) {
   if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
   const { runs, causes, obstacles, chain, nodes } = found;
+  const waits = view.summary[0]?.waits?.filter((wait) =>
+    found.waits?.some((own) => own.kind === wait.kind && own.node === wait.node && own.resource === wait.resource),
+  );
   return (
     <section>
       <h3>{runs ? 'Placement' : 'Why it is not running'}</h3>
@@ -36,6 +39,11 @@ export function Why({ resource, view }: Props) {
           </li>
         ))}
       </ul>
+      {waits?.map(({ text, advice }) => (
+        <p key={text}>
+          {text}. {advice}
+        </p>
+      ))}
       <Remedy explanation={found} />
       {chain.map((link) => (
         <Dependency key={link.text} link={link} />

@@ -10,5 +10,10 @@ import { readCib } from '../access.js';
 export async function explainPlacement(client: CibClient, resource: string, now: number): Promise<Explanation> {
   const { root } = await upgradeConfigured(await readCib(client));
   const cluster = schedule(root, { now, explain: true });
-  return explain(cluster, resource, undefined, { commandOf: pcsCommand, argumentsOf: pcsArguments });
+  return explain(cluster, resource, undefined, {
+    commandOf: pcsCommand,
+    argumentsOf: pcsArguments,
+    program: 'pcs',
+    isLive: true,
+  });
 }

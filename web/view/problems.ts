@@ -1,9 +1,10 @@
-import type { ClusterView, NodeView, ResourceView } from './view.js';
+import type { ClusterView, NodeView, ResourceView, WaitView } from './view.js';
 
 /** A condition that needs the operator's attention. */
 export interface Problem {
   readonly level: 'critical' | 'warning' | 'notice';
   readonly text: string;
+  readonly advice?: string;
   /** The affected node or resource. */
   readonly node?: string;
   readonly resource?: string;
@@ -13,9 +14,24 @@ const LEVELS = ['critical', 'warning', 'notice'] as const;
 
 /** The cluster's problems, the most severe first. */
 export function problemsOf(view: ClusterView): Problem[] {
-  const found = [...clusterProblems(view), ...view.nodes.flatMap(nodeProblems), ...resourceProblems(view)];
+  const waits = view.summary[0]?.waits ?? [];
+  const nodes = view.nodes.filter(({ id, state }) => state !== 'pending' || !waits.some(({ node }) => node === id));
+  const found = [
+    ...clusterProblems(view),
+    ...nodes.flatMap(nodeProblems),
+    ...resourceProblems(view),
+    ...waits.map(waitProblem),
+  ];
   return LEVELS.flatMap((level) => found.filter((problem) => problem.level === level));
 }
+
+/** Another problem already reports each of these states. */
+const REPORTED_WAITS = ['election', 'quorum', 'fencing'];
+
+const waitProblem = ({ kind, ...wait }: WaitView): Problem => ({
+  level: REPORTED_WAITS.includes(kind) ? 'notice' : 'warning',
+  ...wait,
+});
 
 function* clusterProblems({ summary, fencing }: ClusterView): IterableIterator<Problem> {
   const [cluster] = summary;

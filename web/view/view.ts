@@ -38,6 +38,17 @@ export interface Summary extends Entry {
   readonly options: readonly Pair[];
   /** The devices of each target and level. Absent from the view of an older pcsd. */
   readonly fencingLevels?: readonly Pair[];
+  /** What the cluster has been waiting for, if anything. */
+  readonly waits?: readonly WaitView[];
+}
+
+export interface WaitView {
+  readonly kind: string;
+  readonly text: string;
+  /** The effect, and the way out. */
+  readonly advice: string;
+  readonly node?: string;
+  readonly resource?: string;
 }
 
 export interface Pair {

@@ -91,7 +91,7 @@ function applyPending({ resource, node, xml, task, probe }: HistoryOperation, la
 }
 
 /** The last failure is of the same operation, and not older. */
-function isNewerFailure(pending: Element, failure: Element): boolean {
+export function isNewerFailure(pending: Element, failure: Element): boolean {
   if (pending.get('operation') !== failure.get('operation')) return false;
   if (!failure.has('interval') || intervalOf(pending) !== intervalOf(failure)) return false;
   const started = int(pending.get('last-rc-change'), 0);

@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import type { Delay } from './delays.js';
 import type { DcHost } from './host.js';
 
 /** Minimum grace period after quorum is gained, in which missing nodes can join without being fenced. */
@@ -57,7 +58,7 @@ export class Calculation {
     const missing = nodes
       .seen()
       .filter(({ online, controller, expected }) => (online === 0 || controller === 'silent') && expected !== 'down');
-    const hasUnseen = nodes.unseen().some(({ expected }) => expected === undefined);
+    const hasUnseen = this.unseen.length > 0;
     return Math.max(
       this.notBefore,
       this.delayedSince === undefined ? 0 : this.delayedSince + options.transitionDelay,
@@ -65,6 +66,20 @@ export class Calculation {
       hasUnseen || missing.length > 0 ? this.joinGraceEndsAt : 0,
       ...missing.map((node) => (node.member > 0 ? (node.respawnBy ?? 0) : 0)),
     );
+  }
+
+  private get unseen(): string[] {
+    return this.host.nodes.unseen().flatMap(({ name, expected }) => (expected === undefined ? name : []));
+  }
+
+  /** The configured timers that postpone the next calculation. */
+  get delays(): Delay[] {
+    const { now, startedAt, options } = this.host;
+    if (!this.isDue) return [];
+    const nodes = now < startedAt + options.dcDeadtime ? this.unseen : [];
+    if (nodes.length > 0) return [{ kind: 'dc-deadtime', nodes, startedAt }];
+    if (this.delayedSince === undefined || now >= this.delayedSince + options.transitionDelay) return [];
+    return [{ kind: 'transition-delay', nodes, startedAt: this.delayedSince }];
   }
 
   /** @param isReady the CIB is up to date, and no transition is running */

@@ -18,6 +18,7 @@ import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
+import type { Delay } from './delays.js';
 import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
@@ -89,6 +90,12 @@ export class Dc {
       integration.deadline,
       calculation.deadline,
     );
+  }
+
+  get delays(): Delay[] {
+    const { running, calculation, fencing, host } = this;
+    const nodes = running ? host.options.loads.throttling((node) => running.hasQueued(node)) : [];
+    return [...calculation.delays, ...fencing.delays, ...(nodes.length > 0 ? [{ kind: 'load', nodes } as const] : [])];
   }
 
   private get running(): TransitionExecution | undefined {

@@ -6,6 +6,7 @@ import { isSameName } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
+import type { Delay } from './delays.js';
 import type { DcHost } from './host.js';
 
 interface Attempt {
@@ -21,7 +22,7 @@ export class FencingRequests {
   private readonly attempts = new Map<number, Attempt>();
   private lastId = 0;
   /** Consecutive failures, by target. */
-  private readonly failures = new Map<string, number>();
+  private readonly failures = new Map<string, { readonly count: number; readonly request: FencingRequest }>();
   /** Remote nodes that were not connected because they are being fenced. */
   private readonly blockedRemotes = new Set<string>();
 
@@ -72,6 +73,19 @@ export class FencingRequests {
     const details = `action=${attempt.action.id} timeout=${request.timeout}`;
     this.host.log('notice', `Requesting fencing (${request.action}) targeting node ${request.target} | ${details}`);
     this.host.emit({ kind: 'fence', term: this.term, id, request });
+  }
+
+  /** Fencing that is pending, whichever client requested it, or whose last attempt has failed. */
+  get delays(): Delay[] {
+    const { ledger, options } = this.host;
+    const own = [...this.failures.values(), ...this.attempts.values()].map(({ request }) => request);
+    const actions = new Map([...own, ...ledger.allPending].map(({ target, action }) => [target, action]));
+    return [...actions].map(([target, action]) => ({
+      kind: action === 'on' ? 'unfencing' : 'fencing',
+      nodes: [target],
+      failures: this.failures.get(target)?.count ?? 0,
+      maxFailures: options.fencingAttempts,
+    }));
   }
 
   targets(name: string): boolean {
@@ -128,11 +142,12 @@ export class FencingRequests {
     }
   }
 
-  private fail(id: number, { action, request: { target } }: Attempt, reason: string): void {
+  private fail(id: number, { action, request }: Attempt, reason: string): void {
+    const { target } = request;
     const { log, options } = this.host;
     log('notice', `Fencing action ${action.id} for ${target} failed (${reason}): aborting transition`);
-    const count = (this.failures.get(target) ?? 0) + 1;
-    this.failures.set(target, count);
+    const count = (this.failures.get(target)?.count ?? 0) + 1;
+    this.failures.set(target, { count, request });
     const givesUp = count >= options.fencingAttempts;
     if (givesUp) log('warning', `Too many failures (${count}) to fence ${target}, giving up`);
     this.end(id, givesUp ? 'wait' : 'restart');

@@ -42,6 +42,10 @@ export class FencingLedger {
     if (actions) this.pending = actions.filter(({ id, action }) => action !== 'on' && !this.known.has(id));
   }
 
+  get allPending(): readonly FencingAction[] {
+    return this.pending;
+  }
+
   pendingFor(name: string): FencingAction[] {
     return this.pending.filter(({ target }) => isSameName(target, name));
   }

@@ -1,8 +1,10 @@
+import type { Log } from '../../../lib/os/logging/log.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 import { loadOf, type NodeLoad } from './load.js';
 
 export interface LoadHost {
   readonly clock: Clock;
+  readonly log: Log;
   /** The one-minute load average, and the number of cores. */
   readonly processors?: () => { readonly average: number; readonly cores: number };
   /** Overrides `node-action-limit` for this node, unless it is 0. */
@@ -10,6 +12,7 @@ export interface LoadHost {
 }
 
 const LOAD_INTERVAL_MS = 30_000;
+const MODES = { none: 'negligible', low: 'low', medium: 'medium', high: 'high' } as const;
 
 /** Measures this node's load and reports it, so that the DC can throttle actions on a busy node. */
 export class LoadMonitor {
@@ -36,11 +39,17 @@ export class LoadMonitor {
   }
 
   private measure(): void {
-    const { processors, actionLimit } = this.host;
+    const { processors, actionLimit, log } = this.host;
     if (!processors) return;
     const { average, cores } = processors();
     const before = this.load;
     this.load = { ...loadOf(average, cores, this.options.loadThreshold), limit: actionLimit };
-    if (before?.strain !== this.load.strain) this.announce();
+    const { strain } = this.load;
+    // Operators search for these messages of Pacemaker.
+    if (strain === 'high') log('notice', `High CPU load detected: ${average.toFixed(6)}`);
+    if (strain === 'medium') log('info', `Moderate CPU load detected: ${average.toFixed(6)}`);
+    if (strain !== (before?.strain ?? 'none'))
+      log('info', `New throttle mode: ${MODES[strain]} load (was ${MODES[before?.strain ?? 'none']})`);
+    if (before?.strain !== strain) this.announce();
   }
 }

@@ -42,6 +42,13 @@ export class NodeLoads {
     this.byName.delete(node);
   }
 
+  /** The nodes whose load holds up actions. A high load also limits the actions of other nodes. */
+  throttling(hasQueued: (node?: string) => boolean): string[] {
+    return [...this.byName]
+      .filter(([node, { strain }]) => strain !== 'none' && hasQueued(strain === 'high' ? undefined : node))
+      .map(([node]) => node);
+  }
+
   /** @param limit `node-action-limit`; 0 to use each node's capacity */
   limits(limit: number): LoadLimits {
     return {

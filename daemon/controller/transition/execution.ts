@@ -221,6 +221,12 @@ export class TransitionExecution {
     return this.byId.get(id)?.synapse.action;
   }
 
+  /** Whether an action has all its inputs, but no free slot: on this node, or else on any. */
+  hasQueued(node?: string): boolean {
+    if (this.abortReason !== undefined) return false;
+    return this.ready.hasNext(({ nodes }) => node === undefined || nodes.includes(node));
+  }
+
   /** Whether a node is executing an action, for itself or for a remote node. */
   isBusy(name: string): boolean {
     return (this.load.get(name)?.jobs ?? 0) > 0;

@@ -13,6 +13,11 @@ export class ReadyQueue<Job extends { readonly index: number }> {
     jobs.push(job);
   }
 
+  /** Whether the first job of any lane matches. */
+  hasNext(matches: (job: Job) => boolean): boolean {
+    return [...this.lanes.values()].some(({ first }) => first !== undefined && matches(first));
+  }
+
   /** Remove the first job that may begin. @param mayBegin must give the same result for all jobs of a lane */
   take(mayBegin: (job: Job) => boolean): Job | undefined {
     let best: Heap<Job> | undefined;

@@ -5,11 +5,12 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { MAX_AWAITED_START_DELAY_MS } from '../../../cib/cluster/waits/operations.js';
+import { waitSummary } from '../../../cib/cluster/waits/wait.js';
+import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { waitingText } from '../../os/progress.js';
 import { instancesNamed } from './state.js';
-
-const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
 export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !hasActionInFlight(cluster);
@@ -82,11 +83,24 @@ export const pendingLines = ({ actions }: Cluster): string[] => [
   ...actions.filter(isPending).reverse().map(actionText),
 ];
 
-export function progressText({ actions }: Cluster, elapsedMs: number, given?: string): string {
+export const progressText = (cluster: Cluster, elapsedMs: number, given?: string): string =>
+  waitingText(elapsedMs, given ?? awaitedText(cluster) ?? scheduledText(cluster));
+
+/** The longest-running operation, or else whatever keeps operations from beginning. */
+function awaitedText(cluster: Cluster): string | undefined {
+  const waits = waitsOf(cluster);
+  const operations = waits.filter(({ kind }) => kind === 'operation');
+  // Actions that are runnable need neither quorum nor a pending node.
+  const ignored = cluster.actions.some(isPending) ? ['quorum', 'corosync-only'] : [];
+  const wait = operations[0] ?? waits.find(({ kind }) => !ignored.includes(kind));
+  const more = operations.length > 1 ? ` and ${operations.length - 1} more` : '';
+  return wait && `${waitSummary(wait)}${more}${waits.some(({ kind }) => kind === 'load') ? ', throttled' : ''}`;
+}
+
+function scheduledText({ actions }: Cluster): string {
   const pending = actions.filter(isPending);
   const action = pending.find(({ task }) => task !== 'monitor') ?? pending[0];
   const example = action && [action.task, action.resource?.id, action.node && `on ${action.node.name}`].filter(Boolean);
   const more = pending.length > 1 ? ` and ${pending.length - 1} more` : '';
-  const subject = given ?? (example ? `${example.join(' ')}${more}` : 'running operations');
-  return waitingText(elapsedMs, subject);
+  return example ? `${example.join(' ')}${more}` : 'running operations';
 }

@@ -1,6 +1,6 @@
 /** Checks that all nodes take part, and that quorum survives the loss of any one node. */
 
-import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
+import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -14,9 +14,7 @@ export function offlineButRunning(node: string | undefined): HealthFinding {
 
 /** With fencing, the scheduler waits for the probes of such a node, which has no controller to run them. */
 export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding> {
-  for (const { id, name: node, unclean, pending } of membersOf(cluster)) {
-    const state = cluster.cib.child('status')?.child('node_state', id);
-    if (unclean || !isMember(state) || isControllerOnline(state)) continue;
+  for (const { name: node, pending } of membersOf(cluster).filter((each) => runsOnlyCorosync(cluster, each))) {
     const effect = pending ? ', which blocks the start of every resource that it has not probed, on all nodes' : '';
     const remedy = `run \`${crm('cluster', 'start', node)}\`, or stop its Corosync with \`${crm('cluster', 'stop', node)}\``;
     yield finding('corosync-only', `runs Corosync without the cluster${effect}: ${remedy}`, {

@@ -3,6 +3,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { addScores, parseScore } from '../../../cib/number/score.js';
+import { isTrue } from '../../../cib/options/boolean.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
@@ -84,7 +85,9 @@ function statesOf(node: Node): string[] {
   if (node.unclean) states.push(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
   else if (node.pending) states.push('pending');
   else if (!node.online) states.push('offline');
-  if (node.standby) states.push(node.standbyOnFail ? 'in standby after a failure' : 'in standby');
+  // The scheduler treats a pending node as if it were in standby.
+  if (node.pending ? isTrue(node.attributes.get('standby')) : node.standby)
+    states.push(node.standbyOnFail ? 'in standby after a failure' : 'in standby');
   if (node.maintenance) states.push('in maintenance');
   if (node.shutdown && node.online) states.push('shutting down');
   return states;

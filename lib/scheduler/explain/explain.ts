@@ -5,6 +5,7 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
+import type { WaitOptions } from '../../../cib/cluster/waits/waits.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountsOf } from './account.js';
 import { causesOf } from './cause.js';
@@ -15,8 +16,9 @@ import { obstaclesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
 import { isUp, standingOf, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
+import { waitsFor } from './waits.js';
 
-export interface ExplainOptions {
+export interface ExplainOptions extends WaitOptions {
   /** Search for a remedy (the default). This takes several scheduler runs. */
   readonly remedy?: boolean;
   /** The front end's command for a correction; that of `crm` by default. */
@@ -51,6 +53,7 @@ export function explain(
   const remedy = isWanted
     ? findRemedy(cluster, findings, options.commandOf ?? crmCommand, options.argumentsOf)
     : undefined;
+  const waits = waitsFor(subject, options);
   const tie = tieOf(subject, all);
   return {
     resource,
@@ -62,12 +65,13 @@ export function explain(
     nodes: all,
     ...(tie !== undefined && { tie }),
     obstacles,
+    ...(waits.length > 0 && { waits }),
     chain: chainOf(subject),
     ...(remedy && { remedy }),
   };
 }
 
-/** Whether all obstacles will clear without intervention. */
+/** Whether all obstacles end once a node has joined. */
 export const areTransient = (obstacles: Explanation['obstacles']): boolean =>
   obstacles.length > 0 && obstacles.every(({ kind }) => kind === 'joining');
 

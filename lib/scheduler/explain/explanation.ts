@@ -1,4 +1,5 @@
 import type { Source } from '../../../cib/cluster/model/score-trace.js';
+import type { Wait } from '../../../cib/cluster/waits/wait.js';
 
 /** The reasons for a resource's placement, as data for text or JSON output. */
 export interface Explanation {
@@ -16,6 +17,8 @@ export interface Explanation {
   /** How a tie between nodes was broken. */
   readonly tie?: string;
   readonly obstacles: readonly Obstacle[];
+  /** Its running operations, or what its actions are waiting for. */
+  readonly waits?: readonly Wait[];
   /** The resources that it depends on, nearest first. */
   readonly chain: readonly Link[];
   /** The smallest change found that alters the result. For a healthy resource, only if a node was given. */

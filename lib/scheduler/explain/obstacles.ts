@@ -6,6 +6,7 @@ import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
+import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { latestAction } from '../actions/find.js';
 import { isAvailable } from '../assignment/nodes.js';
 import { stallOf } from '../graph/stall.js';
@@ -217,9 +218,10 @@ export function requiredBefore(primitive: Primitive): Resource[] {
 
 const UPWARD = /_(?:start|running|promote|promoted)_0$|^(?:start|running|promote|promoted)$/;
 
-function orderingObstacle({ id }: Primitive, root: Action): Obstacle {
+function orderingObstacle({ id, cluster }: Primitive, root: Action): Obstacle {
   if (root.task === 'monitor' && root.node?.pending) {
-    const text = `${root.node.name} is joining: ${id} starts after it is probed there`;
+    const state = runsOnlyCorosync(cluster, root.node) ? 'runs only Corosync' : 'is joining';
+    const text = `${root.node.name} ${state}: ${id} starts after it is probed there`;
     return { kind: 'joining', resource: id, text };
   }
   const target = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';

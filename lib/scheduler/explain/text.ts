@@ -1,3 +1,5 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { timingText, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../../cib/number/score.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
@@ -30,8 +32,9 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
   const further = causes.slice(MAX_CAUSES);
   const isSettled = runs && !remedy;
   const summary = [
-    [verdict(explanation), ...(isSettled ? states.map((line) => `  ${line}`) : [])],
+    [activityText(explanation) ?? verdict(explanation), ...(isSettled ? states.map((line) => `  ${line}`) : [])],
     section(runs ? 'Notes:' : 'Cause:', causes.slice(0, MAX_CAUSES)),
+    waitLines(explanation.waits ?? []),
     remedyLines(explanation, options),
   ];
   const accounts = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
@@ -49,9 +52,9 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
   return { summary: textOf(summary), details: textOf(details) };
 }
 
-function remedyLines({ remedy, runs, obstacles }: Explanation, options: TextOptions): string[] {
+function remedyLines({ remedy, runs, obstacles, waits }: Explanation, options: TextOptions): string[] {
   if (!remedy) {
-    const wasSought = options.remedy !== false && !runs && !areTransient(obstacles);
+    const wasSought = options.remedy !== false && !runs && !waits && !areTransient(obstacles);
     return wasSought ? ['No single change was found that would resolve this.'] : [];
   }
   return [
@@ -59,6 +62,27 @@ function remedyLines({ remedy, runs, obstacles }: Explanation, options: TextOpti
     ...(remedy.command ? [`  ${remedy.command}`] : []),
     ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
   ];
+}
+
+const ACTIVITIES: ReadonlyMap<string | undefined, string> = new Map([
+  ['start', 'starting on'],
+  ['stop', 'stopping on'],
+  ['promote', 'being promoted on'],
+  ['demote', 'being demoted on'],
+  ['migrate_to', 'migrating from'],
+  ['migrate_from', 'migrating to'],
+]);
+
+/** Replaces the verdict while the resource's state is changing, or unknown. The scheduler assumes success. */
+function activityText({ resource, node, standings, waits = [] }: Explanation): string | undefined {
+  const ids = new Set<string | undefined>(standings.map((each) => withoutInstance(each.resource)));
+  const here = waits.filter((wait) => wait.node === (node ?? wait.node));
+  const running = here.find((wait) => ids.has(wait.resource) && ACTIVITIES.has(wait.task));
+  if (running) return `${resource} is ${ACTIVITIES.get(running.task)} ${running.node}${timingText(running)}.`;
+  const lost = here.find(
+    (wait) => wait.kind === 'fencing' && standings.some(({ activeOn }) => activeOn.includes(wait.node ?? '')),
+  );
+  return lost && `${resource} may still be running on ${lost.node}, which has to be fenced first.`;
 }
 
 function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanation): string {

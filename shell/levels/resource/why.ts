@@ -40,6 +40,20 @@ const NODE_SCORE = object({
   promotion: maybe(object({ score: number(), contributions: CONTRIBUTIONS })),
 });
 
+const WAIT = object({
+  kind: text(),
+  subject: text(),
+  node: maybe(text()),
+  resource: maybe(text()),
+  task: maybe(text()),
+  since: maybe(text('ISO 8601')),
+  elapsedSeconds: maybe(number()),
+  deadline: maybe(text('ISO 8601')),
+  timeoutSeconds: maybe(number()),
+  detail: text(),
+  remedy: text('How to end the wait'),
+});
+
 const EXPLANATION = object({
   resource: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
@@ -50,6 +64,7 @@ const EXPLANATION = object({
   nodes: list('node', NODE_SCORE, 'Allocation score of each node'),
   tie: maybe(text('How a tie between equal scores was broken')),
   obstacles: list('obstacle', object({ kind: text(), resource: maybe(text()), text: text() })),
+  waits: maybe(list('wait', WAIT, 'Its running operations, or what its actions are waiting for')),
   chain: list(
     'link',
     object({
@@ -79,7 +94,7 @@ const COLUMNS = 80;
 
 /** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
 function whyText(explanation: Explanation, { isOnTerminal, prompter, line, console }: Session): string {
-  const isProblem = !explanation.runs || explanation.remedy !== undefined;
+  const isProblem = !explanation.runs || explanation.remedy !== undefined || explanation.waits !== undefined;
   if (!isProblem || !isOnTerminal || prompter || line > 0 || !console.rows) return explanationText(explanation);
   const { summary, details } = explanationParts(explanation);
   const paragraphs = [summary, ...details.split(/(?<=\n)\n/)];
@@ -104,9 +119,10 @@ export const WHY = command({
     const { asIfStarted } = await import('../../../lib/prediction/start.js');
     const { cib, note } = await asIfStarted(session, await currentCib(session));
     if (note) session.say('info', note);
+    const isLive = (await session.cib()).backend === 'live';
     const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
     const { withIgnoredFailures } = await import('../../../lib/health/ignored-failures.js');
-    return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name)) };
+    return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name, { isLive })) };
   },
   output: EXPLANATION,
   render: { text: whyText },

@@ -1,3 +1,4 @@
+import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
@@ -12,6 +13,7 @@ import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { heuristicsWarnings, mayFenceNothing } from '../../../lib/editing/checks.js';
 import { droppedChanges, failedRollbacks } from '../../../lib/editing/journal.js';
 import { queryBlocks } from '../../../lib/status/blocks.js';
+import { queryWaits } from '../../../lib/status/waits.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -54,13 +56,14 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, blocks, storage, unwatched] = await Promise.all([
+  const [dropped, trial, failures, blocks, storage, unwatched, waits] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
     queryBlocks(client, session.now().getTime()),
     findReadable(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
     findReadable(client, UNWATCHED_PATH),
+    isText || session.answer ? queryWaits(client, session.now().getTime()) : [],
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -73,6 +76,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
         (notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') }),
       ),
       ...storage.map((failure) => new Element(STORAGE_FAILURE, { ...failure })),
+      ...waits.map(waitElement),
     ];
   }
   const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
@@ -83,10 +87,26 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     ...blocks.warnings,
     ...(cib ? unwatchedWarnings(cib, now) : []),
   ].join('\n');
+  if (isText) showWaits(session, waits);
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
 }
+
+/** Waits are common and name nodes and resources, so they stay out of the text that scripts search. */
+function showWaits(session: Session, waits: readonly Wait[]): void {
+  const text = waitLines(waits.filter((wait) => wait.kind !== 'peer' && isLasting(wait))).join('\n');
+  if (text === '') return;
+  if (session.isOnTerminal) session.console.out(`\n${text}\n`);
+  else session.say('warning', text);
+}
+
+const waitElement = ({ elapsedSeconds, timeoutSeconds, ...texts }: Wait): Element =>
+  new Element('wait', {
+    ...texts,
+    ...(elapsedSeconds !== undefined && { elapsed_seconds: String(elapsedSeconds) }),
+    ...(timeoutSeconds !== undefined && { timeout_seconds: String(timeoutSeconds) }),
+  });
 
 async function warnOfHeuristics(session: Session, client: CibClient): Promise<void> {
   const devices = await findReadable(client, "/cib/configuration/resources//*[@class='stonith']");

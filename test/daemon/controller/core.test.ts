@@ -344,6 +344,61 @@ t.test('an overloaded node no longer throttles the cluster once it is lost', asy
   t.equal(batchLimit(), 0);
 });
 
+/** The last value that the controller has written to its `awaiting` attribute. */
+const awaiting = ({ effects }: Bench): string | undefined =>
+  effects
+    .flatMap((effect) => (effect.kind === 'write' && effect.request.requests) || [])
+    .flatMap(({ xpath, input }) =>
+      xpath?.endsWith('@awaiting') ? '' : [...(input?.walk() ?? [])].flatMap((each) => each.get('awaiting') ?? []),
+    )
+    .at(-1);
+
+t.test('the DC publishes fencing that lasts, with its failures', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const ticket = node.fenceThenStart(3);
+  t.equal(awaiting(node), '');
+  node.wait();
+  t.equal(awaiting(node), 'fencing 1000 0 10 node3');
+  node.step({ kind: 'fenced', ...ticket, result: { ...reboot('node3'), state: 'failed' } });
+  t.equal(awaiting(node), 'fencing 1000 1 10 node3');
+  node.step({ kind: 'fenced', ...node.fenceThenStart(3), result: reboot('node3') });
+  t.equal(awaiting(node), '');
+});
+
+t.test('the DC publishes throttling only while it holds up an action', async (t) => {
+  const node = new Bench();
+  const report = (strain: 'high' | 'none') => {
+    node.step({ kind: 'message', from: 4, message: { kind: 'load', load: { strain, capacity: 4 } } });
+    node.wait();
+  };
+  node.group([1, 4, 5]);
+  report('high');
+  t.equal(awaiting(node), '');
+  const start = (id: number) =>
+    `<synapse><action_set><rsc_op id="${id}" operation="start" on_node="node5" on_node_uuid="5"/></action_set></synapse>`;
+  const graph = readGraph(
+    parseXml(`<transition_graph transition_id="1" cluster-delay="60s">${start(1)}${start(2)}</transition_graph>`),
+  );
+  node.step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined });
+  node.wait();
+  t.equal(awaiting(node), 'load 1000 0 0 node4');
+  report('none');
+  t.equal(awaiting(node), '');
+});
+
+t.test('the DC publishes transition-delay', async (t) => {
+  const node = new Bench({ 'transition-delay': '15s' });
+  node.group([1, 4, 5]);
+  const graph = readGraph(parseXml('<transition_graph transition_id="1"/>'));
+  node.step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined });
+  node.step({ kind: 'cib', patch: parseXml('<diff><change operation="modify" path="/cib/configuration"/></diff>') });
+  node.wait();
+  t.equal(awaiting(node), 'transition-delay 1000 0 0');
+  node.wait();
+  t.equal(awaiting(node), '');
+});
+
 t.test('a candidate that has run resources is fenced if it is lost, even before it joins', async (t) => {
   for (const hasServed of [true, false]) {
     const node = new Bench();

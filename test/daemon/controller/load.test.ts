@@ -1,5 +1,6 @@
 import t from 'tap';
 import { loadOf, NodeLoads } from '../../../daemon/controller/nodes/load.js';
+import { LoadMonitor } from '../../../daemon/controller/nodes/load-monitor.js';
 
 const CASES = [
   { average: 3.9, cores: 4, threshold: 0.8, strain: 'low' },
@@ -28,4 +29,20 @@ t.test('busy nodes get fewer concurrent actions, but at least one', async (t) =>
   loads.update('node3', { strain: 'high', capacity: 8 });
   t.equal(loads.limits(0).perNode('node3'), 1);
   t.same([loads.limits(0).total(0), loads.limits(0).total(1)], [2, 1]);
+});
+
+t.test('a high load and its end are logged', async (t) => {
+  const lines: string[] = [];
+  const options = { loadThreshold: 0.8 };
+  const clock = { now: () => 0, monotonic: () => 0, after: () => () => {} };
+  const processors = () => ({ average: 7, cores: 4 });
+  const monitor = new LoadMonitor({ clock, processors, log: (_, text) => lines.push(text) }, options, () => {});
+  monitor.start();
+  options.loadThreshold = 0;
+  monitor.optionsChanged();
+  t.same(lines, [
+    'High CPU load detected: 7.000000',
+    'New throttle mode: high load (was negligible)',
+    'New throttle mode: negligible load (was high)',
+  ]);
 });

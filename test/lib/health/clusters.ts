@@ -314,6 +314,10 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
+  'a node that has been joining for long': [
+    { stateOfN2: 'in_ccm="1700000000" crmd="1700000000" join="pending" expected="down"', resources: '', active: {} },
+    'long-wait',
+  ],
   'a node that runs only Corosync': [{ stateOfN2: COROSYNC_ONLY, resources: '', active: {} }, 'corosync-only'],
   'red health': [health('migrate-on-red', 'red'), 'node-unhealthy'],
   'an unhealthy spare node': [{ ...PAIR, ...health('only-green', 'yellow') }, 'node-unhealthy', 'recovery-blocked'],

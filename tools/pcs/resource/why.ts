@@ -62,12 +62,13 @@ export const why: PcsCommand = {
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();
     const { root } = await upgradeConfigured(output);
+    const isLive = (await context.cib()).backend === 'live';
     const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
     const [{ withIgnoredFailures }, { setupContext }] = await Promise.all([
       import('../../../lib/health/ignored-failures.js'),
       import('../system/setup-context.js'),
     ]);
-    const explanation = explain(cluster, id, node, { commandOf: pcsCommand });
+    const explanation = explain(cluster, id, node, { commandOf: pcsCommand, program: 'pcs', isLive });
     const found = await withIgnoredFailures(setupContext(context), cluster, explanation);
     return { text: () => explanationText(found).trimEnd().split('\n'), json: () => found };
   },

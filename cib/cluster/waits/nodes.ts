@@ -1,0 +1,93 @@
+/** Waits for a node to be fenced, to be unfenced or to join. */
+import type { DelayNotice } from '../../document/blocks.js';
+import { int } from '../../number/int.js';
+import { formatInterval } from '../../time/interval.js';
+import type { Element } from '../../xml/element.js';
+import type { Cluster } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
+import { isControllerOnline, isMember } from '../node-state.js';
+import { timing, type Wait } from './wait.js';
+
+const stateOf = ({ cib }: Cluster, { id }: Node): Element | undefined => cib.child('status')?.child('node_state', id);
+
+export function runsOnlyCorosync(cluster: Cluster, node: Node): boolean {
+  const state = stateOf(cluster, node);
+  return node.kind === 'cluster' && !node.unclean && isMember(state) && !isControllerOnline(state);
+}
+
+export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], program: string): IterableIterator<Wait> {
+  for (const node of cluster.nodes) {
+    const notice = (wanted: DelayNotice['kind']): DelayNotice | undefined =>
+      delays.find(({ kind, nodes }) => kind === wanted && nodes.includes(node.name));
+    // A guest node is fenced by an operation on its container.
+    if (node.kind === 'guest' || notice('dc-deadtime')) continue;
+    const [fencing, unfencing] = [notice('fencing'), notice('unfencing')];
+    // The DC keeps its count of failures after the need for fencing has passed.
+    const isFenced = fencing !== undefined && (fencing.failures === 0 || node.pending);
+    if (isFenced || (node.unclean && cluster.options.fencingEnabled)) yield fencingWait(cluster, node, fencing);
+    else if (unfencing && node.online && cluster.enableUnfencing) yield unfencingWait(cluster, node, unfencing);
+    else if (node.pending && node.kind === 'cluster') yield joinWait(cluster, node, program);
+  }
+}
+
+function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefined): Wait {
+  const { name } = node;
+  const { haveFencing, quorate, options, run } = cluster;
+  const lacksQuorum = !quorate && options.noQuorumPolicy !== 'ignore' && !node.online;
+  const [state, step] = !haveFencing
+    ? ['No fence device is configured.', 'Configure one']
+    : lacksQuorum
+      ? ['Fencing needs quorum.', 'Restore quorum']
+      : [attemptsText(cluster, notice), `See \`stonith_admin --history ${name} --verbose\``];
+  return {
+    kind: 'fencing',
+    subject: `fencing of ${name}`,
+    node: name,
+    ...timing(run.now, notice?.since),
+    detail: `${node.pending ? 'It cannot join' : 'Its resources are not recovered'} until then. ${state}`,
+    remedy: `${step}, or power ${name} off and only then run: stonith_admin --confirm ${name}`,
+  };
+}
+
+const unfencingWait = (cluster: Cluster, { name }: Node, notice: DelayNotice): Wait => ({
+  kind: 'unfencing',
+  subject: `unfencing of ${name}`,
+  node: name,
+  ...timing(cluster.run.now, notice.since),
+  detail: `Resources that require unfencing cannot start there. ${attemptsText(cluster, notice)}`,
+  remedy: `See \`stonith_admin --history ${name} --verbose\`, and repair the device.`,
+});
+
+/** There is no deadline: the fencer adds up the timeouts and delays of the devices that it finds. */
+function attemptsText({ options }: Cluster, notice: DelayNotice | undefined): string {
+  if (!notice?.failures) return `The default timeout for each device is ${formatInterval(options.fencingTimeoutMs)}.`;
+  const { failures, maxFailures } = notice;
+  return failures < maxFailures
+    ? `${failures} of ${maxFailures} attempts failed.`
+    : `The DC gave up after attempt ${failures}, and retries at the next change or recheck.`;
+}
+
+function joinWait(cluster: Cluster, node: Node, program: string): Wait {
+  const { name } = node;
+  const { run, options } = cluster;
+  const state = stateOf(cluster, node);
+  const detail = 'Resources that it has not probed cannot start on any node.';
+  if (!runsOnlyCorosync(cluster, node))
+    return {
+      kind: 'join',
+      subject: `${name} to join`,
+      node: name,
+      ...timing(run.now, int(state?.get('crmd'), 0)),
+      detail,
+      remedy: `If this lasts, read its log, and look for pending fencing: stonith_admin --history ${name}`,
+    };
+  const end = options.nodePendingTimeoutMs > 0 ? 'It is fenced after node-pending-timeout.' : 'There is no timeout.';
+  return {
+    kind: 'corosync-only',
+    subject: `${name}, which runs only Corosync`,
+    node: name,
+    ...timing(run.now, int(state?.get('in_ccm'), 0), options.nodePendingTimeoutMs),
+    detail: `${detail} ${end}`,
+    remedy: `Run \`${program} cluster start ${name}\`, or stop its Corosync with \`${program} cluster stop ${name}\`.`,
+  };
+}

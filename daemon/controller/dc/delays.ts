@@ -1,0 +1,41 @@
+import type { DelayNotice } from '../../../cib/document/blocks.js';
+
+/** A current wait of the DC. */
+export interface Delay
+  extends Pick<DelayNotice, 'kind' | 'nodes'>,
+    Partial<Pick<DelayNotice, 'failures' | 'maxFailures'>> {
+  /** On the controller's clock. By default, when it was first reported. */
+  readonly startedAt?: number;
+}
+
+/** Tracks for how long each of the DC's delays has lasted. */
+export class DelayTimes {
+  /** When the next delay will have lasted long enough. */
+  deadline: number | undefined;
+  private known = new Map<string, { readonly dueAt: number; readonly since: number }>();
+
+  constructor(private readonly minimumMs: number) {}
+
+  /** Called after every event. @returns the delays that have lasted for the minimum */
+  update(
+    delays: readonly Delay[],
+    { now, time }: { readonly now: number; readonly time: () => number },
+  ): DelayNotice[] {
+    const { known } = this;
+    if (known.size + delays.length === 0) return [];
+    this.known = new Map();
+    this.deadline = undefined;
+    return delays.flatMap(({ kind, nodes, startedAt, failures = 0, maxFailures = 0 }) => {
+      const key = `${kind} ${startedAt ?? (kind === 'load' ? '' : nodes)}`;
+      const start = startedAt ?? now;
+      const times = known.get(key) ?? {
+        dueAt: start + this.minimumMs,
+        since: time() - Math.round((now - start) / 1000),
+      };
+      this.known.set(key, times);
+      if (now >= times.dueAt) return [{ kind, since: times.since, failures, maxFailures, nodes }];
+      this.deadline = Math.min(this.deadline ?? Infinity, times.dueAt);
+      return [];
+    });
+  }
+}

@@ -1,0 +1,125 @@
+import { join } from 'node:path';
+import t from 'tap';
+import { waitLines } from '../../../../cib/cluster/waits/wait.js';
+import { waitsOf } from '../../../../cib/cluster/waits/waits.js';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { openCib } from '../../../../lib/clients/cib/open.js';
+import { progressText } from '../../../../lib/editing/live/pending.js';
+import { explain } from '../../../../lib/scheduler/explain/explain.js';
+import { explanationText } from '../../../../lib/scheduler/explain/text.js';
+import { queryWaits } from '../../../../lib/status/waits.js';
+import { viewOf } from '../../../../web/view/cluster.js';
+import { problemsOf } from '../../../../web/view/problems.js';
+import { withWaits } from '../../../../web/view/waits.js';
+import { primitive } from '../../../harness/cib.js';
+import { type Incident, NOW, PENDING, scheduled } from '../history.js';
+
+const slow = (id: string): string =>
+  primitive(id, `<operations><op id="${id}-start" name="start" interval="0" timeout="10min"/></operations>`);
+const resources = slow('x') + slow('y') + primitive('z');
+const FENCED = {
+  resources: `${resources}<primitive id="power" class="stonith" type="fence_lab"/>`,
+  options: { 'fencing-enabled': 'true' },
+};
+const LOST = { ...FENCED, nodes: ['n1', 'n2', '!n3'], active: { x: 'n3' } };
+const COROSYNC_ONLY = { n3: { in_ccm: `${NOW - 90}`, crmd: '0', join: 'down', expected: 'down' } };
+/** In the stored form. */
+const notice = (kind: string, rest: string) => ({ n1: { awaiting: `${kind} ${NOW - 12} ${rest}` } });
+const STARTING: Incident = { resources, operations: [['y', 'start', 'n2', PENDING]] };
+const why = (incident: Incident, id: string, node?: string) => explain(scheduled(incident), id, node, { isLive: true });
+
+/** Each of these holds up x. */
+const CASES: Readonly<Record<string, readonly [Incident, RegExp]>> = {
+  'an unrelated operation': [STARTING, /^Waiting for start of y on n2 \(6m40s so far, timeout 10m\)/],
+  'a stop': [
+    { ...FENCED, operations: [['x', 'stop', 'n1', PENDING]] },
+    /stop of x on n1 \(6m40s so far, timeout 20s exceeded\).*the node is fenced/s,
+  ],
+  'a probe': [{ resources, operations: [['x', 'monitor', 'n3', PENDING]] }, /probe of x on n3/],
+  'only Corosync': [
+    { ...FENCED, states: COROSYNC_ONLY },
+    /n3, which runs only Corosync \(1m30s so far\).*no timeout.*crm cluster start n3.*crm cluster stop n3/s,
+  ],
+  'node-pending-timeout': [
+    { ...FENCED, options: { ...FENCED.options, 'node-pending-timeout': '2min' }, states: COROSYNC_ONLY },
+    /1m30s so far, timeout 2m.*It is fenced/s,
+  ],
+  'a join': [{ ...FENCED, nodes: ['n1', '~n2'] }, /^Waiting for n2 to join\n/],
+  'fencing under an older DC': [LOST, /fencing of n3\n.*each device is 1m.*--confirm n3/s],
+  'failing fencing': [{ ...LOST, states: notice('fencing', '3 10 n3') }, /n3 \(12s so far\).*3 of 10 attempts/s],
+  'abandoned fencing': [{ ...LOST, states: notice('fencing', '10 10 n3') }, /gave up after attempt 10/],
+  'fencing of a node that has returned': [
+    { ...FENCED, nodes: ['n1', '~n2'], states: notice('fencing', '0 10 n2') },
+    /fencing of n2.*cannot join/s,
+  ],
+  'no quorum': [{ ...LOST, quorum: false }, /for quorum.*cluster start n3.*Fencing needs quorum/s],
+  'no DC': [{ resources, nodes: [] }, /election of a DC/],
+  'dc-deadtime': [{ ...LOST, states: notice('dc-deadtime', '0 0 n3') }, /n3 to start \(12s so far, timeout 20s\)/],
+  'transition-delay': [
+    { resources, options: { 'transition-delay': '30s' }, states: notice('transition-delay', '0 0') },
+    /transition-delay \(12s so far, timeout 30s\)/,
+  ],
+  load: [{ resources, states: notice('load', '0 0 n1 n2') }, /load on n1, n2 \(12s so far\).*load-threshold/s],
+};
+
+t.test('the status, why and the web UI name the same waits', async (t) => {
+  const cases = Object.entries(CASES);
+  const directory = t.testdir(
+    Object.fromEntries(cases.map(([name, [each]]) => [name, serialize(scheduled(each).cib)])),
+  );
+  for (const [name, [incident, text]] of cases) {
+    const waits = await queryWaits(await openCib({ CIB_file: join(directory, name) }, 'crm'), NOW * 1000);
+    const lines = waitLines(waits);
+    t.match(lines.join('\n'), text, name);
+    t.match(explanationText(why(incident, 'x')), lines.join('\n'), `${name}: why`);
+    const problems = problemsOf(withWaits(viewOf(scheduled(incident), []), waits));
+    t.ok(
+      problems.some((each) => each.text === lines[0] && each.advice),
+      `${name}: web UI`,
+    );
+  }
+});
+
+t.test('stale records are not waits', async (t) => {
+  const cases: Readonly<Record<string, Incident>> = {
+    'a file without a DC': { resources, nodes: [] },
+    'an operation on a lost node': { ...STARTING, nodes: ['n1', '!n2'] },
+    'a failed operation': {
+      resources,
+      operations: [
+        ['y', 'start', 'n2', PENDING],
+        ['y', 'start', 'n2', 1],
+      ],
+    },
+    'failures to fence a healthy node': { ...FENCED, states: notice('fencing', '10 10 n3') },
+    "a former DC's notice": { resources, states: { n2: notice('load', '0 0 n1').n1 } },
+    "a later release's notice": { resources, states: notice('other', '0 0 n1') },
+  };
+  for (const [name, incident] of Object.entries(cases)) t.same(waitsOf(scheduled(incident)), [], name);
+});
+
+t.test('why names only the waits that concern the resource', async (t) => {
+  t.match(explanationText(why(STARTING, 'y')), /^y is starting on n2 \(6m40s so far, timeout 10m\)/);
+  t.has(why(STARTING, 'y').waits, [{ since: '2025-12-31T23:53:20Z', deadline: '2026-01-01T00:03:20Z' }]);
+  t.match(explanationText(why(STARTING, 'y', 'n1')), /^y is not running on n1/);
+  t.match(explanationText(why(LOST, 'x')), /^x may still be running on n3/);
+  t.equal(why({ ...STARTING, active: { x: 'n1' } }, 'x').waits, undefined);
+  t.equal(why({ ...FENCED, states: COROSYNC_ONLY, active: { x: 'n1' } }, 'x').waits, undefined);
+  const ordered: Incident = {
+    resources,
+    constraints: '<rsc_order id="o" first="y" then="x"/>',
+    operations: [
+      ['z', 'start', 'n1', PENDING],
+      ['y', 'start', 'n2', PENDING],
+    ],
+  };
+  t.same(
+    why(ordered, 'x').waits?.map(({ subject }) => subject),
+    ['start of y on n2'],
+  );
+});
+
+t.test('the progress line names the running operation, not a queued one', async (t) => {
+  t.equal(progressText(scheduled(STARTING), 2000), 'Waiting (2 s): start of y on n2 (6m40s so far, timeout 10m)');
+  t.equal(progressText(scheduled(LOST), 2000), 'Waiting (2 s): fencing of n3');
+});
