@@ -24,7 +24,7 @@ export function applyFailure(
   if (isWorse(onFail, progress.onFail)) progress.onFail = onFail;
   switch (task) {
     case 'stop':
-      prefer(resource, node, -INFINITY_SCORE, { source: 'failure', id: xml.id });
+      prefer(resource, node, -INFINITY_SCORE, { source: 'failure', id: xml.id, failure: operation });
       resource.mayBePromoted = xml.get(MAY_BE_PROMOTED) === 'true';
       break;
     case 'migrate_to':
@@ -42,7 +42,7 @@ export function applyFailure(
   if (probe && exit === Exit.notInstalled) resource.role = Role.stopped;
   else if (resource.role < Role.started) setActive(resource);
   if (failRole !== Role.started && resource.nextRole < failRole) resource.nextRole = failRole;
-  if (failRole === Role.stopped) banEverywhere(resource);
+  if (failRole === Role.stopped) banEverywhere(operation, onFail);
 }
 
 function report(operation: HistoryOperation, probe: boolean): void {
@@ -65,13 +65,15 @@ function afterFailedDemote(resource: Resource, exit: number, onFail: OnFail): vo
   } else resource.role = exit === Exit.notRunning ? Role.stopped : Role.unpromoted;
 }
 
-function banEverywhere(resource: Resource): void {
+function banEverywhere(failure: HistoryOperation, onFail: OnFail): void {
+  const { resource } = failure;
   const top = topResource(resource);
   const banned = resource.parent && isAnonymousClone(top) ? top : resource;
   const text = `${banned.id} will not be started under current conditions`;
   note(banned.cluster, 'notice', 'ban_from_all_nodes', text);
   banned.candidates = candidatesWith(banned.cluster.nodes, -INFINITY_SCORE);
-  banned.cluster.scoreTrace?.forbidEverywhere(banned, { source: 'failure' });
+  const detail = onFail === 'stop' ? 'on-fail=stop' : 'reconnect_interval';
+  banned.cluster.scoreTrace?.forbidEverywhere(banned, { source: 'failure', failure, detail });
 }
 
 /** Adds an operation to the failed operations, unless it is already listed or its node is offline. */

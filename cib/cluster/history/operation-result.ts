@@ -67,7 +67,7 @@ function maskProbe(operation: HistoryOperation, reported: number, progress: Hist
   note(resource.cluster, 'notice', 'mask_probe_failure', text);
   updateState(operation, operation.expected, progress);
   recordFailure(operation);
-  prefer(banScope(resource), node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+  prefer(banScope(resource), node, -INFINITY_SCORE, { source: 'failure', id: operation.id, failure: operation });
 }
 
 /** A ban on an instance of an anonymous clone applies to the whole clone. */
@@ -164,7 +164,7 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
       note(cluster, 'warning', 'unpack_rsc_op', text);
       progress.onFail = 'ban';
     }
-    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id, failure: operation });
     applyFailure(operation, onFail, failRole, progress);
   } else if (onFail === 'ignore' || (onFail === 'restart-container' && task === 'stop')) {
     pretendSuccess(operation, progress);
@@ -191,10 +191,10 @@ function banAfterError(operation: HistoryOperation, scope: Resource): void {
   if (execution === Execution.errorHard) {
     const text = `Preventing ${scope.id} from restarting on ${node.name} because of hard failure (${resultText(operation)}) | ${id}`;
     note(cluster, exit === Exit.notInstalled ? 'notice' : 'error', 'unpack_rsc_op', text);
-    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id });
+    prefer(scope, node, -INFINITY_SCORE, { source: 'failure', id: operation.id, failure: operation });
   } else if (execution === Execution.errorFatal) {
     const text = `Preventing ${scope.id} from restarting anywhere because of fatal failure (${resultText(operation)}) | ${id}`;
     note(cluster, 'error', 'unpack_rsc_op', text);
-    forbidEverywhere(scope, { source: 'failure', id });
+    forbidEverywhere(scope, { source: 'failure', id, failure: operation, detail: 'a fatal error' });
   }
 }

@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from '../../number/score.js';
+import type { Element } from '../../xml/element.js';
 import type { Node } from './node.js';
 import type { Resource } from './resource.js';
 
@@ -26,12 +27,21 @@ export type Source =
   | 'limit'
   | 'node';
 
+/** The failure behind a ban, which may be of another node, or of another part of a clone. */
+export interface FailureOrigin {
+  readonly resource: Resource;
+  readonly node: Node;
+  /** The history entry. Absent if the fail count causes the ban. */
+  readonly xml?: Element;
+}
+
 export interface Cause {
   readonly source: Source;
   /** The id of the constraint, ticket or attribute. */
   readonly id?: string | undefined;
   /** The other resource of a colocation. */
   readonly other?: string | undefined;
+  readonly failure?: FailureOrigin;
   /** Details that are available only at the time the score is applied. */
   readonly detail?: string | undefined;
 }

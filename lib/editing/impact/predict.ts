@@ -27,7 +27,7 @@ interface Runs {
   /** Undefined if no action of `after` can be pending already. */
   readonly before: Cluster | undefined;
   readonly after: Cluster;
-  /** The summary of `after`, and the part of it that is not pending already. Only that part has causes. */
+  /** The summary of `after`, and the part of it that is not pending already. Only that part is traced to edits. */
   readonly summary: readonly Effect[];
   readonly effects: readonly Effect[];
 }
@@ -64,7 +64,7 @@ export async function predict(
     if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
     if (installed && stop)
       impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
-    const deferred = deferredEffects(base, after, runs.summary);
+    const deferred = await deferredEffects(base, after, runs.summary);
     const exposures = await findExposures?.({ base, before, after });
     return {
       ...impact,
@@ -141,24 +141,33 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
 
 /** What the change would cause in addition if the cluster managed all resources. */
-function deferredEffects(base: Element, after: Cluster, planned: readonly Effect[]): Effect[] {
+async function deferredEffects(base: Element, after: Cluster, planned: readonly Effect[]): Promise<Effect[]> {
   const suspends = (element: Element): boolean =>
     element.name === 'nvpair' && MANAGEMENT_OPTIONS.has(element.get('name'));
   const isAllManaged =
     primitivesOf(after).every(({ managed }) => managed) && !after.nodes.some(({ maintenance }) => maintenance);
   if (isAllManaged || !after.cib.some(suspends)) return [];
-  const whenManaged = (original: Element): Effect[] => {
+  const whenManaged = (original: Element): Cluster => {
     const cib = original.clone();
     for (const pair of [...cib.walk()].filter(suspends)) pair.remove();
-    return effectsOf(schedule(cib, { now: after.run.now }));
+    return schedule(cib, { now: after.run.now });
   };
-  const effects = whenManaged(after.cib);
+  const cluster = whenManaged(after.cib);
+  const effects = effectsOf(cluster);
   if (effects.length === 0) return [];
   // An action that is planned now is not also deferred, even if it would then choose another node.
   const unplanned = without(without(effects, planned), without(planned, effects), (effect) =>
     decisionOf({ ...effect, to: '' }),
   );
-  return unplanned.length === 0 ? [] : without(unplanned, whenManaged(base));
+  if (unplanned.length === 0) return [];
+  const earlier = whenManaged(base);
+  const cibs = { before: earlier.cib, after: cluster.cib };
+  const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
+  const causes = new Causes({ cibs, primitives, cluster, earlier, effectsOf });
+  const deferred: Effect[] = [];
+  for (const effect of without(unplanned, effectsOf(earlier)))
+    deferred.push(withCause(effect, await causes.of(effect)));
+  return deferred;
 }
 
 function impactOf(

@@ -3,6 +3,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { withoutEach } from '../../../cib/order/lists.js';
+import { stopCause } from '../../scheduler/explain/stop.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import type { Effect } from './impact.js';
 
@@ -28,6 +29,10 @@ export function effectsOf(cluster: Cluster): Effect[] {
   const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));
   return cluster.changes
     .map(effectOf)
+    .map((effect) => {
+      const resource = cluster.resourcesById.get(effect.subject);
+      return withCause(effect, resource && stopCause(resource, effect.reason));
+    })
     .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
 }
 

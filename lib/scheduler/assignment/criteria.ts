@@ -46,7 +46,7 @@ function banAfterFailures(resource: Resource, node: Node): void {
   // Ignore failures that this transition clears.
   if (findActionsOn(resource, 'clear_failcount', node).length > 0) return;
   const banned = hasReachedThreshold(resource, node);
-  if (banned) prefer(banned, node, -INFINITY_SCORE, { source: 'failure' });
+  if (banned) prefer(banned, node, -INFINITY_SCORE, { source: 'failure', failure: { resource, node } });
 }
 
 const mayBeExclusive = (resource: Resource): boolean =>

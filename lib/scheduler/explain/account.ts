@@ -6,7 +6,7 @@ import { addScores, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
-import { countText, operationText } from './failure.js';
+import { banText } from './failure.js';
 import { ruleFacts } from './rule.js';
 import { definitionOf, destinationOf, hostName, type Subject } from './subject.js';
 
@@ -117,7 +117,8 @@ const unhealthy = ({ options }: Cluster, { attributes }: Node): string[] =>
     .filter(([name, value]) => name.startsWith('#health') && (parseScore(value, options.healthScores) ?? 0) < 0)
     .map((pair) => pair.join('='));
 
-function textOf({ source, id, other, resource, node, score, detail }: Contribution): string {
+function textOf(contribution: Contribution): string {
+  const { source, id, other, resource, node, score, detail } = contribution;
   switch (source) {
     case 'location':
       return `location constraint ${id}${ruleFacts(resource.cluster, id ?? '', node)}`;
@@ -126,7 +127,7 @@ function textOf({ source, id, other, resource, node, score, detail }: Contributi
     case 'stickiness':
       return 'stickiness on the current node';
     case 'failure':
-      return id === undefined ? countText(resource as Primitive, node) : operationText(resource, node, id);
+      return banText(contribution);
     case 'lock':
       return `locked to ${other} (shutdown-lock)`;
     case 'unmanaged':

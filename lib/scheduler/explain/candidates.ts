@@ -9,6 +9,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
 import {
   clearFailures,
@@ -28,7 +29,7 @@ import {
 import type { NodeAccount, Obstacle } from './explanation.js';
 import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
-import { type Subject, subjectNamed, withAncestors } from './subject.js';
+import { isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
 
 /** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
 const MAX_EDITED_NODES = 4;
@@ -81,6 +82,7 @@ export function* configurationEdits(cluster: Cluster, findings: Findings): Itera
   if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
   yield* constraintRemovals(cluster.cib, findings, (score) => score < 0);
   yield* constraintRemovals(cluster.cib, findings, (score) => score > 0);
+  yield* dependencyUnbans(cluster, findings);
   yield* orderingRemovals(cluster.cib, findings.subject);
   yield* ticketEdits(findings.subject);
   yield* stickinessEdits(findings);
@@ -264,6 +266,18 @@ function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<
       const id = withoutInstance(part.id);
       if (isPrimitive(part) && failed.has(id)) yield clearFailures(id, undefined);
     }
+  }
+}
+
+/** Changes of the configuration that let a stopped dependency run. */
+function* dependencyUnbans(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
+  for (const { id } of dependenciesOf(cluster, findings.subject)) {
+    const subject = subjectNamed(cluster, id);
+    if (!subject || isUp(subject)) continue;
+    const theirs = { ...findings, subject, accounts: accountsOf(subject, cluster.nodes) };
+    yield* ruleAttributeEdits(cluster, theirs);
+    yield* constraintRemovals(cluster.cib, theirs, (score) => score < 0);
+    yield* ticketEdits(subject);
   }
 }
 

@@ -14,6 +14,7 @@ import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
 import { obstaclesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
+import { replicaObstacles } from './replica.js';
 import { isUp, standingOf, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
 import { waitsFor } from './waits.js';
@@ -47,6 +48,7 @@ export function explain(
   const all = accountsOf(subject, cluster.nodes);
   // Spare instances of a running clone have no node, which is not a problem.
   const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
+  if (node !== undefined) obstacles.push(...replicaObstacles(subject, node, all));
   const findings = { subject, node, runs, accounts: requestedFirst(all, node), obstacles };
   const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
   const isWanted = options.remedy !== false && !isHealthy && !areTransient(obstacles);

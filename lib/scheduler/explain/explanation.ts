@@ -36,8 +36,13 @@ export interface Standing {
   readonly next?: { readonly node: string; readonly role: string };
   /** Failures on its current nodes, e.g. `monitor on n1: Not running`. */
   readonly failures: readonly string[];
-  /** Scheduled actions, with their reasons. */
-  readonly actions: readonly { readonly task: string; readonly node?: string; readonly reason?: string }[];
+  /** Scheduled actions, with the scheduler's reasons. `cause` replaces a reason that misleads. */
+  readonly actions: readonly {
+    readonly task: string;
+    readonly node?: string;
+    readonly reason?: string;
+    readonly cause?: string;
+  }[];
 }
 
 /** A node's score for the resource's representative primitive. */
@@ -83,6 +88,8 @@ export interface Obstacle {
     | 'safeguard'
     /** A promotable clone runs, and no instance will be promoted. */
     | 'unpromoted'
+    /** The instance on the requested node will not be promoted. */
+    | 'replica'
     | 'no-node';
   readonly resource?: string;
   readonly text: string;

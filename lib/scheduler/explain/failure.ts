@@ -3,32 +3,45 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Execution, intervalOf } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
+import { findConfig } from '../../../cib/cluster/operations/config.js';
+import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import { onFailOf } from '../../../cib/cluster/operations/on-fail.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** Describes the failed operation behind a ban, with the agent's exit reason. */
-export function operationText({ cluster }: Resource, node: Node, id: string): string {
-  const here = operationOn(node);
-  if (here) return resultOf(here, ' there');
-  for (const other of cluster.nodes) {
-    const elsewhere = operationOn(other);
-    if (elsewhere) return `${resultOf(elsewhere, ` on ${other.name}`)}: a fatal error bans it from all nodes`;
-  }
-  return `operation ${id} failed there`;
-
-  function operationOn({ name }: Node): Element | undefined {
-    for (const entries of cluster.history.get(name)?.values() ?? []) {
-      for (const each of entries.elements('lrm_rsc_op')) if (each.id === id) return each;
-    }
-    return undefined;
-  }
+/** Describes the failure behind a ban, with the agent's exit reason. */
+export function banText({ resource, node, failure = { resource, node }, detail }: Contribution): string {
+  const failed = withoutInstance(failure.resource.id);
+  const other = failed === withoutInstance(resource.id) ? undefined : failed;
+  if (!failure.xml) return countText(failure.resource as Primitive, node, other);
+  if (failure.node === node) return resultOf(failure.xml, ' there', other);
+  return `${resultOf(failure.xml, ` on ${failure.node.name}`, other)}: ${detail} bans it from all nodes`;
 }
 
-function resultOf(operation: Element, where = ''): string {
+/** The failure that has blocked a resource, and why the cluster does not recover from it. */
+export function blockingFailureText(primitive: Primitive): string | undefined {
+  for (const node of primitive.activeNodes) {
+    const entry = lastFailure(primitive, node);
+    if (!entry) continue;
+    const [task, interval] = [entry.get('operation') ?? '', intervalOf(entry)];
+    const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
+    if (onFailOf(primitive, task, interval, policy) !== 'block') continue;
+    const why =
+      policy?.toLowerCase() === 'block'
+        ? 'has on-fail=block'
+        : `fencing is disabled; with fencing, ${node.name} would be fenced and recovery would go on`;
+    return `Its ${task} failed on ${node.name}, and ${why}`;
+  }
+  return undefined;
+}
+
+/** @param other the failed resource, if it is not the one that is being explained */
+function resultOf(operation: Element, where: string, other: string | undefined): string {
   const task = operation.get('operation') ?? '';
   const name = task === 'monitor' && intervalOf(operation) === 0 ? 'probe' : task;
-  return `${name} failed${where} (${failureText(operation)})`;
+  return `${name}${other ? ` of ${other}` : ''} failed${where} (${failureText(operation)})`;
 }
 
 /** The exit status means nothing after a timeout. */
@@ -40,18 +53,21 @@ export function failureText(operation: Element): string {
 }
 
 /** Describes a ban caused by the fail count. */
-export function countText(primitive: Primitive, node: Node): string {
+function countText(primitive: Primitive, node: Node, other: string | undefined): string {
+  const unknown = `${other ?? 'it'} failed there`;
   const { failCount } = failures(primitive, node, { effective: true, contained: true });
-  if (failCount <= 0) return 'it failed there';
+  if (failCount <= 0) return unknown;
   const last = lastFailure(primitive, node);
   if (failCount < INFINITY_SCORE) {
-    const threshold = `fail count reached the limit (migration-threshold=${primitive.migrationThreshold})`;
-    return last ? `${threshold}; most recently, ${resultOf(last)}` : threshold;
+    const threshold = `fail count${other ? ` of ${other}` : ''} reached the limit (migration-threshold=${primitive.migrationThreshold})`;
+    return last ? `${threshold}; most recently, ${resultOf(last, '', other)}` : threshold;
   }
-  const result = last ? resultOf(last, ' there') : 'it failed there';
-  if (isFatal(primitive, node, 'start'))
-    return `${result}: a failed start bans it from the node (start-failure-is-fatal)`;
-  return isFatal(primitive, node, 'stop') ? `${result}: a failed stop bans it from the node` : result;
+  const fatal = ['start', 'stop'].filter((each) => isFatal(primitive, node, each));
+  // The history keeps only the last failure, which may not be the one that set the count.
+  const task = fatal.find((each) => each === last?.get('operation')) ?? fatal[0];
+  const result = last && (!task || task === last.get('operation')) ? resultOf(last, ' there', other) : unknown;
+  if (!task) return result;
+  return `${result}: a failed ${task} bans it from the node${task === 'start' ? ' (start-failure-is-fatal)' : ''}`;
 }
 
 /** Whether an operation's fail count is INFINITY. */

@@ -15,6 +15,7 @@ import { missingTicket } from '../kinds/clone/promote.js';
 import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
+import { blockingFailureText } from './failure.js';
 import { blockedStopOf, destinationOf, type Subject, withAncestors } from './subject.js';
 
 /** Conditions other than node scores that keep a resource from running or being managed. */
@@ -73,7 +74,10 @@ function whyUnpromoted(clone: Clone, instances: readonly Primitive[], active: Pr
   const nodes = orphanedPrimaryNodes(clone).map(({ name }) => name);
   if (nodes.length >= clone.promotedMax)
     return `an orphaned instance may be promoted on ${nodes.join(', ')}, and is unmanaged`;
-  if (instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known)) return undefined;
+  if (instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known))
+    return clone.children.every((each) => !each.assigned || each.promotionPriority < 0) && active.parent === clone
+      ? 'every promotion score is negative'
+      : undefined;
   return `no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
 }
 
@@ -141,7 +145,8 @@ function blockedText(primitive: Primitive): string {
   if (frozen) return `${id} is frozen, as ticket ${frozen.ticket.id} was lost`;
   if (activeNodes.length > 1 && multipleActive === 'block')
     return `${id} is active on several nodes and blocked (multiple-active=block)`;
-  return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up`;
+  const failure = blockingFailureText(primitive);
+  return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up${failure ? `. ${failure}` : ''}`;
 }
 
 function* startObstacles(primitive: Primitive): IterableIterator<Obstacle> {

@@ -5,6 +5,7 @@ import type { Correction } from './correction.js';
 import { costOf } from './cost.js';
 import { type Edit, together } from './edit.js';
 import type { Remedy } from './explanation.js';
+import { isNeeded } from './needed.js';
 import { stopBlockersOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 
@@ -33,7 +34,11 @@ export function findRemedy(
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) return undefined;
     const after = subjectNamed(schedule(cib, { now: cluster.run.now }), findings.subject.id);
-    return after && altersResult(findings, after) ? { edit, after } : undefined;
+    if (!after || !altersResult(findings, after)) return undefined;
+    const isHarmful = edit.corrections.some(
+      (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, after.resource.cluster),
+    );
+    return isHarmful ? undefined : { edit, after };
   };
   const undoing = distinct(undoingEdits(cluster, findings));
   const found =

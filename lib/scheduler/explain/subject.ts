@@ -9,6 +9,7 @@ import { latestAction } from '../actions/find.js';
 import { stallOf } from '../graph/stall.js';
 import type { Standing } from './explanation.js';
 import { failureText } from './failure.js';
+import { stopCause } from './stop.js';
 
 /** The resource to explain and its primitives. Inside a clone, this covers all instances. */
 export interface Subject {
@@ -81,7 +82,10 @@ export function standingOf(primitive: Primitive): Standing {
   const actions = primitive.actions.flatMap((action) => {
     const { task, node, reason, optional, pseudo } = action;
     if (optional || !willRun(action) || pseudo || !REPORTED_TASKS.has(task)) return [];
-    return [{ task, ...(node && { node: node.name }), ...(reason !== undefined && { reason }) }];
+    const cause = stopCause(primitive, reason);
+    return [
+      { task, ...(node && { node: node.name }), ...(reason !== undefined && { reason }), ...(cause && { cause }) },
+    ];
   });
   return {
     resource: primitive.id,

@@ -121,8 +121,9 @@ function standingText({ resource, activeOn, role, next, managed, actions, failur
   const now = activeOn.length > 0 ? `${role} on ${activeOn.join(', ')}` : 'stopped';
   const then = next ? `${next.role} on ${next.node}` : 'stopped';
   const change = now === then || (!managed && next) ? now : `${now}, then ${then}`;
-  const how = actions.map(({ task, node = '', reason }) => {
+  const how = actions.map(({ task, node = '', reason, cause }) => {
     const where = node === '' ? '' : ` on ${node}`;
+    if (cause) return `${task}${where} because ${cause}`;
     return `${task}${where}${reason === undefined ? '' : ` because of ${reason}`}`;
   });
   const failed = failures.length > 0 ? `, failed (${failures.join('; ')})` : '';

@@ -26,7 +26,11 @@ const PRIMITIVE_STATE = object({
   role: text(),
   next: maybe(object({ node: text(), role: text() })),
   failures: list('failure', text(), 'Failures on the current node'),
-  actions: list('action', object({ task: text(), node: maybe(text()), reason: maybe(text()) }), 'Scheduled actions'),
+  actions: list(
+    'action',
+    object({ task: text(), node: maybe(text()), reason: maybe(text()), cause: maybe(text()) }),
+    'Scheduled actions',
+  ),
 });
 
 const NODE_SCORE = object({
