@@ -6,6 +6,7 @@ import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
 import { doubleRunTexts } from '../prediction/engine/effects.js';
 import type { PlayedTransition } from '../prediction/engine/play.js';
 import { doubleRunsIn } from '../prediction/engine/strays.js';
+import { clusterFailure } from './cluster-state.js';
 import {
   doubtfulIn,
   instancesIn,
@@ -17,12 +18,14 @@ import {
   stateText,
 } from './progress.js';
 import { checkRestarts } from './restarts.js';
-import type {
-  Condition,
-  OperationReference,
-  PlacementExpectation,
-  ResourceReference,
-  ScenarioExpectation,
+import {
+  type Condition,
+  isAboutCluster,
+  type OperationReference,
+  type PlacementExpectation,
+  type ResourceReference,
+  type ScenarioExpectation,
+  type StateExpectation,
 } from './scenario.js';
 import { StepFailure } from './step-failure.js';
 
@@ -52,7 +55,7 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
       checkRestarts(progress, expectation);
       break;
     default:
-      checkPlacement(progress, expectation);
+      checkState(progress, expectation);
   }
 }
 
@@ -68,7 +71,17 @@ function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], is
 }
 
 /** @throws StepFailure */
-export function checkPlacement(scene: Scene, expectation: PlacementExpectation): void {
+export function checkState(scene: Scene, expectation: StateExpectation): void {
+  if (isAboutCluster(expectation)) {
+    const { cluster, members } = scene.current;
+    const failure = clusterFailure(members?.length === 0 ? undefined : cluster, expectation, (node) =>
+      nodeNames(scene, node),
+    );
+    if (failure) throw failure;
+  } else checkPlacement(scene, expectation);
+}
+
+function checkPlacement(scene: Scene, expectation: PlacementExpectation): void {
   const { id, role } = expectation.resource;
   if (expectation.kind === 'stopped') {
     const named = expectation.node && nodeNames(scene, expectation.node);

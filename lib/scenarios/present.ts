@@ -3,9 +3,10 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { placementOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
-import { checkPlacement } from './expectations.js';
+import { checkState } from './expectations.js';
 import { nameProblems } from './names.js';
-import type { PlacementExpectation } from './scenario.js';
+import type { Scene } from './progress.js';
+import type { StateExpectation } from './scenario.js';
 import { StepFailure } from './step-failure.js';
 
 /**
@@ -13,18 +14,22 @@ import { StepFailure } from './step-failure.js';
  * @returns undefined if the expectation holds
  * @throws CibError `ENXIO` for an unknown name
  */
-export function presentFailure(cluster: Cluster, expectation: PlacementExpectation): StepFailure | undefined {
+export function presentFailure(cluster: Cluster, expectation: StateExpectation): StepFailure | undefined {
   throwAll([...nameProblems({ expectation }, cluster)].map((text) => new CibError('ENXIO', text)));
-  const placementWith = (isIncluded: (instance: Instance) => boolean) =>
-    placementOf(cluster, (primitive) => instancesWithin(primitive).filter(isIncluded));
-  const placement = placementWith(({ state }) => state === 'active');
-  const doubtful = placementWith(({ state }) => state !== 'active');
-  const current = { cluster, placement, doubtful: () => doubtful };
   try {
-    checkPlacement({ current, each: undefined, that: [] }, expectation);
+    checkState(presentScene(cluster), expectation);
     return undefined;
   } catch (error) {
     if (error instanceof StepFailure) return error;
     throw error;
   }
+}
+
+export function presentScene(cluster: Cluster): Scene {
+  const placementWith = (isIncluded: (instance: Instance) => boolean) =>
+    placementOf(cluster, (primitive) => instancesWithin(primitive).filter(isIncluded));
+  const placement = placementWith(({ state }) => state === 'active');
+  const doubtful = placementWith(({ state }) => state !== 'active');
+  const current = { cluster, placement, doubtful: () => doubtful };
+  return { current, each: undefined, that: [] };
 }

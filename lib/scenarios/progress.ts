@@ -13,7 +13,7 @@ import { StepFailure } from './step-failure.js';
 
 /** One state of a cluster, which is either predicted or real. */
 export interface Scene {
-  readonly current: Pick<Outcome, 'cluster' | 'placement' | 'doubtful'> & Partial<Pick<Outcome, 'facts'>>;
+  readonly current: Pick<Outcome, 'cluster' | 'placement' | 'doubtful'> & Partial<Pick<Outcome, 'facts' | 'members'>>;
   /** The current values of `each node` and `that node`. */
   readonly each: string | undefined;
   readonly that: readonly string[];

@@ -66,7 +66,19 @@ export interface OperationReference {
   readonly resource: ResourceReference;
 }
 
+export const NODE_STATES = ['online', 'offline', 'standby', 'maintenance'] as const;
+
+export type ClusterExpectation =
+  | { readonly kind: 'node-state'; readonly node: NodeReference; readonly state: (typeof NODE_STATES)[number] }
+  | { readonly kind: 'quorum'; readonly is: boolean }
+  | {
+      readonly kind: 'no-failures';
+      readonly resource: ResourceReference | undefined;
+      readonly node: NodeReference | undefined;
+    };
+
 export type ScenarioExpectation =
+  | ClusterExpectation
   | { readonly kind: 'order'; readonly first: OperationReference; readonly second: OperationReference }
   | { readonly kind: 'active'; readonly resource: ResourceReference; readonly conditions: readonly Condition[] }
   | { readonly kind: 'stopped'; readonly resource: ResourceReference; readonly node: NodeReference | undefined }
@@ -80,8 +92,13 @@ export type ScenarioExpectation =
   | { readonly kind: 'none-twice' | 'one-fenced' }
   | { readonly kind: 'fenced'; readonly node: NodeReference; readonly is: boolean };
 
-/** The expectations that one state of the cluster decides. The others are about events. */
 export type PlacementExpectation = Extract<ScenarioExpectation, { kind: 'active' | 'stopped' }>;
+
+/** The expectations that one state of the cluster decides. The others are about events. */
+export type StateExpectation = PlacementExpectation | ClusterExpectation;
+
+export const isAboutCluster = (expectation: ScenarioExpectation): expectation is ClusterExpectation =>
+  ['node-state', 'quorum', 'no-failures'].includes(expectation.kind);
 
 export type Statement = { readonly event: ScenarioEvent } | { readonly expectation: ScenarioExpectation };
 
@@ -111,7 +128,7 @@ export function referencesIn(step: Statement): { nodes: NodeReference[]; resourc
   const references =
     statement.kind === 'split' ? statement.sides : parts.flatMap((part) => ('node' in part && part.node) || []);
   const nodes = references.flatMap((node) => (node.kind === 'list' ? node.items : node));
-  return { nodes, resources: [...parts, ...nodes].flatMap((part) => ('resource' in part ? part.resource : [])) };
+  return { nodes, resources: [...parts, ...nodes].flatMap((part) => ('resource' in part && part.resource) || []) };
 }
 
 export const referenceText = ({ id, role }: ResourceReference): string =>

@@ -1,11 +1,18 @@
 /** Implements `expect`: waits until an expectation holds in the cluster. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { currentState, WaitTimeout, waitUntil } from '../../lib/editing/live.js';
+import { CibError, type ErrorCode } from '../../cib/result/error.js';
+import { currentState, type Waiter, WaitTimeout, waitUntil } from '../../lib/editing/live.js';
+import { waitingText } from '../../lib/os/progress.js';
+import { joinFailure, liveFailure } from '../../lib/scenarios/live-status.js';
 import { presentFailure } from '../../lib/scenarios/present.js';
-import type { PlacementExpectation } from '../../lib/scenarios/scenario.js';
+import type { StateExpectation } from '../../lib/scenarios/scenario.js';
 import type { StepFailure } from '../../lib/scenarios/step-failure.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
+
+const RECONNECT_INTERVAL_MS = 500;
+/** The errors of daemons that are starting or have exited. */
+const TRANSIENT: readonly ErrorCode[] = ['ENOTCONN', 'ETIME'];
 
 export interface Unmet {
   readonly problem: string;
@@ -13,27 +20,56 @@ export interface Unmet {
   readonly hasWaited: boolean;
 }
 
-/** @returns undefined once it holds @throws CibError for an unknown name */
+/**
+ * @returns undefined once it holds
+ * @throws CibError for an unknown name, or if the cluster is unreachable at the timeout
+ */
 export async function awaitExpectation(
   session: Session,
-  expectation: PlacementExpectation,
+  expectation: StateExpectation,
   timeoutMs: number,
 ): Promise<Unmet | undefined> {
-  const client = await session.cib();
-  let { cluster } = await currentState(client, session.now());
-  let failure = presentFailure(cluster, expectation);
-  const waits = failure !== undefined && timeoutMs > 0 && client.backend === 'live';
-  if (waits) {
-    const waiter = { ...(await waiterOf(session)), timeoutMs, subject: () => failure?.message };
-    await waitUntil(client, waiter, async (read) => {
-      cluster = await read();
-      failure = presentFailure(cluster, expectation);
-      return failure === undefined;
-    }).catch((error: unknown) => {
-      if (!(error instanceof WaitTimeout)) throw error;
-    });
+  const waiter = await waiterOf(session);
+  const start = waiter.now().getTime();
+  const remainingMs = (): number => (timeoutMs > 0 ? start + timeoutMs - waiter.now().getTime() : 0);
+  for (;;) {
+    try {
+      const unmet = await whileConnected(session, waiter, expectation, remainingMs);
+      return unmet && { ...unmet, hasWaited: timeoutMs > 0 && (await session.cib()).backend === 'live' };
+    } catch (error) {
+      if (!(error instanceof CibError) || !TRANSIENT.includes(error.code) || remainingMs() <= 0) throw error;
+    }
+    waiter.progress?.(waitingText(timeoutMs - remainingMs(), 'the cluster is not running on this node'));
+    await session.sleep(Math.min(RECONNECT_INTERVAL_MS, remainingMs())).finally(() => waiter.progress?.(''));
   }
-  return failure && { problem: failure.message, why: await whyOf(cluster, failure), hasWaited: waits };
+}
+
+async function whileConnected(
+  session: Session,
+  waiter: Waiter,
+  expectation: StateExpectation,
+  remainingMs: () => number,
+): Promise<Omit<Unmet, 'hasWaited'> | undefined> {
+  const client = await session.cib();
+  const isLive = client.backend === 'live';
+  let cluster: Cluster | undefined;
+  let failure: StepFailure | undefined;
+  const check = async (read: () => Promise<Cluster>): Promise<boolean | 'poll'> => {
+    // The controller comes first: a CIB that was read before the join is stale.
+    const unjoined = isLive ? await joinFailure(waiter) : undefined;
+    cluster = await read();
+    failure = unjoined ?? (isLive ? liveFailure : presentFailure)(cluster, expectation);
+    return unjoined ? 'poll' : failure === undefined;
+  };
+  await check(async () => (await currentState(client, session.now())).cluster);
+  const timeoutMs = remainingMs();
+  if (failure && isLive && timeoutMs > 0)
+    await waitUntil(client, { ...waiter, timeoutMs, subject: () => failure?.message }, check).catch(
+      (error: unknown) => {
+        if (!(error instanceof WaitTimeout)) throw error;
+      },
+    );
+  return failure && { problem: failure.message, why: cluster && (await whyOf(cluster, failure)) };
 }
 
 async function whyOf({ cib, run }: Cluster, { resource, node }: StepFailure): Promise<string | undefined> {

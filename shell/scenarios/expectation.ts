@@ -1,7 +1,16 @@
 /** The syntax of an expectation, in a failover test and in the `expect` command. */
-import type { Condition, OperationReference, ScenarioExpectation } from '../../lib/scenarios/scenario.js';
-import { literal } from '../grammar/expectation.js';
+
+import { nearest } from '../../lib/command/suggest.js';
+import {
+  type ClusterExpectation,
+  type Condition,
+  NODE_STATES,
+  type OperationReference,
+  type ScenarioExpectation,
+} from '../../lib/scenarios/scenario.js';
+import { fromSources, literal } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
+import { NODE } from '../levels/arguments.js';
 import { acceptPhrase, oneOf, readId, readNode, readOnNode, readResource, TASKS } from './references.js';
 
 const CONDITION_WORDS = ['on', 'not', 'with', 'apart', 'instances'] as const;
@@ -12,7 +21,45 @@ function readOperation(reader: Reader): OperationReference {
   return { task, resource: readId(reader) };
 }
 
+/** The words that can follow a resource. They tell it from a keyword or a node of the same name. */
+const AFTER_RESOURCE = ['started', 'promoted', 'unpromoted', 'stopped', 'restarted', 'not', 'active'];
+
+/** @returns undefined, with no word read, for any other expectation */
+function readAboutCluster(reader: Reader): ClusterExpectation | undefined {
+  const words = reader.words.slice(reader.at).map(({ text }) => text.toLowerCase());
+  const [first = '', second, last = ''] = [words[0], words[1], words.at(-1)];
+  if (acceptPhrase(reader, 'no quorum')) return { kind: 'quorum', is: false };
+  if (acceptPhrase(reader, 'no failures'))
+    return {
+      kind: 'no-failures',
+      resource: reader.keyword('of') ? readId(reader) : undefined,
+      node: readOnNode(reader),
+    };
+  if (second === undefined) {
+    for (const each of [NODE, literal('all'), literal('no')]) reader.expect(each);
+    return reader.keyword('quorum') ? { kind: 'quorum', is: true } : undefined;
+  }
+  if (AFTER_RESOURCE.includes(second) || last === 'fenced' || (second === 'of' && first !== 'node')) return undefined;
+  const isAboutNodes =
+    ['all', 'node', 'nodes'].includes(first) ||
+    second === 'and' ||
+    nearest(second, NODE_STATES) !== undefined ||
+    NODE_STATES.some((state) => state === last);
+  return isAboutNodes
+    ? { kind: 'node-state', node: readNode(reader), state: oneOf(reader, ...NODE_STATES) }
+    : undefined;
+}
+
+/** Completes a first word that was read as a resource, but may be a keyword or a node. */
+function offerOtherReadings(reader: Reader, first: string): void {
+  for (const word of first === 'no' ? ['failures', 'quorum'] : first === 'all' ? ['nodes'] : [])
+    reader.expect(literal(word));
+  reader.expect(fromSources('<state>', (sources) => (sources.nodes().includes(first) ? [...NODE_STATES, 'and'] : [])));
+}
+
 export function readExpectation(reader: Reader): ScenarioExpectation {
+  const aboutCluster = readAboutCluster(reader);
+  if (aboutCluster) return aboutCluster;
   if (reader.next !== 'node' && reader.words[reader.at + 1]?.text === 'of') {
     const second = readOperation(reader);
     oneOf(reader, 'after');
@@ -27,6 +74,7 @@ export function readExpectation(reader: Reader): ScenarioExpectation {
   }
   const takesRole = reader.words.slice(reader.at + 1, reader.at + 3).some(({ text }) => /^restarted$/i.test(text));
   const resource = takesRole ? readResource(reader) : readId(reader);
+  offerOtherReadings(reader, resource.id);
   const isNegated = reader.keyword('not') !== undefined;
   if (acceptPhrase(reader, 'active twice')) return { kind: 'twice', resource, is: !isNegated };
   const state = isNegated

@@ -67,6 +67,8 @@ export class SteppedCluster {
   /** Those of `running` whose resource a change has removed. */
   readonly orphaned = new Set<string>();
   onStart: ((id: string) => void) | undefined;
+  /** Replaces the state that the controller reports. */
+  controllerState: string | undefined;
   private readonly cib: Cib;
   private time = 1e12;
   private inFlight: Operation[] = [];
@@ -144,7 +146,9 @@ export class SteppedCluster {
 
   private get daemons(): Daemons {
     const absent = () => Promise.reject(new CibError('ENOTCONN'));
-    const status = async () => ({ state: this.inFlight.length > 0 ? 'S_TRANSITION_ENGINE' : 'S_IDLE' });
+    const status = async () => ({
+      state: this.controllerState ?? (this.inFlight.length > 0 ? 'S_TRANSITION_ENGINE' : 'S_IDLE'),
+    });
     return {
       attributes: absent,
       fencer: absent,

@@ -70,6 +70,10 @@ export class Rehearsal implements Scope {
     return partition.dc;
   }
 
+  get isDown(): boolean {
+    return this.partitions.length === 0;
+  }
+
   beginEvent(): void {
     this.events.push(this.store.records.length);
   }

@@ -1,6 +1,7 @@
 /** Checks a scenario's expectations against what was observed, in a lab or on the real cluster. */
 import type { StandInRecord } from '../../agents/stand-ins/model.js';
-import type { Condition, OperationReference, ScenarioExpectation } from '../scenario.js';
+import { clusterFailure } from '../cluster-state.js';
+import { type Condition, isAboutCluster, type OperationReference, type ScenarioExpectation } from '../scenario.js';
 import { catalogOf, type ObservedInstance } from './facts.js';
 import { hostNames, isOn, nodesOf, type Scope, select, servicesOf } from './references.js';
 
@@ -23,6 +24,9 @@ function stateText({ facts }: Scope, service: string): string {
 
 /** @param latest the records of the latest event @returns undefined if the expectation holds */
 export function judge(scope: Scope, expectation: ScenarioExpectation, latest: readonly StandInRecord[]): Problem {
+  if (isAboutCluster(expectation))
+    return clusterFailure(scope.isDown ? undefined : scope.cluster, expectation, (node) => nodesOf(scope, node))
+      ?.message;
   const { activeTwice, fenced } = scope.facts;
   const fencedText = fenced.length === 0 ? 'no node was fenced' : `fenced: ${fenced.join(', ')}`;
   switch (expectation.kind) {

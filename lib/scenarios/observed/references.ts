@@ -8,8 +8,10 @@ import { type Facts, type ObservedInstance, serviceName } from './facts.js';
 import { primitivesNamed } from './resources.js';
 
 export interface Scope {
-  /** For the configuration and the node attributes only. */
+  /** For the configuration, nodes, quorum and failures. The facts say what runs. */
   readonly cluster: Cluster;
+  /** No node runs, so the status in `cluster` is outdated. */
+  readonly isDown?: boolean;
   readonly facts: Facts;
   readonly each: string | undefined;
   readonly that: readonly string[];

@@ -1,7 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import { tryInterval } from '../../../cib/time/interval.js';
 import { parseSpan } from '../../../cib/time/span.js';
-import { type PlacementExpectation, referencesIn, type ScenarioExpectation } from '../../../lib/scenarios/scenario.js';
+import {
+  isAboutCluster,
+  referencesIn,
+  type ScenarioExpectation,
+  type StateExpectation,
+} from '../../../lib/scenarios/scenario.js';
 import { flag, maybe, object, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -23,7 +28,7 @@ interface Input {
 }
 
 const GRAMMAR: Grammar<Input> = {
-  usage: '<rsc> {started|promoted|unpromoted|stopped} [<condition> ...] [--timeout <duration>]',
+  usage: '{<rsc> <state> [<condition> ...]|<node> <state>|[no] quorum|no failures} [--timeout <duration>]',
   read(reader, session) {
     const { options, words } = withOptions(OPTIONS, free('')).read(reader, session);
     const statement = new Reader(plainWords(['expect', ...words]));
@@ -57,8 +62,8 @@ const onlyInTests = (subject: string, alternative: string): CibError =>
   );
 
 /** @throws CibError if the present state cannot decide it */
-function requirePresent(expectation: ScenarioExpectation): PlacementExpectation {
-  if (expectation.kind !== 'active' && expectation.kind !== 'stopped') {
+function requirePresent(expectation: ScenarioExpectation): StateExpectation {
+  if (expectation.kind !== 'active' && expectation.kind !== 'stopped' && !isAboutCluster(expectation)) {
     const [subject, alternative] = ABOUT_EVENTS[expectation.kind];
     throw onlyInTests(subject, alternative);
   }
@@ -73,15 +78,18 @@ function timeoutMsOf(timeout: string): number {
   throw new CibError('EINVAL', `invalid timeout '${timeout}': expected a time such as 30s, 5min or 1h`);
 }
 
-const HELP = `Succeeds as soon as the expectation holds. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once.
+const HELP = `Succeeds as soon as the expectation holds. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once. It also waits for the daemons to start or restart, and nothing holds until this node has joined the cluster.
 
 The language is that of \`test\`, without the expectations about events:
 
   expect <rsc> {started|promoted|unpromoted} [[not] on <node>]
       [with <rsc>] [apart from <rsc>] [instances <n>]
   expect <rsc> {stopped|not promoted} [on <node>]
+  expect <node> {online|offline|standby|maintenance}
+  expect [no] quorum
+  expect no failures [of <rsc>] [on <node>]
 
-A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped.`;
+A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped. Node states and failures are those of \`get\`, so a node in standby is not online. \`stopped\` and \`no failures\` wait for pending probes.`;
 
 interface Verdict {
   readonly holds: boolean;
@@ -93,9 +101,14 @@ export const EXPECT = command<Input, Verdict>({
   name: 'expect',
   readsStatus: true,
   later: true,
-  summary: 'Wait until a resource is started, promoted or stopped',
+  summary: 'Wait until a resource, a node or the cluster is in a state',
   help: HELP,
-  examples: ['expect vip started', 'expect vip started on beta --timeout 2min', 'expect db stopped on beta'],
+  examples: [
+    'expect vip started',
+    'expect vip started on beta --timeout 2min',
+    'expect db stopped on beta',
+    'expect quorum',
+  ],
   grammar: GRAMMAR,
   output: object({
     holds: flag(),

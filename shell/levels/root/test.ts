@@ -131,6 +131,9 @@ Expectations:
   expect <rsc> {started|promoted|unpromoted} [[not] on <node>]
       [with <rsc>] [apart from <rsc>] [instances <n>]
   expect <rsc> {stopped|not promoted} [on <node>]
+  expect <node> {online|offline|standby|maintenance}
+  expect [no] quorum
+  expect no failures [of <rsc>] [on <node>]
   expect <rsc>[:<role>] [not] restarted [on <node>]
   expect <rsc> [not] active twice
   expect no resource active twice
