@@ -7,6 +7,7 @@ import { primitivesOf } from '../model/relations.js';
 import type { Primitive } from '../model/resource.js';
 import { findNode } from '../nodes.js';
 import { calculateDigests } from '../operations/digest.js';
+import { digestTask } from './kept-digests.js';
 import { intervalOf } from './operation.js';
 
 /** The OCF results "invalid parameter" and "not configured". */
@@ -25,7 +26,7 @@ export function isCorrectedError(cluster: Cluster, nodeName: string, historyId: 
 
 /** A cluster report masks passwords but keeps their digests. Only the other parameters can be compared there. */
 function hasNewDigest(primitive: Primitive, node: Node, operation: Element): boolean {
-  const query = { task: operation.get('operation') ?? '', intervalMs: intervalOf(operation), operation, secure: true };
+  const query = { task: digestTask(operation), intervalMs: intervalOf(operation), operation, secure: true };
   const { parameters, all, secure } = calculateDigests(primitive, node, query);
   const isMasked = [...parameters.values()].some((value) => value.startsWith('****'));
   if (isMasked && operation.get('op-secure-digest') === secure) return false;

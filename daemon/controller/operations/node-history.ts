@@ -6,7 +6,9 @@
  * - No entry outlives the state that it describes. The scheduler pairs the halves of a migration by node names, and
  *   a failure with its recovery by call ids, so a stale entry would be paired with a later operation.
  */
+
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
+import { keepDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
@@ -122,6 +124,7 @@ export class NodeHistory {
     const { resource, action, interval, parameters } = request;
     const history = this.getOrCreate(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
+    for (const entry of entries) keepDigests(entry, history.entries.get(entry.id as string));
     trackRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);

@@ -1,5 +1,7 @@
 /** Masks the secrets in a CIB so that the scheduler decides as it did before. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { digestTask } from '../../../cib/cluster/history/kept-digests.js';
 import { intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -74,7 +76,7 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
   };
   for (const element of state.walk()) {
     if (element.name === 'lrm_rsc_op') {
-      const query = { task: element.get('operation') ?? '', intervalMs: intervalOf(element), operation: element };
+      const query = { task: digestTask(element), intervalMs: intervalOf(element), operation: element };
       for (const kind of ['all', 'restart', 'secure'] as const) {
         const name = kind === 'all' ? 'op-digest' : `op-${kind}-digest`;
         const recorded = element.get(name);

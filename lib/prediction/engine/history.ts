@@ -4,6 +4,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
+import { digestTask, keepDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit, expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -49,6 +50,8 @@ export function record(
   // Old entries lack the node, and would not be ordered by their call IDs.
   for (const entry of history.elements()) entry.set('on_node', node.name);
   const resource = history.id ?? '';
+  const keeps = task === 'demote' && primitive.cluster.safeguards;
+  const replaced = keeps ? history.child('lrm_rsc_op', `${resource}_last_0`)?.cloneShallow() : undefined;
   recordResult(
     history,
     { resource, task, intervalMs, exit, expected, node: node.name, reason: 'simulated failure' },
@@ -56,7 +59,9 @@ export function record(
   );
   for (const id of entryIds({ resource, task, interval: intervalMs, failed: exit !== expected })) {
     const entry = history.child('lrm_rsc_op', id);
-    if (entry) setDigest(entry, { primitive, node, task, intervalMs });
+    if (!entry) continue;
+    setDigest(entry, { primitive, node, task, intervalMs });
+    keepDigests(entry, replaced);
   }
 }
 
@@ -69,7 +74,7 @@ function setDigest(entry: Element, { primitive, node, task, intervalMs }: Operat
 /** Records a reload: updates the digests to the current parameters, and keeps the role. */
 export function recordReload(world: World, operation: Operation): void {
   for (const entry of historyOf(world, operation.primitive, operation.node).elements()) {
-    if (intervalOf(entry) === 0) setDigest(entry, { ...operation, task: entry.get('operation') ?? 'start' });
+    if (intervalOf(entry) === 0) setDigest(entry, { ...operation, task: digestTask(entry) || 'start' });
   }
 }
 

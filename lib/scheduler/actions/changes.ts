@@ -1,3 +1,4 @@
+import { DIGEST_TASKS, digestTask } from '../../../cib/cluster/history/kept-digests.js';
 import { intervalOf } from '../../../cib/cluster/history/operation.js';
 import { activeSpan, byAge } from '../../../cib/cluster/history/order.js';
 import { note, remark } from '../../../cib/cluster/log.js';
@@ -88,10 +89,11 @@ function agentChanged(resource: Resource, node: Node, entry: Element, isActive: 
   return changed;
 }
 
-const DIGEST_TASKS = /^(?:monitor|start|promote|migrate_from)$/i;
-
-function handleOperation(resource: Resource, node: Node, operation: Element): void {
-  const task = operation.get('operation') ?? '';
+function handleOperation(resource: Resource, node: Node, entry: Element): void {
+  const recorded = entry.get('operation') ?? '';
+  const task = resource.cluster.safeguards ? digestTask(entry) : recorded;
+  // A demotion is compared as the operation whose digests it has kept.
+  const operation = task === recorded ? entry : entry.cloneShallow().set('operation', task);
   const intervalMs = intervalOf(operation);
   if (intervalMs > 0 && (resource.maintenance || node.maintenance)) {
     scheduleCancel(resource, operation.get('call-id'), task, intervalMs, node, 'maintenance mode');

@@ -1,6 +1,7 @@
 /** Compares plans with what the agents of the simulated daemons then do. */
 import assert from 'node:assert/strict';
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -41,6 +42,8 @@ const TIMEOUT_MS = 300_000;
 class PlanRun {
   private readonly site: Site;
   private readonly interrupted = new Set<string>();
+  /** The `state` parameter of each instance's latest start. */
+  private readonly startedWith = new Map<string, string | undefined>();
 
   constructor(private readonly random: Random) {
     this.site = new Site(random, {
@@ -48,7 +51,9 @@ class PlanRun {
       fencing: 'none',
       resourceDefaults: { 'resource-stickiness': random.pick([1, 100, 1000]) },
     });
-    this.site.reality.onEnd((node, { resource, action }) => {
+    this.site.reality.onEnd((node, { resource, action, parameters }) => {
+      if (/^(?:start|reload|migrate_from)/.test(action))
+        this.startedWith.set(`${resource} ${node}`, parameters['state']);
       if (action === 'stop' || action === 'demote') this.interrupted.add(`${resource} ${node}`);
       if (!resource.startsWith('db') || !(action in SCORES)) return;
       const machine = this.site.machineOf(node);
@@ -139,6 +144,7 @@ class PlanRun {
     const logStart = this.site.log.length;
     await this.commit(change);
     try {
+      this.checkParameters(edits.cib);
       const verdict = compare(
         impact,
         before,
@@ -153,6 +159,15 @@ class PlanRun {
         [`${change.name}: ${(error as Error).message}`, impactText(impact), constraints, ...log].join('\n'),
       );
     }
+  }
+
+  private checkParameters(cib: Element): void {
+    const configured = new Map(configuredPrimitives(cib).map(({ id, parameters }) => [id, parameters.usual('state')]));
+    for (const key of this.roles.keys())
+      assert(
+        this.startedWith.get(key) === configured.get(key.split(' ')[0] as string),
+        `${key} runs with an old parameter`,
+      );
   }
 
   async play(steps: number): Promise<Verdict[]> {

@@ -1,0 +1,34 @@
+import t from 'tap';
+import { digestOf } from '../../../cib/cluster/history/entry.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+import { meta, pairs, primitive } from '../../harness/cib.js';
+import { onlineCib } from '../../harness/stepped-cluster.js';
+
+const DEMOTE = `<operations><op id="o" name="demote" interval="0">${pairs('instance_attributes', 'own', { fast: 1 })}</op></operations>`;
+const KEPT = 'digests-from="promote;4:2:0:a"';
+
+/** The actions for a demoted instance that is configured with port=2. */
+function tasks(recordedPort: string, more: string, safeguards = true): string[] | undefined {
+  const db = primitive('db', pairs('instance_attributes', 'p', { port: 2 }) + DEMOTE);
+  const agent = /class=.*?type="\w+"/.exec(db)?.[0];
+  const cib = parseXml(
+    onlineCib({ resources: `<clone id="c">${meta('c', { promotable: 'true', 'clone-max': 1 })}${db}</clone>` }),
+  );
+  const history = `<lrm id="n1"><lrm_resources><lrm_resource id="db" ${agent}>
+    <lrm_rsc_op id="db_last_0" operation_key="db_demote_0" operation="demote" transition-key="4:2:0:a"
+      transition-magic="0:0;4:2:0:a" call-id="9" rc-code="0" op-status="0" interval="0"
+      op-digest="${digestOf(new Map([['port', recordedPort]]))}" ${more}/></lrm_resource></lrm_resources></lrm>`;
+  cib.child('status')?.child('node_state', 'n1')?.append(parseXml(history));
+  const { graph } = schedule(cib, { now: Date.UTC(2026, 0, 1), safeguards });
+  return graph?.synapses.flatMap(({ action: { task, pseudo } }) => (pseudo || task === 'monitor' ? [] : task)).sort();
+}
+
+t.test('a demoted instance gets new parameters if its entry has kept the earlier digests', async (t) => {
+  t.same(tasks('1', KEPT), ['start', 'stop']);
+  t.same(tasks('1', `${KEPT} op-force-restart="" op-restart-digest="${digestOf(new Map())}"`), ['reload-agent']);
+  t.same(tasks('2', KEPT), [], 'the parameters of the demote operation are no change');
+  t.same(tasks('1', ''), [], 'an entry of an earlier release restarts nothing');
+  t.same(tasks('1', 'digests-from="promote;3:1:0:a"'), [], 'nor does one that has overwritten ours');
+  t.same(tasks('1', KEPT, false), [], 'Pacemaker ignores every demotion');
+});
