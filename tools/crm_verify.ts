@@ -90,7 +90,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   });
   if (args.has('full') && verdict !== 'no CIB' && findings.length === 0) {
     const full = await commitVerdict(root, file, args, context);
-    const faults = [...full.errors.map((text) => ({ level: 'error', text })), ...full.findings];
+    const faults = [...full.violations.map(({ text }) => ({ level: 'error', text })), ...full.findings];
     const lines = faults.filter(({ text }) => !reported.has(text)).map(({ level, text }) => `${level}: ${text}`);
     if (verbose) lines.forEach(report);
     if (!full.accepted) verdict = 'invalid';
