@@ -23,6 +23,7 @@ import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js
 import { logFacility } from '../../lib/os/settings.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { AgentMessages } from './diagnostics/agent-messages.js';
+import { actionSecrets } from './diagnostics/secrets.js';
 import { journalctl, UnitMessages } from './diagnostics/unit-messages.js';
 import { type WatchOptions, withDiagnostics } from './diagnostics/watch.js';
 import type { Agents } from './driver.js';
@@ -67,6 +68,7 @@ export function hostAgents(
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
       return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },
+    secretsOf: (action) => actionSecrets(action, env),
     executorOf: (node) => nodes.executorOf(node),
     alert: (alert, sequence) => runAlert(alert, sequence, env),
     metadata: ({ standard, provider, type }) => readMetadata(agentName(standard, provider, type), env),
@@ -84,8 +86,7 @@ function startProgramAgent(
   const revealed = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
   const start = (failure?: Execution): RunningOperation => {
     const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
-    const secrets = (): string[] =>
-      [...parameters].flatMap(([name, value]) => (value === action.parameters[name] ? [] : [value]));
+    const secrets = (): string[] => actionSecrets(action, env);
     return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
   };
   if (!(revealed instanceof Promise)) return start(revealed);

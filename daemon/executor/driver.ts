@@ -1,3 +1,4 @@
+import { textMask } from '../../cib/options/secret-text.js';
 import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
@@ -23,6 +24,8 @@ export interface SurvivingAgent extends Survivor {
 /** Runs agents, and reads their metadata. */
 export interface Agents {
   start(action: ResourceAction): RunningOperation;
+  /** The values to mask in an action's output. */
+  secretsOf?(action: ResourceAction): readonly string[];
   /** Run an alert agent. @param sequence later ones have higher numbers */
   alert(alert: AlertRun, sequence: number): Promise<ProgramEnd>;
   /** @throws CibError */
@@ -290,6 +293,13 @@ export class ExecutorDriver implements Service {
     }
   }
 
+  private outputOf(action: ResourceAction, printed: string): string {
+    const secrets =
+      printed === '' || action.action === 'meta-data' ? [] : (this.options.agents.secretsOf?.(action) ?? []);
+    // Masking comes before the final cut, which could leave half of a secret.
+    return (secrets.length > 0 ? textMask(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
+  }
+
   private run({ run, call, action }: CoreEffect & { readonly kind: 'run' }): void {
     const { clock, log } = this.options;
     const { resource, action: name, interval } = action;
@@ -309,7 +319,7 @@ export class ExecutorDriver implements Service {
       for (const line of (stderr ?? '').slice(-OUTPUT_LIMIT).trimEnd().split('\n'))
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
-      const output = (stderr ?? stdout ?? '').slice(-OUTPUT_LIMIT);
+      const output = this.outputOf(action, stderr ?? stdout ?? '');
       const exitReason = printable(reason, MAX_REASON_LENGTH);
       const outcome = { status, exitStatus: exit, exitReason, output, ...(diagnostics && { diagnostics }) };
       this.checkSurvivors();

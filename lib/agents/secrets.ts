@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { CibError, fromSystemError, tryOrUndefined } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES, readIfReadable } from '../os/fs/read.js';
 import { nodeFile } from '../os/lab.js';
@@ -134,6 +134,14 @@ export const SECRETS_FAILURE: Execution = { status: 'done', exit: 2, reason: 'Un
 
 /** The value that this process last verified, by file. */
 const lastVerified = new Map<string, string>();
+
+/** The value that an agent last got from this process, or else the stored one. */
+export function lastRevealed(resource: string, parameter: string, env: Environment): string | undefined {
+  const store = SecretStore.of(env);
+  return tryOrUndefined(
+    () => lastVerified.get(store.fileOf(resource, parameter)) ?? store.verify(resource, parameter).value,
+  );
+}
 
 export interface RevealOptions {
   /**

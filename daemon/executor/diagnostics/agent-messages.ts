@@ -1,6 +1,6 @@
 import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { HIDDEN } from '../../../cib/options/secrets.js';
+import { textMask } from '../../../cib/options/secret-text.js';
 import type { Execution, RunningOperation } from '../../../lib/agents/execute.js';
 import { enqueue } from '../../../lib/os/logging/output.js';
 import type { MessageSource } from './watch.js';
@@ -18,7 +18,7 @@ export class AgentMessages implements MessageSource {
   /** Lines by their text without the level. */
   private logged: ReadonlyMap<string, string> | undefined;
 
-  /** @param secrets the values from `cibsecret`, which no client could mask */
+  /** @param secrets the values to mask */
   constructor(
     private readonly resource: string,
     private readonly agent: Pick<RunningOperation, 'pid' | 'printed'>,
@@ -44,10 +44,7 @@ export class AgentMessages implements MessageSource {
     const { stdout = '', stderr = '' } = result ?? this.agent.printed?.() ?? {};
     const printed = `${stdout}\n${stderr}`.slice(-MAX_PRINTED_LENGTH);
     const logged = [...(this.logged ?? [])].flatMap(([text, line]) => (printed.includes(text) ? [] : [line]));
-    return this.secrets()
-      .filter((secret) => secret !== '')
-      .reduce((text, secret) => text.replaceAll(secret, HIDDEN), [printed, ...logged].join('\n'))
-      .split('\n');
+    return textMask(this.secrets())([printed, ...logged].join('\n')).split('\n');
   }
 }
 
