@@ -26,6 +26,8 @@ export interface Console {
   err(text: string): void;
   /** Prints informational messages while `out` is piped to a program. */
   aside?(text: string): void;
+  /** Resolves when the reader of `out` has gone, or on abort. Absent if the output is captured. */
+  untilClosed?(signal: AbortSignal): Promise<void>;
   /** Show a line of progress in place of the last one; an empty text erases it. Absent without a terminal. */
   progress?(text: string): void;
   /** Standard input is a terminal, even if the output is not. */

@@ -7,6 +7,7 @@ export async function loadLibc() {
     fcntl: { args: [int, int, int], returns: int },
     mlock: { args: ['usize', 'usize'], returns: int },
     pipe2: { args: ['ptr', int], returns: int },
+    poll: { args: ['ptr', 'usize', int], returns: int },
     prlimit: { args: [int, int, 'ptr', 'ptr'], returns: int },
     read: { args: [int, 'ptr', 'usize'], returns: int },
     reboot: { args: [int], returns: int },

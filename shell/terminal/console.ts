@@ -14,6 +14,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
   const base: Console = {
     out: (text) => writeAll(1, text),
     err: (text) => writeAll(2, text),
+    untilClosed: async (signal) => (await import('../../lib/os/closed-output.js')).untilClosed(1, signal),
     isTyped: input,
     ...(errors && { progress: progressLine() }),
     paint: paintFor(wantsColor(output, env, display), display),

@@ -46,7 +46,9 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   const resourceMatches = matches.filter(({ path }) => path[0] === 'resource');
   const targetsResource =
     matches.length > 1 && resourceMatches.length === 1 && second && (await isResource?.(second.text));
-  const [match, ...otherMatches] = targetsResource ? resourceMatches : matches;
+  // A name that `resource` gained later keeps its meaning for other arguments.
+  const earlier = matches.filter((each) => !(resourceMatches.includes(each) && 'later' in each.entry));
+  const [match, ...otherMatches] = targetsResource || earlier.length === 0 ? resourceMatches : earlier;
   if (!isAbsolute && (!match || otherMatches.length > 0)) return here;
   const omitted = match?.path.slice(0, -1) ?? [];
   const absolute = isAbsolute ? line.slice(second.start) : [...omitted, line].join(' ');

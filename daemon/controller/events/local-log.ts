@@ -31,9 +31,9 @@ export class LocalEventLog {
     return [...(await this.inTurn(() => searchLog(this.path, search))), ...selectFailures(recent, search)];
   }
 
-  async read(after: EventCursor | undefined, ageMs: number): Promise<EventReplies['events-read']> {
+  async read(after: EventCursor | undefined, ageMs: number, waits: boolean): Promise<EventReplies['events-read']> {
     const { path, clock, changes } = this;
-    const [from, deadline] = [clock.now() - ageMs, clock.monotonic() + LONG_POLL_MS];
+    const [from, deadline] = [clock.now() - ageMs, clock.monotonic() + (waits ? LONG_POLL_MS : 0)];
     if (this.readers++ === 0) this.watch();
     try {
       const cursor = after ?? (await this.inTurn(() => cursorAt(path, from, () => clock.now())));

@@ -16,6 +16,7 @@ import type { Service } from '../../../lib/ipc/service.js';
 import { type ActionRecord, selectFailures } from '../../../lib/os/logging/event-search.js';
 import type { ClusterEvent } from '../../../lib/os/logging/events.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
+import { withTimeout } from '../../../lib/os/time/timeout.js';
 import { Wakeup } from '../../../lib/os/time/wakeup.js';
 import { type RequestResult, resultOf } from '../clients/requests.js';
 import type { ControllerMessage } from '../protocol/messages.js';
@@ -85,7 +86,7 @@ export class EventRelay {
         if (!caller.privileged || caller.remoteNode !== undefined) throw new CibError('EACCES', EVENTS_DENIED);
         const request = readEventRequest(body);
         const isForPeer = 'node' in request && !isSameName(request.node, this.host.membership.self.name);
-        return isForPeer ? this.forward(request) : this.answer(request);
+        return isForPeer ? this.forward(request) : withTimeout(REPLY_TIMEOUT_MS, this.answer(request), 'no reply');
       },
       gone: (caller) => controller.gone?.(caller),
     };
@@ -189,7 +190,7 @@ export class EventRelay {
     );
     const log = await this.log;
     return request.kind === 'events-read'
-      ? log.read(request.cursor, request.ageMs)
+      ? log.read(request.cursor, request.ageMs, request.waits)
       : log.search(request.search, this.recent);
   }
 

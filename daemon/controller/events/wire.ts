@@ -6,6 +6,7 @@ import type { EventRequest, NodeEventRequest } from '../../../lib/clients/contro
 import {
   type Check,
   checkRequest,
+  isFlag,
   isName,
   isNumber,
   isText,
@@ -32,6 +33,7 @@ const isCount: Check = (value) => Number.isSafeInteger(value) && (value as numbe
 const search = record({
   of: oneOf('action', 'ignored'),
   count: isCount,
+  maxLines: optional(isCount),
   selectors: listOf(
     record({
       resource: isText,
@@ -44,7 +46,12 @@ const search = record({
 });
 
 const REQUESTS: Readonly<Record<EventRequest['kind'], Check>> = {
-  'events-read': record({ node: isName, cursor: optional(record({ file: isText, offset: isCount })), ageMs: isNumber }),
+  'events-read': record({
+    node: isName,
+    cursor: optional(record({ file: isText, offset: isCount })),
+    ageMs: isNumber,
+    waits: isFlag,
+  }),
   'events-search': record({ node: isName, search }),
   'events-sources': record({ revision: optional(isCount) }),
   'events-recent': record({ search }),

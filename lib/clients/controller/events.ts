@@ -24,11 +24,13 @@ export interface EventSource {
 
 /** Requests that any node answers. */
 export type NodeEventRequest =
-  /** Waits for events after the cursor or, without one, for those that are at most `ageMs` old. */
+  /** The events after the cursor or, without one, those that are at most `ageMs` old. */
   | {
       readonly kind: 'events-read';
       readonly node: string;
       readonly cursor?: EventCursor | undefined;
+      /** Do not reply until there are some. */
+      readonly waits: boolean;
       readonly ageMs: number;
     }
   | { readonly kind: 'events-search'; readonly node: string; readonly search: FailureSearch };

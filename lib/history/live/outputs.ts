@@ -38,7 +38,7 @@ export async function failureOutputs(
   if (failures.length === 0) return [];
   try {
     await requireLive(context);
-    const found = await withClient(openEventAccess(context), (access) => findEvents(access, failures));
+    const found = await withClient(openEventAccess(context), (access) => findEvents(access, failures, maxLines));
     const { output: resources } = await (await context.cib()).call({ operation: 'query', section: 'resources' });
     const quote = quoting(resources);
     return found.map((each) =>
@@ -49,9 +49,10 @@ export async function failureOutputs(
   }
 }
 
-const searchFor = (failures: readonly FailedOperation[]): FailureSearch => ({
+const searchFor = (failures: readonly FailedOperation[], maxLines: number): FailureSearch => ({
   of: 'action',
   count: 1,
+  maxLines,
   selectors: failures.map(({ resource, node, action, intervalMs, time }) => ({
     resource,
     node,
@@ -70,10 +71,11 @@ const latestOf = (events: readonly FailureRecord[], failure: FailedOperation): A
 async function findEvents(
   access: EventAccess,
   failures: readonly FailedOperation[],
+  maxLines: number,
 ): Promise<(ActionRecord | string)[]> {
   const [recent, { sources }] = await inTime(
     Promise.all([
-      access.request({ kind: 'events-recent', search: searchFor(failures) }),
+      access.request({ kind: 'events-recent', search: searchFor(failures, maxLines) }),
       access.request({ kind: 'events-sources' }),
     ]),
     TIMEOUT_MS,
@@ -85,7 +87,7 @@ async function findEvents(
     sources.flatMap((source) => {
       // Any node may have hosted a remote node's connection, or remember the failure of a node that is down.
       const wanted = missing.filter(({ node }) => node === source.node || !ready.has(node));
-      return wanted.length > 0 ? [searchNode(access, source, searchFor(wanted), TIMEOUT_MS)] : [];
+      return wanted.length > 0 ? [searchNode(access, source, searchFor(wanted, maxLines), TIMEOUT_MS)] : [];
     }),
   );
   const events = [...recent, ...results.flatMap((result) => result.events)];

@@ -3,9 +3,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { textMask } from '../../../cib/options/secret-text.js';
 import { SECRET_NAMES, secretFields, secretsOf } from '../../../cib/options/secrets.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { EventRecord } from '../../os/logging/events.js';
 import { printable } from '../../os/logging/printable.js';
 
 const MAX_LINE_LENGTH = 300;
+export const MAX_LINES = 50;
 
 export type Quote = (output: string | undefined, maxLines: number) => string[];
 
@@ -24,4 +26,15 @@ export function quoting(configuration: Element | undefined, names: RegExp = SECR
       .slice(Math.max(0, lines.length - maxLines))
       .map((line) => printable(line, MAX_LINE_LENGTH).trim() + (line.length > MAX_LINE_LENGTH ? '...' : ''));
   };
+}
+
+const quote = quoting(undefined);
+
+/** Only `output` keeps its line breaks. */
+export function printableEvent(event: EventRecord): EventRecord {
+  const texts = Object.entries(event).flatMap(([key, value]) => {
+    if (typeof value !== 'string') return [];
+    return [[key, key === 'output' ? quote(value, MAX_LINES).join('\n') : printable(value)]];
+  });
+  return { ...event, ...Object.fromEntries(texts) };
 }

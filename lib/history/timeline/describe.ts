@@ -12,8 +12,8 @@ export interface DescribedEvent {
   readonly time: string;
   readonly nodes: readonly string[];
   readonly text: string;
-  /** `log` for a line from a text log. */
-  readonly kind: ClusterEvent['kind'] | 'log';
+  /** `log` for a line from a text log. `gap` and `resumed` are notices of `followEvents`. */
+  readonly kind: ClusterEvent['kind'] | 'log' | 'gap' | 'resumed';
   /** The event's structured fields. */
   readonly event?: Readonly<Record<string, unknown>>;
 }
@@ -54,6 +54,16 @@ function maskedEvent<Event extends ClusterEvent>(event: Event, secrets: RegExp |
   return { ...event, ...Object.fromEntries(texts) };
 }
 
+export function describeEvent(
+  nodes: readonly string[],
+  unmasked: EventRecord,
+  secrets: RegExp | undefined,
+): DescribedEvent {
+  const event = maskedEvent(unmasked, secrets);
+  const { time, node: _, program, kind, ...data } = event;
+  return { time, nodes, text: eventText(event), kind, event: { program, ...data } };
+}
+
 /** @param lines from text logs, used for the time before a node's event log begins */
 export function describeTimeline(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
@@ -70,11 +80,7 @@ export function describeTimeline(
     const second = Math.floor(at / 1000);
     return second >= Math.floor(from) && second <= to && (isDetailed || isNoteworthy(event)) && isSelected(event, node);
   });
-  const described = chosen.map(({ nodes, event: unmasked }): DescribedEvent => {
-    const event = maskedEvent(unmasked, secrets);
-    const { time, node: _, program, kind: what, ...data } = event;
-    return { time, nodes, text: eventText(event), kind: what, event: { program, ...data } };
-  });
+  const described = chosen.map(({ nodes, event }) => describeEvent(nodes, event, secrets));
   const older = olderLines(logs, lines, collected);
   return { events: older.length === 0 ? described : merge(older, described), clocks };
 }

@@ -17,9 +17,16 @@ export interface Timeline {
 }
 
 /** Events that are logged by every node, or repeatedly. */
-const SHARED: ReadonlySet<ClusterEvent['kind']> = new Set(['member', 'lost', 'left', 'quorum', 'fenced', 'problem']);
+export const SHARED: ReadonlySet<ClusterEvent['kind']> = new Set([
+  'member',
+  'lost',
+  'left',
+  'quorum',
+  'fenced',
+  'problem',
+]);
 /** Equal events within this time are merged. */
-const MERGE_WINDOW_MS = 10_000;
+export const MERGE_WINDOW_MS = 10_000;
 /** The order of simultaneous events: causes come first. */
 const ORDER: readonly ClusterEvent['kind'][] = [
   ...(['started', 'stopping', 'daemon', 'lost', 'left', 'member', 'quorum', 'coordinator', 'configuration'] as const),
@@ -56,10 +63,13 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
   return { entries, clocks: new Map([...errors].filter(([, error]) => error !== 0)) };
 }
 
+/** The key of quorum among the nodes' states. */
+export const QUORUM = '';
+
 /** A starting node logs the existing members and quorum, so only changes of state are kept. */
-function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
+export function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
   if (!['member', 'lost', 'left', 'quorum'].includes(event.kind)) return true;
-  const subject = 'target' in event ? event.target : '';
+  const subject = 'target' in event ? event.target : QUORUM;
   const isUp = event.kind === 'quorum' ? event.quorate : event.kind === 'member';
   if (state.get(subject) === isUp) return false;
   state.set(subject, isUp);
@@ -67,5 +77,5 @@ function updateState(state: Map<string, boolean>, event: EventRecord): boolean {
 }
 
 /** Ignores fields that differ between nodes, including `took`, which only the fencing delegate records. */
-const mergeKey = (event: EventRecord): string =>
+export const mergeKey = (event: EventRecord): string =>
   JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });

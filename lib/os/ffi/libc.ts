@@ -5,6 +5,7 @@ export interface Libc {
   fcntl(fd: number, command: number, value: number): number;
   mlock(address: bigint, length: bigint): number;
   pipe2(fds: Int32Array, flags: number): number;
+  poll(polled: Int32Array, count: number, timeoutMs: number): number;
   prlimit(pid: number, resource: number, limits: BigUint64Array | null, old: BigUint64Array | null): number;
   read(fd: number, buffer: Buffer, size: number): number;
   reboot(command: number): number;
@@ -26,6 +27,7 @@ export async function loadLibc(): Promise<Libc> {
     fcntl: libc.func('int fcntl(int fd, int command, int value)'),
     mlock: libc.func('int mlock(uintptr_t address, size_t length)'),
     pipe2: libc.func('int pipe2(void *fds, int flags)'),
+    poll: libc.func('int poll(void *polled, unsigned long count, int timeout)'),
     prlimit: libc.func('int prlimit(int pid, int resource, const void *limits, void *old)'),
     read: libc.func('int read(int fd, void *buffer, size_t size)'),
     reboot: libc.func('int reboot(int command)'),

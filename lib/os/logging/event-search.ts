@@ -21,6 +21,8 @@ export interface FailureSearch {
   readonly selectors: readonly FailureSelector[];
   /** The most events for each selector. */
   readonly count: number;
+  /** Only this many of an output's last non-empty lines, so that more events fit a reply. */
+  readonly maxLines?: number | undefined;
 }
 
 /** Every line of such a failure has this text, so other lines need not be parsed. */
@@ -57,6 +59,12 @@ export function isSelected(
   );
 }
 
+function shortened(event: FailureRecord, maxLines: number | undefined): FailureRecord {
+  if (maxLines === undefined || event.kind !== 'action' || event.output === undefined) return event;
+  const lines = event.output.split('\n').filter((line) => line.trim() !== '');
+  return { ...event, output: lines.slice(-maxLines).join('\n') };
+}
+
 /** Collects the result of a search from events that come newest first. */
 export class FailureCollector {
   readonly found: FailureRecord[] = [];
@@ -79,8 +87,9 @@ export class FailureCollector {
     if (matches.length === 0) return;
     for (const match of matches) match.missing--;
     this.open = this.open.filter(({ missing }) => missing > 0);
-    this.charactersLeft -= JSON.stringify(event).length;
-    this.found.push(event);
+    const kept = shortened(event, this.search.maxLines);
+    this.charactersLeft -= JSON.stringify(kept).length;
+    this.found.push(kept);
   }
 }
 

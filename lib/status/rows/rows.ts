@@ -70,7 +70,7 @@ function nodeState({ unclean, pending, online, maintenance, standby }: Node): st
   return standby ? 'standby' : 'online';
 }
 
-function failureRows(cluster: Cluster, selection: RowSelection): Row<'failures'>[] {
+export function failureRows(cluster: Cluster, selection: RowSelection): Row<'failures'>[] {
   const selected = selection.resource && new Set([...selection.resource].map(printableId));
   return shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap((entry) => {
     const key = parseOperationKey(historyKey(entry));

@@ -1,6 +1,6 @@
 import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
-import { many, nothing, word } from '../../grammar/argument.js';
+import { flags, many, word } from '../../grammar/argument.js';
 import { orAnyName } from '../../grammar/expectation.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -63,10 +63,14 @@ const asTimeline = {
 export const EVENTS = command({
   name: 'events',
   summary: 'Show the timeline of cluster events',
-  help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.',
-  grammar: nothing,
+  help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.\n\nWith --follow, prints new events as they happen, until Ctrl-C is pressed. With `-o json`, each is one line. An event of kind `gap` reports that the events of a node are delayed or missing. Following needs no SSH, and only root and hacluster may do it.',
+  grammar: flags('--follow'),
   skill: 'administrator',
-  run: async (_, session): Promise<CommandResult<Entries>> => showEvents(session),
+  async run(given, session): Promise<CommandResult<Entries>> {
+    if (!given.has('--follow')) return showEvents(session);
+    await (await import('./follow.js')).streamEvents(session);
+    return {};
+  },
   ...asTimeline,
 });
 

@@ -2,6 +2,7 @@ import { level } from '../define.js';
 import { META, PARAM, SECRET, UTILIZATION } from './attributes.js';
 import { CLEANUP, REFRESH } from './cleanup.js';
 import { FAILCOUNT } from './failcount.js';
+import { LOGS } from './logs.js';
 import { MAINTENANCE, MANAGE, UNMANAGE } from './manage.js';
 import { BAN, CLEAR, MOVE } from './move.js';
 import { RESTART } from './restart.js';
@@ -39,6 +40,7 @@ export const RESOURCE = level({
     FAILCOUNT,
     LOCATE,
     WHY,
+    LOGS,
     OPERATIONS,
     CONSTRAINTS,
     SCORES,

@@ -45,6 +45,7 @@ export const USAGE: readonly (readonly [command: RegExp, ...syntaxes: string[]])
   [/^crm resource meta/, ATTRIBUTE, '<rsc> (show|delete) target-role', '<rsc> set resource-stickiness 9'],
   [/^crm get/, '(resources|failures|constraints) [<resource>]', '(nodes|attributes|tickets)'],
   [/^crm expect/, '<resource> (started|stopped)'],
+  [/^crm resource logs/, '<rsc> [<node>] [3]'],
   [/^crm resource utilization/, '<rsc> (set cpu 2 | delete cpu | show cpu)'],
   [/^crm node attribute/, '<node> (set rack 9 | set standby off | delete rack | show rack | show standby)'],
   [/^crm node utilization/, '<node> (set cpu 2 | delete cpu | show cpu)'],

@@ -38,6 +38,8 @@ export const HISTORY_ROWS: LevelRows = {
       { run: ['history source DIR/report', 'history why nope'], fails: true, prints: /resource nope not found/ },
     ],
     events: [
+      { run: 'history events --follow', fails: true, prints: /a CIB file or shadow copy has no event log/ },
+      { run: ['history source DIR/report', 'history events --follow'], fails: true, prints: /cannot follow a report/ },
       {
         run: ['history source DIR/report', 'history events'],
         prints:

@@ -232,6 +232,12 @@ export const RESOURCE_ROWS: LevelRows = {
       { run: 'resource locate vip', prints: 'resource vip is running on: alpha\n' },
       { run: 'resource locate a', prints: 'resource a is NOT running\n' },
     ],
+    logs: [
+      { run: 'resource logs b 3', prints: /has no event log[\s\S]*No failed operations of b found/ },
+      { run: 'resource logs b 0', fails: true, prints: /Invalid count '0': expected 1 to 100/ },
+      { run: 'resource logs b nowhere', fails: true, prints: /node nowhere not found/ },
+      { run: 'resource logs nothing', fails: true, prints: /resource nothing not found/ },
+    ],
     why: [{ run: 'resource why b', prints: /Cause:[\s\S]*target-role of b is Stopped/ }],
     operations: [
       { run: 'resource operations', prints: /^vip.*vip_start_0 \(node=alpha, call=2, rc=0, .*\): Done\n$/ },

@@ -1,0 +1,159 @@
+/** A resource's recent failed operations with their output, from the event logs and the CIB. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { CibError } from '../../../cib/result/error.js';
+import { unitName } from '../../agents/list.js';
+import { withClient } from '../../clients/with-client.js';
+import type { SetupContext } from '../../hosts/context.js';
+import { type ActionRecord, type FailureSearch, isSelected } from '../../os/logging/event-search.js';
+import { shellLine } from '../../os/processes/shell-line.js';
+import { subjectNamed } from '../../scheduler/explain/subject.js';
+import { failureRows } from '../../status/rows/rows.js';
+import { type EventContext, openEventAccess, reasonOf, requireLive } from './access.js';
+import { MAX_LINES, type Quote, quoting } from './quote.js';
+import { inTime, problemText, searchByLogin, searchNode } from './search.js';
+
+export interface LoggedFailure {
+  readonly resource: string;
+  readonly node: string;
+  readonly operation: string;
+  readonly interval_ms: number;
+  /** ISO 8601. */
+  readonly time: string;
+  readonly result: string;
+  readonly reason?: string | undefined;
+  /** Absent if only the CIB records the failure. */
+  readonly output?: readonly string[];
+}
+
+export interface ResourceLogs {
+  readonly resource: string;
+  /** Oldest first. */
+  readonly failures: readonly LoggedFailure[];
+  /** For systemd units, on the nodes where they run or have failed. */
+  readonly journals: readonly { readonly node: string; readonly command: string }[];
+  /** Why event logs could not be read. */
+  readonly unavailable: readonly string[];
+}
+
+export interface LogsRequest {
+  readonly resource: string;
+  readonly node?: string | undefined;
+  readonly count: number;
+  readonly secretNames?: RegExp | undefined;
+}
+
+type LogsContext = EventContext & Pick<SetupContext, 'runner'>;
+
+/** @throws CibError `ENXIO` for an unknown resource or node */
+export async function resourceLogs(
+  context: LogsContext,
+  cluster: Cluster,
+  request: LogsRequest,
+): Promise<ResourceLogs> {
+  const { resource, count } = request;
+  const node = findNode(cluster, request.node)?.name;
+  if (request.node !== undefined && node === undefined) throw new CibError('ENXIO', `node ${request.node} not found`);
+  const primitives = subjectNamed(cluster, resource)?.primitives;
+  const ids = new Set(primitives?.map(({ id }) => withoutInstance(id)) ?? [resource]);
+  const selectors = [...ids].map((id) => ({ resource: id, node }));
+  const { events, unavailable } = await searchCluster(context, { of: 'action', selectors, count, maxLines: MAX_LINES });
+  // The logs outlast a resource, such as one that a rollback has removed.
+  if (!primitives && events.length === 0) throw new CibError('ENXIO', `resource ${resource} not found`);
+  const quote = quoting(cluster.cib.child('configuration'), request.secretNames);
+  const onlyInCib = failuresInCib(cluster, quote).filter(
+    (failure) =>
+      ids.has(withoutInstance(failure.resource)) &&
+      (node ?? failure.node) === failure.node &&
+      !isLogged(failure, events),
+  );
+  const failures = [...events.map((event) => failureOf(event, quote)), ...onlyInCib]
+    .sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
+    .slice(-count);
+  return { resource, failures, journals: journalsOf(primitives ?? [], failures, node), unavailable };
+}
+
+async function searchCluster(
+  context: LogsContext,
+  search: FailureSearch,
+): Promise<{ events: ActionRecord[]; unavailable: string[] }> {
+  try {
+    await requireLive(context);
+    const results = await withClient(openEventAccess(context), async (access) => {
+      const { sources } = await inTime(access.request({ kind: 'events-sources' }));
+      return Promise.all(
+        sources.map((source) =>
+          source.state === 'unsupported'
+            ? searchByLogin(context, source.node, search)
+            : searchNode(access, source, search),
+        ),
+      );
+    });
+    const events = results.flatMap((result) => result.events).filter((event) => event.kind === 'action');
+    return {
+      events: distinct(events),
+      unavailable: results.filter(({ problem }) => problem !== undefined).map(problemText),
+    };
+  } catch (error) {
+    return { events: [], unavailable: [reasonOf(error)] };
+  }
+}
+
+/** Every controller has a copy of a recent failure, with less output and a slightly different time. */
+function distinct(events: ActionRecord[]): ActionRecord[] {
+  const keyOf = ({
+    resource,
+    target,
+    action,
+    interval,
+    transition,
+    result,
+    took,
+    changedAt,
+    time,
+  }: ActionRecord): string =>
+    JSON.stringify([resource, target, action, interval, transition, result, took, changedAt ?? time]);
+  const longestLast = events.sort((a, b) => (a.output?.length ?? 0) - (b.output?.length ?? 0));
+  return [...new Map(longestLast.map((event) => [keyOf(event), event])).values()];
+}
+
+const failureOf = (
+  { resource, target, action, interval, time, result, reason, output }: ActionRecord,
+  quote: Quote,
+): LoggedFailure => ({
+  ...{ resource, node: target, operation: action, interval_ms: interval, time, result },
+  reason: quote(reason, 1)[0],
+  output: quote(output, MAX_LINES),
+});
+
+const failuresInCib = (cluster: Cluster, quote: Quote): LoggedFailure[] =>
+  failureRows(cluster, {}).map(({ resource, node, operation, interval_ms, time, result, reason }) => ({
+    ...{ resource, node, operation, interval_ms, time: new Date(time ?? 0).toISOString(), result },
+    reason: quote(reason ?? '', 1)[0],
+  }));
+
+const isLogged = (
+  { resource, node, operation, interval_ms, time }: LoggedFailure,
+  events: readonly ActionRecord[],
+): boolean =>
+  events.some((event) =>
+    isSelected(event, { resource, node, action: operation, intervalMs: interval_ms, time: Date.parse(time) }),
+  );
+
+function journalsOf(
+  primitives: readonly Primitive[],
+  failures: readonly LoggedFailure[],
+  only: string | undefined,
+): ResourceLogs['journals'] {
+  const journals = primitives
+    .filter(({ agent }) => ['systemd', 'service'].includes(agent.class.toLowerCase()))
+    .flatMap(({ id, agent, activeNodes }) => {
+      const failed = failures.filter(({ resource }) => withoutInstance(resource) === withoutInstance(id));
+      const nodes =
+        only === undefined ? [...failed.map(({ node }) => node), ...activeNodes.map(({ name }) => name)] : [only];
+      return nodes.map((node) => ({ node, command: shellLine(['journalctl', '-e', '-u', unitName(agent.type)]) }));
+    });
+  return [...new Map(journals.map((each) => [`${each.node} ${each.command}`, each])).values()];
+}

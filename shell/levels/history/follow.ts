@@ -1,0 +1,34 @@
+/** `history events --follow`. */
+import { CibError } from '../../../cib/result/error.js';
+import { requireLive } from '../../../lib/history/live/access.js';
+import { followEvents } from '../../../lib/history/live/follow.js';
+import { eventLine } from '../../../lib/history/timeline/describe.js';
+import { onCancel } from '../../interruption.js';
+import type { Session } from '../../session.js';
+import { explorerOf, hasSource } from './state.js';
+
+/** Prints events until Ctrl-C, or until the reader of the output has gone. */
+export async function streamEvents(session: Session): Promise<void> {
+  const { console, env, options } = session;
+  if (options.format === 'xml') throw new CibError('ENOTSUP', '--follow has only text and JSON output');
+  const explorer = hasSource(session) ? await explorerOf(session) : undefined;
+  if (explorer && !explorer.live)
+    throw new CibError('EINVAL', 'cannot follow a report: run `history source live` first');
+  await requireLive(session);
+  if (!console.untilClosed)
+    throw new CibError(
+      'EINVAL',
+      '--follow never ends, so it cannot be watched or piped here: pipe it in the system shell',
+    );
+  const ending = new AbortController();
+  const { signal } = ending;
+  onCancel(async () => ending.abort());
+  void console.untilClosed(signal).then(() => ending.abort());
+  try {
+    const events = followEvents({ ...session.daemons('crm'), env }, { signal, isDetailed: Boolean(explorer?.detail) });
+    for await (const event of events)
+      console.out(`${options.format === 'json' ? JSON.stringify(event) : eventLine(event)}\n`);
+  } finally {
+    ending.abort();
+  }
+}

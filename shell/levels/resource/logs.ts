@@ -1,0 +1,100 @@
+import { CibError } from '../../../cib/result/error.js';
+import { formatInterval } from '../../../cib/time/interval.js';
+import type { LoggedFailure, ResourceLogs } from '../../../lib/history/live/resource-logs.js';
+import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { list, maybe, number, object, text } from '../../answer/shape.js';
+import { optional, sequence, word } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { type CommandResult, command } from '../../level.js';
+import { linesText } from '../../result.js';
+import { node, resource } from '../arguments.js';
+import { currentCib } from '../schedule.js';
+import { secretNames } from '../secrets.js';
+
+const DEFAULT_COUNT = 5;
+const MAX_COUNT = 100;
+
+function readCount(given: string | undefined): number {
+  if (given === undefined) return DEFAULT_COUNT;
+  if (/^[1-9]\d*$/.test(given) && Number(given) <= MAX_COUNT) return Number(given);
+  throw new CibError('EINVAL', `Invalid count '${given}': expected 1 to ${MAX_COUNT}`);
+}
+
+function failureLines({
+  resource,
+  node,
+  operation,
+  interval_ms,
+  time,
+  result,
+  reason,
+  output,
+}: LoggedFailure): string[] {
+  const seconds = Date.parse(time) / 1000;
+  const once = operation === 'monitor' ? 'probe' : operation;
+  const what = interval_ms > 0 ? `${operation} (every ${formatInterval(interval_ms)})` : once;
+  const lines = output?.length === 0 ? ['(no output)'] : (output ?? ['(output not available)']);
+  return [
+    `${dateText(seconds)} ${clockText(seconds)} ${what} of ${resource} on ${node} failed: ${result}${reason ? ` (${reason})` : ''}`,
+    ...lines.map((line) => `  ${line}`),
+  ];
+}
+
+const logsText = ({ resource, failures, journals }: ResourceLogs): string =>
+  linesText([
+    ...(failures.length === 0 ? [`No failed operations of ${resource} found`] : failures.flatMap(failureLines)),
+    ...journals.map(({ node, command }) => `Journal on ${node}: ${command}`),
+  ]);
+
+export const LOGS = command({
+  name: 'logs',
+  later: true,
+  readsStatus: true,
+  summary: 'Show the output of recent failed operations',
+  help: `Shows the last ${DEFAULT_COUNT} failures, or <count>, from all nodes or one, even after a cleanup. A group, clone or bundle includes its members. For a systemd unit, also shows the journalctl command to run.\n\nThe output comes from the event logs, which only root and hacluster may read. Without them, as on Pacemaker, the failures in the CIB are shown without output.`,
+  examples: ['logs web', 'logs web 20', 'logs web beta 1'],
+  grammar: sequence({ id: resource, first: optional(node), second: optional(word(free('<count>'))) }),
+  async run({ id, first, second }, session): Promise<CommandResult<ResourceLogs>> {
+    const { resourceLogs } = await import('../../../lib/history/live/resource-logs.js');
+    const { unpack } = await import('../../../cib/cluster/unpack.js');
+    const cluster = unpack(await currentCib(session), { now: session.now().getTime() });
+    const isCount = second === undefined && /^\d+$/.test(first ?? '') && !cluster.nodesByName.has(first ?? '');
+    const context = {
+      ...session.daemons('crm'),
+      env: session.env,
+      cib: () => session.cib(),
+      runner: () => session.runner(),
+    };
+    const value = await resourceLogs(context, cluster, {
+      resource: id,
+      node: isCount ? undefined : first,
+      count: readCount(isCount ? first : second),
+      secretNames: await secretNames(session),
+    });
+    return { value, messages: value.unavailable.map((text) => ({ level: 'warning', text })) };
+  },
+  output: object({
+    resource: text(),
+    failures: list(
+      'failure',
+      object({
+        resource: text(),
+        node: text(),
+        operation: text(),
+        interval_ms: number(),
+        time: text('ISO 8601'),
+        result: text(),
+        reason: maybe(text('Exit reason')),
+        output: maybe(list('line', text(), 'Absent if only the CIB records the failure')),
+      }),
+      'Oldest first',
+    ),
+    journals: list(
+      'journal',
+      object({ node: text(), command: text() }),
+      'Commands that show the journals of systemd units',
+    ),
+    unavailable: list('reason', text(), 'Why event logs could not be read'),
+  }),
+  render: { text: logsText },
+});
