@@ -123,7 +123,9 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   state: { method: 'GET', run: async ({ as, feeds }) => json(await feeds.feedFor(as).current()) },
   /** Hosts through which other clusters can be seen. */
   hosts: { method: 'GET', run: ({ exchange }) => json(hostsKnownTo(exchange.host)) },
-  why: queryRoute((client, query, { clock }) => explainPlacement(client, query.get('resource') ?? '', clock.now())),
+  why: queryRoute((client, query, { clock, as }) =>
+    explainPlacement(client, query.get('resource') ?? '', clock.now(), as),
+  ),
   configured: queryRoute((client, query) => configured(client, query.get('id') ?? '')),
   history: queryRoute((client) => historyOf(client)),
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Explanation, Link, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
+import { logsCommand, outputHeading } from '../../lib/scheduler/explain/output-text.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { get } from './request.js';
@@ -44,6 +45,7 @@ export function Why({ resource, view }: Props) {
           {text}. {advice}
         </p>
       ))}
+      <Outputs explanation={found} />
       <Remedy explanation={found} />
       {chain.map((link) => (
         <Dependency key={link.text} link={link} />
@@ -52,6 +54,25 @@ export function Why({ resource, view }: Props) {
         <NodeScores key={account.node} account={account} />
       ))}
     </section>
+  );
+}
+
+function Outputs({ explanation: { outputs = [] } }: { readonly explanation: Explanation }) {
+  const command = logsCommand(outputs);
+  return (
+    <>
+      {outputs.map((output) => (
+        <div key={outputHeading(output)} class="quoted-output">
+          {outputHeading(output)}
+          {output.lines.length > 0 && <pre>{output.lines.join('\n')}</pre>}
+        </div>
+      ))}
+      {command && (
+        <p class="soft">
+          For more, run <code>{command}</code> on a node.
+        </p>
+      )}
+    </>
   );
 }
 

@@ -31,7 +31,7 @@ const NO_NODE = 0;
 const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 
 const search = record({
-  of: oneOf('action', 'ignored'),
+  of: oneOf('action', 'ignored', 'slow'),
   count: isCount,
   maxLines: optional(isCount),
   selectors: listOf(

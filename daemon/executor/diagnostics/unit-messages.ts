@@ -57,7 +57,7 @@ export class UnitMessages implements MessageSource {
   private async read(): Promise<void> {
     const { action, agent } = this.request;
     const options = ['--quiet', '--boot', '--output=json', `--lines=${MAX_ENTRIES}`, `--unit=${unitName(agent.type)}`];
-    const entries = (await this.run(options)).split('\n').flatMap((line) => (tryParseJson(line) as Entry) ?? []);
+    const entries = (await this.run(options)).split('\n').flatMap<Entry>((line) => (tryParseJson(line) as Entry) ?? []);
     // With --since, some versions of journalctl print the first lines instead of the last.
     const recent = entries.filter((entry) => Number(entry['__REALTIME_TIMESTAMP']) >= 1000 * this.begunAt);
     const found = action === 'start' || action === 'stop' ? recent : lastRun(entries);

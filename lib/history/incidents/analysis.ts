@@ -3,6 +3,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
 import { groupBy } from '../../../cib/order/lists.js';
+import { type Quote, quoting } from '../live/quote.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
@@ -19,6 +20,7 @@ import {
 import { type Evidence, type Fact, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
 import { isScheduledStop, type Outage, outagesIn } from './outages.js';
+import { outputsOf } from './outputs.js';
 import { newIdOf } from './renames.js';
 import { Replays } from './replay/replays.js';
 import { restartsIn } from './restarts.js';
@@ -51,6 +53,7 @@ interface ClassifiedOutage {
 /** Not safe for concurrent use: await each method call before the next. */
 export class Analysis {
   private readonly evidence: Evidence;
+  private readonly quote: Quote;
   private readonly outages: readonly Outage[];
   private readonly transitions: Transitions;
   private readonly replays: Replays;
@@ -65,6 +68,7 @@ export class Analysis {
   constructor(unmasked: Evidence, secrets?: RegExp) {
     const evidence: Evidence = { ...unmasked, facts: unmasked.facts.map((fact) => maskedFact(fact, secrets)) };
     this.evidence = evidence;
+    this.quote = quoting(evidence.configuration, secrets);
     const restarts = restartsIn(evidence);
     this.outages = outagesIn(evidence, restarts);
     this.transitions = new Transitions(evidence.facts);
@@ -132,7 +136,9 @@ export class Analysis {
       if (!finding || weight(finding) <= weight(chosen)) continue;
       if ((await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
     }
-    return this.interruption(chosen);
+    const interruption = await this.interruption(chosen);
+    const outputs = outputsOf(interruption, this.evidence.facts, this.quote);
+    return outputs.length > 0 ? { ...interruption, outputs } : interruption;
   }
 
   /** @returns undefined if the resource had been deleted before */

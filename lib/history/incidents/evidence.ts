@@ -1,4 +1,5 @@
 /** The input of the analysis, which the modules in `read/` extract from a report. */
+import type { Element } from '../../../cib/xml/element.js';
 import type { EventRecord } from '../../os/logging/events.js';
 import type { Input } from '../../simulation/causes/difference.js';
 
@@ -28,6 +29,8 @@ export interface Evidence {
   readonly hosts: ReadonlyMap<string, NodeHost>;
   /** The resources at collection time; undefined if the report has no CIB. */
   readonly present: Inventory | undefined;
+  /** At collection time. Its secrets are masked in quoted output. */
+  readonly configuration?: Element | undefined;
   readonly erased: readonly ErasedInstance[];
 }
 

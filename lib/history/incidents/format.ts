@@ -79,6 +79,14 @@ function withoutDowntime({ resource, partial, deleted, renamedTo, change }: Inte
   return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${resource}\``;
 }
 
+const outputLines = ({ outputs = [] }: Interruption): string[] => [
+  ...outputs.flatMap(({ operation, resource, node, lines }) => [
+    `${operation} of ${resource} on ${node}:`,
+    ...lines.map((line) => `| ${line}`),
+  ]),
+  ...outputs.slice(0, 1).map(({ resource }) => `for more, run \`crm resource logs ${resource.replace(/:\d+$/, '')}\``),
+];
+
 /** The lines that follow the cause, by heading. */
 export function sectionsOf(interruption: Interruption): Readonly<Record<string, readonly string[]>> {
   const { otherCauses, chain, placement, downtime, gaps } = interruption;
@@ -87,6 +95,7 @@ export function sectionsOf(interruption: Interruption): Readonly<Record<string, 
       ({ text, sufficient }) => `${text} (${sufficient ? 'sufficient by itself' : 'also necessary'})`,
     ),
     Chain: chain,
+    Output: outputLines(interruption),
     Placement: placement,
     Downtime: downtime ? downtimeLines(downtime) : [withoutDowntime(interruption)],
     Evidence: gaps,

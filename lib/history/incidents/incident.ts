@@ -62,6 +62,15 @@ export interface Interruption {
   readonly downtime?: Downtime | undefined;
   /** Descriptions of missing evidence. */
   readonly gaps: readonly string[];
+  /** Of the failures in its causes and chain. Incidents omit it, since the web UI shows them to more users. */
+  readonly outputs?: readonly FailureOutput[];
+}
+
+export interface FailureOutput {
+  readonly resource: string;
+  readonly operation: string;
+  readonly node: string;
+  readonly lines: readonly string[];
 }
 
 export interface Downtime {

@@ -8,6 +8,8 @@ import { printable } from '../../os/logging/printable.js';
 
 const MAX_LINE_LENGTH = 300;
 export const MAX_LINES = 50;
+/** How many lines an explanation quotes. */
+export const QUOTED_LINES = 5;
 
 export type Quote = (output: string | undefined, maxLines: number) => string[];
 
@@ -21,6 +23,7 @@ export function quoting(configuration: Element | undefined, names: RegExp = SECR
   return (output = '', maxLines) => {
     const lines = mask(stripVTControlCharacters(output))
       .split(/[\r\n]/)
+      .map((line) => line.replace(/^ocf-exit-reason:/, ''))
       .filter((line) => line.trim() !== '');
     return lines
       .slice(Math.max(0, lines.length - maxLines))

@@ -1,7 +1,10 @@
 import { describeRefusal } from '../../../cib/document/blocks.js';
 import { type ClusterEvent, describeIgnored } from '../../os/logging/events.js';
+import { QUOTED_LINES, quoting } from '../live/quote.js';
 
 /** Descriptions and classification of events. */
+
+const quote = quoting(undefined);
 
 const reasonSuffix = (reason: string | undefined): string => (reason ? `: ${reason}` : '');
 
@@ -33,7 +36,7 @@ export function eventText(event: ClusterEvent): string {
     case 'action':
       return actionText(event);
     case 'slow':
-      return `${event.action} of ${event.resource} is still running after ${duration(event.took)}`;
+      return `${event.action} of ${event.resource} is still running after ${duration(event.took)} (${quote(event.output, QUOTED_LINES).join(' | ')})`;
     case 'ignored':
       return describeIgnored(event);
     case 'fencing':
@@ -78,8 +81,7 @@ function actionText(event: ActionEvent): string {
   const { resource, action, interval, target, result, failed, reason, output, took } = event;
   const what = `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
   if (findsRunning(event)) return `${what} found it running after ${duration(took)}: ${result}`;
-  const last = output?.split('\n').at(-1);
-  const detail = reason ?? last;
+  const detail = [...new Set([...(reason ? [reason] : []), ...quote(output, QUOTED_LINES)])].join(' | ');
   return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && detail ? ` (${detail})` : ''}`;
 }
 

@@ -2,7 +2,7 @@
 import type { EventRecord } from './events.js';
 
 export type ActionRecord = Extract<EventRecord, { kind: 'action' }>;
-export type FailureRecord = Extract<EventRecord, { kind: 'action' | 'ignored' }>;
+export type FailureRecord = Extract<EventRecord, { kind: 'action' | 'ignored' | 'slow' }>;
 
 /** An absent field matches anything. */
 export interface FailureSelector {
@@ -16,7 +16,7 @@ export interface FailureSelector {
 }
 
 export interface FailureSearch {
-  /** Failed actions, or monitor failures within `max-fail-ignore`. Only the resource selects among the latter. */
+  /** Failed actions, monitor failures within `max-fail-ignore`, or slow actions. Only the resource selects the last two. */
   readonly of: FailureRecord['kind'];
   readonly selectors: readonly FailureSelector[];
   /** The most events for each selector. */
@@ -26,7 +26,7 @@ export interface FailureSearch {
 }
 
 /** Every line of such a failure has this text, so other lines need not be parsed. */
-export const FAILURE_MARKERS = { action: '"failed":true', ignored: '"kind":"ignored"' } as const;
+export const FAILURE_MARKERS = { action: '"failed":true', ignored: '"kind":"ignored"', slow: '"kind":"slow"' } as const;
 
 /** The CIB postdates results of a recurring operation that come within one second. */
 const MAX_POSTDATING_MS = 2000;
@@ -49,7 +49,7 @@ export function isSelected(
   { resource, node, action, intervalMs, time }: FailureSelector,
 ): boolean {
   if (event.resource !== resource && !event.resource.startsWith(`${resource}:`)) return false;
-  if (event.kind === 'ignored') return true;
+  if (event.kind !== 'action') return true;
   return (
     event.failed &&
     (node === undefined || event.target.toLowerCase() === node.toLowerCase()) &&
@@ -64,6 +64,8 @@ function shortened(event: FailureRecord, maxLines: number | undefined): FailureR
   const lines = event.output.split('\n').filter((line) => line.trim() !== '');
   return { ...event, output: lines.slice(-maxLines).join('\n') };
 }
+
+const isOfKind = (event: EventRecord, kind: FailureRecord['kind']): event is FailureRecord => event.kind === kind;
 
 /** Collects the result of a search from events that come newest first. */
 export class FailureCollector {
@@ -82,7 +84,7 @@ export class FailureCollector {
   }
 
   add(event: EventRecord): void {
-    if (this.isDone || (event.kind !== 'action' && event.kind !== 'ignored') || event.kind !== this.search.of) return;
+    if (this.isDone || !isOfKind(event, this.search.of)) return;
     const matches = this.open.filter(({ selector }) => isSelected(event, selector));
     if (matches.length === 0) return;
     for (const match of matches) match.missing--;

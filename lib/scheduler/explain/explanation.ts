@@ -25,6 +25,24 @@ export interface Explanation {
   readonly remedy?: Remedy;
   /** Monitors with `max-fail-ignore` and their ignored failures. A front end adds them from the nodes' logs. */
   readonly tolerance?: readonly string[];
+  /** From the nodes' logs too, the most relevant first. */
+  readonly outputs?: readonly OperationOutput[];
+}
+
+/** The last lines of a failed or slow operation of the resource, or of one that keeps it from running. */
+export interface OperationOutput {
+  readonly resource: string;
+  readonly operation: string;
+  /** The nodes with this output. */
+  readonly nodes: readonly string[];
+  readonly state: 'failed' | 'running';
+  /** ISO 8601. */
+  readonly time: string;
+  /** Only if the CIB no longer has the failure. */
+  readonly result?: string;
+  readonly lines: readonly string[];
+  /** Why there are no lines. */
+  readonly unavailable?: string;
 }
 
 /** The current and next state of a primitive or instance. */

@@ -3,6 +3,7 @@ import { timingText, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../../cib/number/score.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
+import { outputLines } from './output-text.js';
 
 /** More would push the suggested change off the first screen. */
 const MAX_CAUSES = 6;
@@ -35,6 +36,7 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
     [activityText(explanation) ?? verdict(explanation), ...(isSettled ? states.map((line) => `  ${line}`) : [])],
     section(runs ? 'Notes:' : 'Cause:', causes.slice(0, MAX_CAUSES)),
     waitLines(explanation.waits ?? []),
+    outputLines(explanation.outputs),
     remedyLines(explanation, options),
   ];
   const accounts = nodes.filter((each) => node === undefined || each.node === node || each.chosen);

@@ -77,7 +77,7 @@ export const EVENTS = command({
 export const NODE_EVENTS = command({
   name: 'node',
   summary: 'Show node events',
-  help: 'Names may be regular expressions.',
+  help: 'Includes the operations that failed on the node. Names may be regular expressions.',
   grammar: many(word(orAnyName(NODE)), 1),
   skill: 'administrator',
   run: async (names, session): Promise<CommandResult<Entries>> => showEvents(session, 'node', names),

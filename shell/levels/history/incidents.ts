@@ -47,6 +47,8 @@ const DOWNTIME = object(
   'Absent until the interruption has ended, and if the service stayed available',
 );
 
+const OUTPUT = object({ resource: text(), operation: text(), node: text(), lines: list('line', text()) });
+
 const INTERRUPTION = object({
   resource: text(),
   change: oneOf(CHANGES),
@@ -63,6 +65,7 @@ const INTERRUPTION = object({
   placement: list('line', text(), 'Why the new node was chosen'),
   downtime: maybe(DOWNTIME),
   gaps: list('gap', text(), 'What the evidence does not show'),
+  outputs: maybe(list('output', OUTPUT, 'The last lines of the failed operations; only from `history why`')),
 });
 
 const STEP = object({
@@ -126,7 +129,7 @@ const latestMoment = (time: string, now: Date): number =>
 export const WHY = command({
   name: 'why',
   summary: 'Explain the last stop, move, restart or demotion of a resource',
-  help: 'Shows the first cause, the chain from it to the resource, why the new node was chosen, and what the downtime consists of. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
+  help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
   grammar: sequence({ id: word(orAnyName(RESOURCE)), time: optional(word(free('<time>'))) }),
   skill: 'administrator',

@@ -7,6 +7,7 @@ import type { Session } from '../../session.js';
 import { placeAfter } from '../../terminal/editor/width.js';
 import { node, resource } from '../arguments.js';
 import { currentCib } from '../schedule.js';
+import { secretNames } from '../secrets.js';
 
 const CONTRIBUTIONS = list(
   'part',
@@ -58,6 +59,17 @@ const WAIT = object({
   remedy: text('How to end the wait'),
 });
 
+const OUTPUT = object({
+  resource: text(),
+  operation: text(),
+  nodes: list('node', text(), 'The nodes with this output'),
+  state: oneOf(['failed', 'running']),
+  time: text('ISO 8601'),
+  result: maybe(text('Only if the CIB no longer has the failure')),
+  lines: list('line', text()),
+  unavailable: maybe(text('Why there are no lines')),
+});
+
 const EXPLANATION = object({
   resource: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
@@ -81,6 +93,7 @@ const EXPLANATION = object({
     'Dependencies, nearest first',
   ),
   tolerance: maybe(list('line', text(), 'Monitors with max-fail-ignore, and their latest ignored failures')),
+  outputs: maybe(list('output', OUTPUT, 'The last lines of failed and slow operations')),
   remedy: maybe(
     object({
       change: text('The smallest single change found that alters the placement'),
@@ -98,7 +111,7 @@ const COLUMNS = 80;
 
 /** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
 function whyText(explanation: Explanation, { isOnTerminal, prompter, line, console }: Session): string {
-  const isProblem = !explanation.runs || explanation.remedy !== undefined || explanation.waits !== undefined;
+  const isProblem = !explanation.runs || explanation.remedy || explanation.waits || explanation.outputs;
   if (!isProblem || !isOnTerminal || prompter || line > 0 || !console.rows) return explanationText(explanation);
   const { summary, details } = explanationParts(explanation);
   const paragraphs = [summary, ...details.split(/(?<=\n)\n/)];
@@ -114,7 +127,7 @@ export const WHY = command({
   name: 'why',
   readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
+  help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. For root and hacluster, it quotes the last lines of failed and slow operations. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {
@@ -126,7 +139,9 @@ export const WHY = command({
     const isLive = (await session.cib()).backend === 'live';
     const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
     const { withIgnoredFailures } = await import('../../../lib/health/ignored-failures.js');
-    return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name, { isLive })) };
+    const { withOutputs } = await import('../../../lib/history/live/explanation-outputs.js');
+    const found = await withIgnoredFailures(session, cluster, explain(cluster, id, name, { isLive }));
+    return { value: await withOutputs(session, cluster, found, await secretNames(session)) };
   },
   output: EXPLANATION,
   render: { text: whyText },

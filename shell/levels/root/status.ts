@@ -4,6 +4,7 @@ import { noticeTime } from '../../../cib/document/notices.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
@@ -88,6 +89,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     ...(cib ? unwatchedWarnings(cib, now) : []),
   ].join('\n');
   if (isText) showWaits(session, waits);
+  if (isText && session.isOnTerminal) await showHints(session, waits);
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
@@ -99,6 +101,12 @@ function showWaits(session: Session, waits: readonly Wait[]): void {
   if (text === '') return;
   if (session.isOnTerminal) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
+}
+
+async function showHints(session: Session, waits: readonly Wait[]): Promise<void> {
+  const { failureHints } = await import('./status-hints.js');
+  const hints = await failureHints(session, waits, session.now().getTime()).catch(ignoreCibError);
+  if (hints?.length) session.console.out(`\n${hints.join('\n')}\n`);
 }
 
 const waitElement = ({ elapsedSeconds, timeoutSeconds, ...texts }: Wait): Element =>

@@ -64,12 +64,14 @@ export const why: PcsCommand = {
     const { root } = await upgradeConfigured(output);
     const isLive = (await context.cib()).backend === 'live';
     const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
-    const [{ withIgnoredFailures }, { setupContext }] = await Promise.all([
+    const [{ withIgnoredFailures }, { withOutputs }, { setupContext }] = await Promise.all([
       import('../../../lib/health/ignored-failures.js'),
+      import('../../../lib/history/live/explanation-outputs.js'),
       import('../system/setup-context.js'),
     ]);
     const explanation = explain(cluster, id, node, { commandOf: pcsCommand, program: 'pcs', isLive });
-    const found = await withIgnoredFailures(setupContext(context), cluster, explanation);
+    const setup = setupContext(context);
+    const found = await withOutputs(setup, cluster, await withIgnoredFailures(setup, cluster, explanation));
     return { text: () => explanationText(found).trimEnd().split('\n'), json: () => found };
   },
 };

@@ -73,6 +73,7 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
     detectionMs: readDetectionMs(report),
     hosts,
     present,
+    configuration: current?.cib.child('configuration'),
     erased: await erasedInstancesIn({ facts, inputs, present }),
   };
   return { evidence, clocks };

@@ -457,3 +457,20 @@ t.test('a fencing request that was lost in a restart causes no later outage', as
   ];
   t.match(await why(analyse(facts)), { cause: { kind: 'node-lost' }, downtime: { detection: 3, fencing: 2 } });
 });
+
+t.test('an interruption quotes its own failures, and an incident none', async (t) => {
+  const crash = (second: number, output: string): Fact[] => [
+    operation(second, 'a', 'monitor', 'web', { ...FAILED_MONITOR, output }),
+    operation(second + 2, 'a', 'stop'),
+    operation(second + 6, 'a', 'start'),
+  ];
+  const start = operation(24, 'b', 'start', 'web', { failed: true, output: 'bad password=hunter2' });
+  const analysis = analyse([...crash(10, 'earlier'), ...crash(20, 'disk full'), start]);
+  const found = await why(analysis);
+  t.same(found?.outputs, [
+    { resource: 'web', operation: 'monitor', node: 'a', lines: ['disk full'] },
+    { resource: 'web', operation: 'start', node: 'b', lines: ['bad password=******'] },
+  ]);
+  t.match(found && interruptionText(found), /Output: +monitor of web on a:\n +\| disk full\n.*resource logs web/s);
+  t.notMatch(JSON.stringify(await analysis.incidents()), 'disk full');
+});

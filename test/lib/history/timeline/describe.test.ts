@@ -59,6 +59,19 @@ t.test("secrets in an agent's exit reason and output are masked", async (t) => {
   const shown = (secrets?: RegExp): string =>
     JSON.stringify(describeTimeline(new Map([['node1', failures]]), [], { ...all, secrets }));
   t.match(shown(), 'hunter1');
-  t.match(shown(SECRET_NAMES), '(bad password=******)');
+  t.match(shown(SECRET_NAMES), '(bad password=****** | db://u:******@h)');
   t.notMatch(shown(SECRET_NAMES), 'hunter');
+});
+
+t.test("a node's events include its failed operations, with the exit reason and the output", async (t) => {
+  const stop: EventRecord = {
+    ...{ time: '2026-12-23T10:00:00.000Z', node: 'node1', program: 'test', kind: 'action', resource: 'db' },
+    ...{ action: 'stop', interval: 0, target: 'node1', result: 'Error', failed: true, took: 5, reason: 'Not stopped' },
+    output: '\x1b[31mline 7: bad\x07\nocf-exit-reason:Not stopped',
+  };
+  const log = new Map([['node1', [stop, { ...stop, failed: false }]]]);
+  t.same(
+    describeTimeline(log, [], { ...all, kind: 'node', names: ['node1'] }).events.map(({ text }) => text),
+    ['stop of db on node1 FAILED after 5 ms: Error (Not stopped | line 7: bad?)'],
+  );
 });

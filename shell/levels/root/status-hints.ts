@@ -1,0 +1,47 @@
+/** Leads from the status to the command that explains a failure. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { isLasting, type Wait } from '../../../cib/cluster/waits/wait.js';
+import { noticeTime } from '../../../cib/document/notices.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import { queryCib, requireVisibleRoot } from '../../../lib/clients/cib/find.js';
+import { withClient } from '../../../lib/clients/with-client.js';
+import { type EventContext, openEventAccess } from '../../../lib/history/live/access.js';
+import { failedStops } from '../../../lib/history/live/failed-stops.js';
+
+const MAX_NAMED = 3;
+
+/** @throws CibError */
+export async function failureHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
+  const { root } = await upgradeConfigured(requireVisibleRoot(await queryCib(await context.cib())));
+  const cluster = unpack(root, { now, noCounts: true });
+  const primitives = primitivesOf(cluster);
+  const idsOf = (some: typeof primitives): Set<string> => new Set(some.map(({ id }) => withoutInstance(id)));
+  const active = idsOf(primitives.filter(({ activeNodes }) => activeNodes.length > 0));
+  const failed = cluster.failedOperations.flatMap((entry) => {
+    const id = withoutInstance(entry.get('rsc-id') ?? '');
+    return isMaskedProbe(entry) && active.has(id) ? [] : [id];
+  });
+  const stops = await withClient(openEventAccess(context), (access) =>
+    failedStops(access, cluster, idsOf(primitives)),
+  ).catch(ignoreCibError);
+  const erased = (stops ?? [])
+    .map(({ stop }) => stop)
+    .filter(({ resource }) => !failed.includes(withoutInstance(resource)));
+  const slow = waits.filter(isLasting).flatMap(({ resource }) => resource ?? []);
+  const [first, ...others] = new Set([...slow, ...failed, ...erased.map(({ resource }) => withoutInstance(resource))]);
+  if (first === undefined) return [];
+  const names = [...others.slice(0, MAX_NAMED), ...(others.length > MAX_NAMED ? ['...'] : [])].join(', ');
+  return [
+    ...erased
+      .slice(0, MAX_NAMED)
+      .map(
+        ({ resource, target, time }) =>
+          `The stop of ${resource} on ${target} failed at ${noticeTime(Date.parse(time))}.`,
+      ),
+    `For the cause, run \`crm resource why ${first}\`${names && ` (also for ${names})`}.`,
+  ];
+}

@@ -1,0 +1,81 @@
+/** Which output `resource why` quotes, and the hints of `crm status`. */
+import t from 'tap';
+import type { CibClient } from '../../../../lib/clients/cib/client.js';
+import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
+import type { EventRequest } from '../../../../lib/clients/controller/events.js';
+import type { EventContext } from '../../../../lib/history/live/access.js';
+import { withOutputs } from '../../../../lib/history/live/explanation-outputs.js';
+import { selectFailures } from '../../../../lib/os/logging/event-search.js';
+import type { EventRecord } from '../../../../lib/os/logging/events.js';
+import { explain } from '../../../../lib/scheduler/explain/explain.js';
+import { outputLines } from '../../../../lib/scheduler/explain/output-text.js';
+import { failureHints } from '../../../../shell/levels/root/status-hints.js';
+import { type Incident, incidentCib, NOW, PENDING, scheduled } from '../../scheduler/history.js';
+
+const primitive = (id: string): string => `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/>`;
+const BASE: Incident = {
+  resources: `<group id="g">${primitive('db')}${primitive('app')}</group>${primitive('report')}${primitive('other')}`,
+  constraints: '<rsc_order id="o" first="g" then="report"/>',
+};
+const FATAL: Incident = { ...BASE, operations: ['n1', 'n2'].map((node) => ['db', 'start', node, 6] as const) };
+const MORE = 'For more, run `crm resource logs db`.';
+
+const origin = (node: string, age: number) => ({ time: new Date(1000 * (NOW - age)).toISOString(), node, program: '' });
+const failure = (action: string, target: string, output: string, age = 400): EventRecord => ({
+  ...origin(target, age),
+  ...{ kind: 'action', resource: 'db', action, interval: 0, target, result: 'Error', failed: true, took: 0, output },
+});
+
+function contextOf(incident: Incident, log: readonly EventRecord[], user?: string): EventContext {
+  const events = async (request: EventRequest): Promise<unknown> =>
+    'search' in request ? selectFailures(log, request.search) : { sources: [{ node: 'n1', state: 'unsupported' }] };
+  const call = async () => ({ output: incidentCib(incident) });
+  return {
+    env: { CIB_user: user },
+    cib: async () => ({ backend: 'live', call }) as unknown as CibClient,
+    controller: async () => ({ events, close() {} }) as unknown as ControllerClient,
+  };
+}
+
+async function quoted(id: string, incident: Incident, log: readonly EventRecord[], user?: string): Promise<string[]> {
+  const cluster = scheduled(incident);
+  const explanation = explain(cluster, id, undefined, { remedy: false, isLive: true });
+  return outputLines((await withOutputs(contextOf(incident, log, user), cluster, explanation)).outputs);
+}
+
+const hints = (incident: Incident, log: readonly EventRecord[], user?: string): Promise<string[]> =>
+  failureHints(contextOf(incident, log, user), [], 1000 * NOW);
+
+t.test('a resource, its group and its dependants quote the failure once', async (t) => {
+  const log = ['n1', 'n2'].map((node) => failure('start', node, 'line 7: typo\nocf-exit-reason:Invalid'));
+  const expected = ['Output of the failed start of db on n1, n2:', '  | line 7: typo', '  | Invalid', MORE];
+  for (const id of ['db', 'g', 'app', 'report']) t.same(await quoted(id, FATAL, log), expected, id);
+  t.same(await quoted('other', FATAL, log), []);
+  t.same(await quoted('db', BASE, log), [], 'not after a cleanup');
+  t.same(await quoted('db', FATAL, log, 'alice'), [], 'not for a user who may not read the event log');
+  t.match((await quoted('db', FATAL, []))[0], /^No output of the failed start of db on n1.*release before/);
+  t.same(await hints(FATAL, log), ['For the cause, run `crm resource why db`.']);
+  t.same(await hints(BASE, log), []);
+});
+
+t.test('a hanging start has the output of this attempt', async (t) => {
+  const hanging: Incident = { ...BASE, operations: [['db', 'start', 'n1', PENDING]] };
+  const slow = (age: number): EventRecord[] => [
+    { ...origin('n1', age), kind: 'slow', resource: 'db', action: 'start', took: 3000, output: 'port in use' },
+  ];
+  for (const id of ['db', 'app'])
+    t.same(await quoted(id, hanging, slow(397)), ['Output so far of the start of db on n1:', '  | port in use']);
+  t.same(await quoted('db', hanging, slow(401)), []);
+});
+
+t.test('a failed stop and its trigger outlast the fencing', async (t) => {
+  const log = (age: number) => [failure('start', 'n3', 'typo', age + 1), failure('stop', 'n3', 'busy', age)];
+  t.same(await quoted('db', BASE, log(60)), [
+    ...['Output of the failed start of db on n3 (2025-12-31T23:58:59Z, Error):', '  | typo'],
+    ...['Output of the failed stop of db on n3 (2025-12-31T23:59:00Z, Error):', '  | busy', MORE],
+  ]);
+  t.match(await hints(BASE, log(60)), ['The stop of db on n3 failed at', 'crm resource why db']);
+  t.same(await hints(BASE, log(60), 'alice'), []);
+  t.same(await quoted('db', BASE, log(7200)), [], 'for an hour');
+  t.equal((await quoted('db', { ...BASE, nodes: ['n1', 'n2', '!n3'] }, log(7200))).length, 5, 'or while it is offline');
+});
