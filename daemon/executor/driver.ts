@@ -309,8 +309,9 @@ export class ExecutorDriver implements Service {
     const startedAt = seconds(clock.now());
     const operation = this.start(action);
     this.runs.set(run, operation);
-    void operation.ended.catch(failureOf).then(({ status, exit, reason = '', stdout, stderr, diagnostics }) => {
+    void operation.ended.catch(failureOf).then(({ status, exit, reason: given, stdout, stderr, diagnostics }) => {
       this.runs.delete(run);
+      const reason = this.outputOf(action, given?.slice(0, OUTPUT_LIMIT / 2) ?? '');
       const how = status === 'done' ? `exited with status ${exit}` : `could not be executed: ${status}`;
       const pid = operation.pid === undefined ? '' : `, PID ${operation.pid}`;
       const why = reason === '' ? '' : ` (${reason})`;

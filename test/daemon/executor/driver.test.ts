@@ -33,6 +33,7 @@ class Node {
   run = (_action: ResourceAction): Execution | undefined => OK;
   alert = async (): Promise<ProgramEnd> => ({ kind: 'exited', status: 0, stdout: '', stderr: '' });
   found: AgentProcess[] = [];
+  secrets: string[] = [];
   boot = 'first';
   agent = { process: new Host(this.timeline), pid: 0 };
   private executor = new Host(this.timeline);
@@ -56,7 +57,7 @@ class Node {
         const ended = new Promise<Execution>((resolve) => execution && host.after(250, () => resolve(execution)));
         return { ended, kill() {}, pid: 77 };
       });
-    const agents = { start, alert: () => this.alert() } as unknown as Agents;
+    const agents = { start, alert: () => this.alert(), secretsOf: () => this.secrets } as unknown as Agents;
     this.driver = new ExecutorDriver({ agents, clock: host.clock, log, journal });
     this.request({ kind: 'listen' });
     return this.driver;
@@ -241,4 +242,13 @@ t.test('a full run directory fails no action, and is logged once', async (t) => 
   );
   t.match(node.events, [{ result: { exitStatus: 0 } }, { result: { exitStatus: 0 } }]);
   t.throws(() => node.table.files.list(DIRECTORY), 'without the directory, the next executor scans the processes');
+});
+
+t.test('an exit reason, which the CIB stores, has no secret', async (t) => {
+  const node = new Node();
+  node.secrets = ['hunter2'];
+  node.run = () => ({ status: 'done', exit: 1, reason: 'Login with hunter2 was refused' });
+  node.request({ kind: 'execute', action: actionOf('start'), options: {} });
+  await node.timeline.play(1000);
+  t.match(node.events, [{ result: { exitReason: 'Login with ****** was refused' } }]);
 });
