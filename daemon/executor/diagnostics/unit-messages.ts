@@ -39,10 +39,13 @@ export class UnitMessages implements MessageSource {
   }
 
   async refresh(hasEnded: boolean): Promise<void> {
-    await this.read();
-    if (!hasEnded || this.entries.some((entry) => entry['UNIT_RESULT'] !== undefined)) return;
-    await new Promise<void>((resolve) => this.clock.after(REREAD_DELAY_MS, resolve));
-    await this.read();
+    const unit = unitName(this.request.agent.type);
+    await this.read(unit);
+    if (hasEnded && !this.entries.some(isFailureResult)) {
+      await new Promise<void>((resolve) => this.clock.after(REREAD_DELAY_MS, resolve));
+      await this.read(unit);
+    }
+    if (this.entries.at(-1)?.['JOB_RESULT'] === 'dependency') await this.readDependency(unit);
   }
 
   /** The service's lines come first, because journald does not keep the order between processes. */
@@ -54,18 +57,32 @@ export class UnitMessages implements MessageSource {
     return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)];
   }
 
-  private async read(): Promise<void> {
-    const { action, agent } = this.request;
-    const options = ['--quiet', '--boot', '--output=json', `--lines=${MAX_ENTRIES}`, `--unit=${unitName(agent.type)}`];
-    const entries = (await this.run(options)).split('\n').flatMap<Entry>((line) => (tryParseJson(line) as Entry) ?? []);
+  private async read(unit: string): Promise<void> {
+    const entries = await this.query(`--unit=${unit}`);
     // With --since, some versions of journalctl print the first lines instead of the last.
     const recent = entries.filter((entry) => Number(entry['__REALTIME_TIMESTAMP']) >= 1000 * this.begunAt);
-    const found = action === 'start' || action === 'stop' ? recent : lastRun(entries);
+    const found = ['start', 'stop'].includes(this.request.action) ? recent : lastRun(entries);
     if (found.length > 0) this.entries = found;
+  }
+
+  /** systemd does not name the failed dependency, but logs its result right before those of its dependants. */
+  private async readDependency(unit: string): Promise<void> {
+    const jobs = (await this.query('_PID=1', 'JOB_TYPE=start')).filter((entry) => entry['JOB_RESULT'] !== undefined);
+    const own = jobs.findLastIndex((entry) => entry['UNIT'] === unit);
+    const failed = jobs.slice(0, own + 1).findLast((entry) => entry['JOB_RESULT'] !== 'dependency');
+    if (typeof failed?.['UNIT'] === 'string' && failed['JOB_RESULT'] !== 'done') await this.read(failed['UNIT']);
+  }
+
+  private async query(...matches: readonly string[]): Promise<Entry[]> {
+    const output = await this.run(['--quiet', '--boot', '--output=json', `--lines=${MAX_ENTRIES}`, ...matches]);
+    return output.split('\n').flatMap<Entry>((line) => (tryParseJson(line) as Entry) ?? []);
   }
 }
 
 const isOfSystemd = (entry: Entry): boolean => entry['_PID'] === '1';
+
+const isFailureResult = (entry: Entry): boolean =>
+  entry['UNIT_RESULT'] !== undefined || entry['JOB_RESULT'] === 'dependency';
 
 const invocationOf = (entry: Entry): unknown => entry['INVOCATION_ID'] ?? entry['_SYSTEMD_INVOCATION_ID'];
 

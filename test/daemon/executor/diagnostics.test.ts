@@ -109,3 +109,18 @@ t.test("a unit's messages are those of this attempt, its own first", async (t) =
     t.same(messages.lines(), [...earlier, 'disk full', exited]);
   }
 });
+
+t.test('a unit whose dependency has failed gets the messages of that unit', async (t) => {
+  const job = (unit: string, result: string) => ({ _PID: '1', UNIT: unit, JOB_RESULT: result });
+  const own = job('web.service', 'dependency');
+  const replies: Record<string, object[]> = {
+    '--unit=web.service': [own],
+    'JOB_TYPE=start': [job('a', 'failed'), job('keys', 'failed'), job('b', 'dependency'), own, job('c', 'failed')],
+    '--unit=keys': [{ MESSAGE: 'no key' }],
+  };
+  const line = (entry: object): string => JSON.stringify({ ...entry, __REALTIME_TIMESTAMP: 1000 * EPOCH_MS });
+  const run = async (args: readonly string[]) => (replies[args.at(-1) ?? ''] ?? []).map(line).join('\n');
+  const messages = new UnitMessages(actionOf('start'), new Host(new Timeline()).clock, run);
+  await messages.refresh(true);
+  t.same(messages.lines(), ['no key']);
+});
