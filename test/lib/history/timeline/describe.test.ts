@@ -75,3 +75,11 @@ t.test("a node's events include its failed operations, with the exit reason and 
     ['stop of db on node1 FAILED after 5 ms: Error (Not stopped | line 7: bad?)'],
   );
 });
+
+t.test("a slow operation's output is a detail", async (t) => {
+  const log = new Map([['node3', readEvents(readFileSync(join(directory, 'slow.jsonl'), 'utf8'))]]);
+  t.same(describeTimeline(log, [], all).events, []);
+  t.match(describeTimeline(log, [], { ...all, isDetailed: true, kind: 'resource', names: ['web'] }).events, [
+    { text: 'start of web is still running after 3.0 s (ERROR: Address already in use)' },
+  ]);
+});
