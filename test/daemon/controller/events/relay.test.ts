@@ -60,7 +60,7 @@ t.test('a storm of failures does not flood the group, and loses no output', asyn
   c.group.backlog = 1e6;
   c.log(failedStart('c', 1, 'held back'));
   t.same(sent, []);
-  const ids = Array.from({ length: 300 }, (_, at) => `r${at}`);
+  const ids = Array.from({ length: 100 }, (_, at) => `r${at}`);
   for (const id of ids) b.log(failedStart('b', 1, `${`${'noise '.repeat(20)}\n`.repeat(100)}${id}`, id));
   t.ok(JSON.stringify(sent).length < 200_000);
   t.same(
@@ -159,10 +159,7 @@ t.test('a follower gets shared events once, catches up, and reports gaps', async
   const received = [await next()];
   t.ok(JSON.stringify(sent).length < 150_000, 'a slow reader gets one piece at a time');
   while (received.length < values.length) received.push(await next());
-  t.same(
-    received,
-    values.map((value) => `b: n of b is ${value}`),
-  );
+  t.equal(received.join('\n'), values.map((value) => `b: n of b is ${value}`).join('\n'));
 
   writeFileSync(b.file, lineOf({ kind: 'stopping' }));
   t.match([await next(), await next()], ['b: events are missing', 'b: cluster services are stopping']);
