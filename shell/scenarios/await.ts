@@ -52,11 +52,13 @@ async function whileConnected(
 ): Promise<Omit<Unmet, 'hasWaited'> | undefined> {
   const client = await session.cib();
   const isLive = client.backend === 'live';
+  // Pacemaker starts with an empty status, which the CIB shows, and each request to its controller runs three tools.
+  const asksController = isLive && (await client.installedScheduler?.()) === undefined;
   let cluster: Cluster | undefined;
   let failure: StepFailure | undefined;
   const check = async (read: () => Promise<Cluster>): Promise<boolean | 'poll'> => {
     // The controller comes first: a CIB that was read before the join is stale.
-    const unjoined = isLive ? await joinFailure(waiter) : undefined;
+    const unjoined = asksController ? await joinFailure(waiter) : undefined;
     cluster = await read();
     failure = unjoined ?? (isLive ? liveFailure : presentFailure)(cluster, expectation);
     return unjoined ? 'poll' : failure === undefined;
