@@ -1,5 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { timingText, waitLines } from '../../../cib/cluster/waits/wait.js';
+import { timingText, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../../cib/number/score.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
@@ -27,7 +27,7 @@ export function explanationText(explanation: Explanation, options: TextOptions =
 
 export function explanationParts(explanation: Explanation, options: TextOptions = {}) {
   const { standings, nodes, tie, obstacles, node, runs, remedy, chain, tolerance = [] } = explanation;
-  const states = standings.map(standingText);
+  const states = standings.map((each) => standingText(each, runningOf(each, explanation)));
   const noted = obstacles.filter(({ kind }) => kind !== 'no-node').map(({ text }) => text);
   const causes = runs ? noted : explanation.causes;
   const further = causes.slice(MAX_CAUSES);
@@ -119,8 +119,21 @@ const restarts = ({ activeOn, next, actions }: Standing): boolean =>
   activeOn.includes(next.node) &&
   ['stop', 'start'].every((wanted) => actions.some(({ task, node }) => task === wanted && node === next.node));
 
-function standingText({ resource, activeOn, role, next, managed, actions, failures }: Standing): string {
-  const now = activeOn.length > 0 ? `${role} on ${activeOn.join(', ')}` : 'stopped';
+/** A stopping resource has no active node, so a stop cannot be matched to one instance of a clone. */
+const runningOf = ({ resource, activeOn }: Standing, { waits = [] }: Explanation): Wait | undefined =>
+  waits.find(
+    (wait) =>
+      ACTIVITIES.has(wait.task) &&
+      (wait.resource === resource ||
+        (wait.resource === withoutInstance(resource) && activeOn.includes(wait.node ?? ''))),
+  );
+
+function standingText(
+  { resource, activeOn, role, next, managed, actions, failures }: Standing,
+  running?: Wait,
+): string {
+  const recorded = activeOn.length > 0 ? `${role} on ${activeOn.join(', ')}` : 'stopped';
+  const now = running ? `${ACTIVITIES.get(running.task)} ${running.node}` : recorded;
   const then = next ? `${next.role} on ${next.node}` : 'stopped';
   const change = now === then || (!managed && next) ? now : `${now}, then ${then}`;
   const how = actions.map(({ task, node = '', reason, cause }) => {

@@ -20,6 +20,10 @@ t.test('crm status and pcs status name what the DC holds back, and the command t
   const env = { ...process.env, CIB_file: '', METRONOME_DIR: daemon.directory, HOME: home };
   const output = (...args: string[]) => spawnSync(process.execPath, [MAIN, ...args], { env, encoding: 'utf8' }).stdout;
 
+  const piped = spawnSync(process.execPath, [MAIN, 'crm', 'status'], { env, encoding: 'utf8' });
+  t.match(piped, { status: 0, stderr: 'Waiting for the election of a DC' });
+  t.notMatch(piped.stdout, 'Waiting', 'scripts get the same text as before');
+
   const notice = { time: '2026-01-01T00:00:00Z', node: 'n1', action: 'promote', resource: 'db', target: 'far' };
   const refusals = `${REFUSALS_ATTRIBUTE}="${refusalsValue([{ ...notice, holders: ['n2', 'n3'] }])}"`;
   const wait = (node: string) => `${WAIT_ATTRIBUTE}="${waitValue({ phase: 'join', nodes: [node] })}"`;
@@ -40,6 +44,7 @@ t.test('crm status and pcs status name what the DC holds back, and the command t
   }
   const { result } = JSON.parse(output('crm', '-o', 'json', 'status'));
   t.same(result.interlock_refusal, [{ ...notice, holders: 'n2 n3' }]);
+  t.has(result.wait, [{ kind: 'peer', subject: 'an answer from n3' }]);
 });
 
 t.test('the status finds a fenced boot without reading the whole CIB first', async (t) => {
