@@ -44,7 +44,7 @@ const ELECTION: Wait = {
   kind: 'election',
   subject: 'the election of a DC',
   detail: 'No action is scheduled until then, and the status may be out of date.',
-  remedy: "If this lasts, check the membership with `corosync-quorumtool -s`, and read the controller's log.",
+  remedy: 'If this lasts, check the membership with `corosync-quorumtool -s`, and read pacemaker.log.',
 };
 
 function* quorumWaits({ quorate, options, nodes }: Cluster, program: string): IterableIterator<Wait> {
