@@ -3,7 +3,7 @@ import { fromFileError } from '../cib/result/error.js';
 import { STANDARD_INPUT } from '../lib/os/fs/text.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
-import { answer, type LineResult, runLine } from './run.js';
+import { answer, concluded, type LineResult, runLine } from './run.js';
 import { type ScriptPart, scriptParts } from './script-input.js';
 import type { Session } from './session.js';
 
@@ -13,7 +13,7 @@ const EXIT_UNREADABLE = 2;
 /**
  * Run the commands of a file or of standard input, continuing after errors. Edits that are still staged at the end are
  * committed, unless their `commit` failed. After a failed switch to a shadow copy, it stops at the first change.
- * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read
+ * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read, 3 after a followed change that failed
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
   const parts = scriptParts(file ?? STANDARD_INPUT);
@@ -25,7 +25,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
     } catch (error) {
       return reportUnreadable(session, file, error);
     }
-    if (next.done) return (await leaveAll(session)).ok && state.ok ? 0 : 1;
+    if (next.done) return (await leaveAll(session)).status || (state.ok ? 0 : 1);
     const status = await runPart(session, next.value, state);
     if (status !== undefined) return status;
   }
@@ -48,6 +48,8 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
     const result = await runLine(session, line.text);
     if (SWITCHES_CIB.test(session.command) && !(result.ok && HELP_OPTION.test(line.text)))
       state.isOnWrongCib = !result.ok && session.cibName === 'live';
+    // Later lines may build on the change.
+    if (result.isFailedChange) return result.status;
     state.ok &&= result.ok;
     if (result.quits) return state.ok ? result.status : 1;
   }
@@ -105,7 +107,7 @@ async function leaveAll(session: Session): Promise<LineResult> {
     while (session.stack.length > 1) ok = (await goUp(session, true)) && ok;
     return { ok, status: ok ? 0 : 1 };
   };
-  return runImplicit(session, 'crm quit', leave);
+  return runImplicit(session, 'crm quit', () => concluded(session, leave));
 }
 
 /** Run an implicit step. With JSON or XML output it gets a document, like a command. */

@@ -28,13 +28,15 @@ export interface CommandResult<Value = unknown> {
   readonly quits?: boolean;
   /** The user has accepted any interruption of resources, and is not asked again. */
   readonly acceptsInterruption?: boolean;
-  /** With --wait, the command fails unless these goals are met once the cluster is idle. */
+  /** With --wait or --follow, the command fails unless these goals are met once the cluster is idle. */
   readonly goals?: readonly Goal[];
 }
 
 /** Renderers for a result. By default, a string prints as it is, a list one item per line, and XML by its shape. */
 export interface Render<Value> {
   text?(value: Value, session: Session): string;
+  /** Follows the text on stderr. */
+  note?(value: Value): string | undefined;
   xml?(value: Value, session: Session): readonly Element[];
 }
 

@@ -24,6 +24,10 @@ export const OPTIONS = {
   no: flag('answer every question with no; not a dry run, since most changes ask none', { short: 'n' }),
   'dry-run': flag('preview a command or script: show its diff and the planned actions, and change nothing'),
   wait: flag('wait for the transition to complete after each change', { short: 'w' }),
+  'if-plan': value('ID', 'commit only if the plan is still the one with this id, which previews print'),
+  'no-interrupt': flag('refuse a change that would or might interrupt a running resource'),
+  follow: flag('print each action that a change causes, then a verdict; exit with 3 if it failed'),
+  'rollback-on-failure': flag('as --follow, but roll the change back if it fails, or if this command dies'),
   display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
     'FORMAT',
@@ -56,6 +60,8 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
   if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);
   if (display !== undefined && !DISPLAYS.includes(display as Display))
     throw new UsageError(`unknown output type: ${display}`);
+  const ifPlan = args.value('if-plan')?.trim().toLowerCase();
+  if (ifPlan === '' || ifPlan?.startsWith('-')) throw new UsageError('Expected a plan id for --if-plan');
   const optValues = args.values('opt');
   const format = optValues.findLast((text) => FORMATS.includes(text)) ?? 'text';
   const settings = optValues
@@ -73,6 +79,10 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
       no: args.has('no'),
       dryRun: args.has('dry-run'),
       wait: args.has('wait'),
+      ifPlan,
+      noInterrupt: args.has('no-interrupt'),
+      follow: args.has('follow'),
+      rollbackOnFailure: args.has('rollback-on-failure'),
       format: format as ShellOptions['format'],
       regression: args.has('regression-tests'),
       scripts: args.value('scriptdir'),

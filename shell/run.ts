@@ -11,6 +11,7 @@ import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { entryOf, findEntry, findInOtherLevels, isNamed } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
+import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
 import { linesText } from './result.js';
 import type { Session } from './session.js';
@@ -19,6 +20,8 @@ export interface LineResult {
   readonly ok: boolean;
   /** The exit status if this is the only command. */
   readonly status: number;
+  /** A followed change was written, but did not work. */
+  readonly isFailedChange?: boolean;
   /** The shell exits. */
   readonly quits?: boolean | undefined;
 }
@@ -88,14 +91,26 @@ export async function answer(
   return result;
 }
 
+/** Run an action, and then wait for the change that it has made, or follow it, as the options say. */
+export async function concluded(session: Session, action: () => Promise<LineResult>): Promise<LineResult> {
+  const change: LineChange = {};
+  session.change = change;
+  const result = await action();
+  if (!change.hasCommitted || reportingOf(session) === undefined) return result;
+  throwIfInterrupted();
+  return (await import('./outcome/conclude.js')).conclude(session, result);
+}
+
 /** Run a non-empty line. */
-async function executeLine(session: Session, text: string): Promise<LineResult> {
+const executeLine = (session: Session, text: string): Promise<LineResult> =>
+  concluded(session, () => executeWords(session, text));
+
+async function executeWords(session: Session, text: string): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.command = '';
   session.commandArguments = [];
   session.errors = [];
-  session.hasCommitted = false;
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
@@ -208,6 +223,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     return {};
   }
   if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
+  else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
   await noteEditAttempt(session, command, words);
   if (session.options.force)
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session, command, words);
@@ -236,13 +252,15 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
+  const { change } = session;
+  if (command.previews ?? session.level.previews) change.rerun = (other) => command.run(input, other);
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
   await show(session, command, result);
   const given = words.slice(1).map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);
-  if (result.failed || !session.hasCommitted || !session.options.wait) return result;
-  return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
+  change.written = { ...change.written, goals: result.goals };
+  return result;
 }
 
 /**
@@ -296,6 +314,8 @@ export async function show(
   if (value !== undefined && session.options.format === 'text') {
     const text = command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));
     await print(session, text);
+    const note = command.render?.note?.(value);
+    if (note) session.console.err(note);
   } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
 }
 

@@ -1,19 +1,21 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { SECRET_NAMES } from '../cib/options/secrets.js';
 import type { Sleep } from '../lib/clients/cib/changes.js';
-import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
-import { forced, noting } from '../lib/clients/cib/forced.js';
+import type { CibClient } from '../lib/clients/cib/client.js';
+import { forced } from '../lib/clients/cib/forced.js';
 import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/command/daemons.js';
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
+import { connect } from './connection.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
 import type { StagedConflict } from './following.js';
 import { InputMask, obscuredNames } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
+import type { LineChange } from './outcome/change.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Paint } from './syntax/paint.js';
@@ -60,6 +62,12 @@ export interface ShellOptions {
   readonly dryRun?: boolean;
   /** Wait until the cluster is idle after a change. */
   readonly wait: boolean;
+  /** Print the actions that a change causes, and a verdict. */
+  readonly follow?: boolean;
+  readonly rollbackOnFailure?: boolean;
+  /** The id of the only plan that may be committed. */
+  readonly ifPlan?: string | undefined;
+  readonly noInterrupt?: boolean;
   readonly format: 'text' | 'xml' | 'json';
   /** Print debug messages. */
   readonly debug?: boolean;
@@ -107,8 +115,8 @@ export class Session implements SetupContext {
   commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | 'was not run for them' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
-  /** The current line has committed to the cluster, or found nothing left to commit. So `--wait` applies. */
-  hasCommitted = false;
+  /** What the current line has done to the cluster. */
+  change: LineChange = {};
   /** The current line was given inside `configure`, as opposed to entering it. */
   wasConfiguring = false;
   /** Collects the current line's output for JSON or XML. */
@@ -191,27 +199,8 @@ export class Session implements SetupContext {
 
   /** The CIB that an environment names, or in a dry run its copy. */
   openCib(env: Environment): Promise<CibClient> {
-    const connect = this.outside.cib ?? (() => this.connect(env));
-    return this.previews?.open(env['CIB_shadow'], connect, this.now) ?? connect();
-  }
-
-  /** A live connection reconnects, so that the shell survives the loss of its node. */
-  private async connect(env: Environment): Promise<CibClient> {
-    const { openCib } = await import('../lib/clients/cib/open.js');
-    const open = () => openCib(env, 'crm', undefined, { unchecked: true });
-    const first = await open();
-    if (first.backend !== 'live') return first;
-    const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
-    const { watchingTrials } = await import('../lib/editing/transaction.js');
-    const client = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
-    // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
-    const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
-    const subcommand = () => (this.prompter || this.line > 0 ? words().join(' ') : undefined);
-    return watchingTrials(
-      noting(client, () => ({ subcommand: subcommand() })),
-      this.now,
-      (text) => this.say('warning', text),
-    );
+    const open = () => connect(this, env);
+    return this.previews?.open(env['CIB_shadow'], open, this.now) ?? open();
   }
 
   /**

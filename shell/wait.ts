@@ -28,13 +28,20 @@ export async function idleCluster(session: Session): Promise<Cluster> {
   return (await import('./levels/cib/shadow.js')).withCluster(session, wait);
 }
 
-/** `--wait`. @returns whether the cluster became idle with all goals reached; if not, the reason was shown */
-export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
-  if (!session.hasCommitted) return true;
-  session.hasCommitted = false;
-  const { missedGoal, NoDc, startDeferredBy } = await import('../lib/editing/live.js');
+/**
+ * `--wait`.
+ * @param onEnd gets the state in which the wait has ended
+ * @returns whether the cluster became idle with all goals reached; if not, the reason was shown
+ */
+export async function awaitGoals(
+  session: Session,
+  goals: readonly Goal[] = [],
+  onEnd?: (cluster: Cluster, isTimeout: boolean) => Promise<void>,
+): Promise<boolean> {
+  const { missedGoal, NoDc, startDeferredBy, WaitTimeout } = await import('../lib/editing/live.js');
   try {
     const cluster = await idleCluster(session);
+    await onEnd?.(cluster, false);
     const problems = goals.flatMap((goal) => {
       const problem = missedGoal(cluster, goal);
       if (problem === undefined) return [];
@@ -47,6 +54,7 @@ export async function awaitGoals(session: Session, goals: readonly Goal[] = []):
     return problems.length === 0;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
+    if (error instanceof WaitTimeout) await onEnd?.(error.cluster, true);
     if (error instanceof NoDc) session.say('warning', error.message);
     else report(session, error);
     return false;

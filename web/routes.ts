@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
-import { pendingTrial } from '../lib/clients/cib/trial.js';
+import { confirmTrial } from '../lib/clients/cib/trial.js';
 import { withClient } from '../lib/clients/with-client.js';
 import { dismissNotices } from '../lib/editing/journal.js';
 import { tryParseJson } from '../lib/os/json.js';
@@ -11,6 +11,7 @@ import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
 import { maskedError, maskedPlan } from './change/masked.js';
+import type { Outcomes } from './change/outcomes.js';
 import { type Approval, applyChange, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
@@ -33,6 +34,7 @@ export interface RouteContext {
   readonly access: ClusterAccess;
   readonly feeds: ClusterFeeds;
   readonly previews: Previews;
+  readonly outcomes: Outcomes;
   readonly clock: Clock;
   /** Checks the session and a pcsd permission as they are now. */
   may(level: AccessLevel): boolean;
@@ -97,15 +99,8 @@ const revisionRoute = (command: string, use: (client: LiveClient, revision: stri
   },
 });
 
-/** Checks the revision first, so that a stale page cannot confirm a commit that the user has not seen. */
-async function confirm(client: LiveClient, revision: string): Promise<void> {
-  if ((await pendingTrial(client))?.revision !== revision) {
-    throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
-  }
-  await client.call({ operation: 'confirm' });
-}
-
-const plannerOf = ({ previews, clock, may }: RouteContext): Planner => ({
+const plannerOf = ({ previews, outcomes, access, as, clock, may }: RouteContext): Planner => ({
+  follow: (change) => outcomes.follow(as, () => access.cib(as), change),
   previews,
   now: clock.now,
   mayGrant: may('grant'),
@@ -156,10 +151,13 @@ export const ROUTES: Readonly<Record<string, Route>> = {
       return status === 0 ? json({}) : failure(400, output.trim());
     },
   },
-  confirm: revisionRoute('crm cib confirm', confirm),
+  confirm: revisionRoute('crm cib confirm', confirmTrial),
   dismiss: revisionRoute('crm cib dismiss', dismissNotices),
   plan: changeRoute(async (client, request, _, context) =>
     json(maskedPlan(await plan(client, request, plannerOf(context)), request)),
+  ),
+  outcome: queryRoute((_client, query, { outcomes, as }) =>
+    outcomes.progressOf(query.get('id') ?? '', as, Number(query.get('seen'))),
   ),
   apply: changeRoute(async (client, request, approval, context) => {
     const applied = await applyChange(client, request, approval, plannerOf(context));

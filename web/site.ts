@@ -14,6 +14,7 @@ import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { LogInResult } from '../lib/pcsd/login.js';
 import { claimedUser, userOf } from '../lib/pcsd/remote.js';
 import type { ClusterAccess } from './access.js';
+import { Outcomes } from './change/outcomes.js';
 import { Previews } from './change/previews.js';
 import { Document } from './document.js';
 import { ClusterFeeds } from './feeds.js';
@@ -65,12 +66,14 @@ class Site {
   private readonly document: Document;
   private readonly feeds: ClusterFeeds;
   private readonly previews = new Previews();
+  private readonly outcomes: Outcomes;
   private readonly cookie: SessionCookie;
 
   constructor(private readonly options: SiteOptions) {
     this.sessions = new Sessions(options.idleTimeoutMs);
     this.document = new Document(options.assets);
     this.feeds = new ClusterFeeds(options.access, options.clock);
+    this.outcomes = new Outcomes(options.clock);
     this.cookie = new SessionCookie(options.secure);
   }
 
@@ -107,6 +110,7 @@ class Site {
       access,
       feeds: this.feeds,
       previews: this.previews,
+      outcomes: this.outcomes,
       clock,
       may,
       start,

@@ -122,6 +122,7 @@ export class Transaction<Staged extends Edits = Edits> {
       await change.failed?.();
       throw error;
     });
+    if (version) reviewer.written?.(version);
     return { version, warnings: (await change.committed?.(version)) ?? [] };
   }
 }

@@ -5,6 +5,9 @@ import { resultXml } from '../../lib/command/render.js';
 import { exitCode } from '../../lib/command/run.js';
 import { API_VERSION } from '../../lib/command/version.js';
 import type { Message } from '../level.js';
+import { EXIT_FAILED_CHANGE } from '../outcome/change.js';
+import type { Shape } from './shape.js';
+import { valueXml } from './xml.js';
 
 /** Collects a command's result and messages for one JSON or XML document, in the same envelope as the tools use. */
 export class Answer {
@@ -15,9 +18,21 @@ export class Answer {
   elements: readonly Element[] = [];
   /** The line ran a command, as opposed to only entering a level. */
   ran = false;
+  private readonly attachments: { name: string; value: object; shape: Shape }[] = [];
 
   /** @param request the command line */
   constructor(readonly request: string) {}
+
+  /** Adds a member that an option of crm, rather than the command, gives rise to. */
+  attach(name: 'plan' | 'outcome', value: object, shape: Shape): void {
+    this.attachments.push({ name, value, shape });
+  }
+
+  /** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
+  private messageOf(code: number, ok: boolean): string {
+    const hasOutcome = this.attachments.some(({ name }) => name === 'outcome');
+    return hasOutcome && code === EXIT_FAILED_CHANGE ? 'The change did not work' : exitCode(ok ? 0 : code).description;
+  }
 
   private errors(): string[] {
     return this.messages.filter(({ level }) => level === 'error').map(({ text }) => text);
@@ -36,9 +51,10 @@ export class Answer {
       'api-version': API_VERSION,
       request: this.request,
       ...(result === undefined ? {} : { result }),
+      ...Object.fromEntries(this.attachments.map(({ name, value }) => [name, value])),
       ...(remarks.length === 0 ? {} : { messages: remarks.map(({ level, text }) => ({ level, text })) }),
       ...(findings.length === 0 ? {} : { findings }),
-      status: { code, message: messageOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
+      status: { code, message: this.messageOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
     };
     return `${JSON.stringify(document, null, compact ? 0 : 2)}\n`;
   }
@@ -47,11 +63,12 @@ export class Answer {
     const [errors, remarks] = [this.errors(), this.remarks()];
     const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: toXmlText(this.request) });
     for (const element of this.elements) root.append(element.parent ? element.clone() : element);
+    for (const { name, value, shape } of this.attachments) root.append(valueXml(name, value, shape));
     if (remarks.length > 0) {
       const messages = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
       root.append(new Element('messages', {}, messages));
     }
-    const status = root.append(new Element('status', { code: String(code), message: messageOf(code, ok) }));
+    const status = root.append(new Element('status', { code: String(code), message: this.messageOf(code, ok) }));
     if (errors.length > 0) {
       const list = errors.map((text) => new Element('error', {}, [new Text(toXmlText(text))]));
       status.append(new Element('errors', {}, list));
@@ -59,6 +76,3 @@ export class Answer {
     return resultXml(root, 0);
   }
 }
-
-/** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
-const messageOf = (code: number, ok: boolean): string => exitCode(ok ? 0 : code).description;

@@ -1,3 +1,5 @@
+import { OUTCOME_OUTPUT } from '../outcome/shape.js';
+import { PREVIEW } from '../plan/preview.js';
 import type { Shape } from './shape.js';
 
 /** A JSON Schema, draft 2020-12. */
@@ -24,6 +26,11 @@ export function documentSchema(command: string, summary: string, output: Shape |
         ...(result && {
           result: { ...result, description: output.about ?? 'Absent if the command fails without a result' },
         }),
+        plan: schemaOf(
+          { ...PREVIEW.output, about: 'The plan that --if-plan or --no-interrupt has refused' },
+          definitions,
+        ),
+        outcome: schemaOf(OUTCOME_OUTPUT, definitions),
         messages: {
           type: 'array',
           description: 'Informational messages and warnings',

@@ -7,7 +7,7 @@ import type { Shape } from './shape.js';
 const NAME = /^[A-Za-z_][\w.-]*$/;
 
 /** Scalar members become attributes; lists and records become child elements. */
-function valueXml(name: string, value: unknown, shape: Shape | undefined): Element {
+export function valueXml(name: string, value: unknown, shape: Shape | undefined): Element {
   if (value instanceof Elements) return new Element(name, {}, copies(value));
   const plain = shape?.kind === 'named' ? shape.of() : shape;
   if (Array.isArray(value)) {

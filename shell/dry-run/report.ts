@@ -8,6 +8,8 @@ import { impactOfCopy } from '../levels/cib/present.js';
 import { describeEdits } from '../levels/plans.js';
 import { exposureFinder, warnIfRestricted } from '../levels/schedule.js';
 import { secretNames } from '../levels/secrets.js';
+import { objectionTo } from '../outcome/safeguards.js';
+import { identified } from '../plan/identity.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
 import { type LineResult, show } from '../run.js';
 import type { Session } from '../session.js';
@@ -27,20 +29,24 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   if (changed.length === 0 && !result.ok) return result;
   // If a copy was edited and then committed, the cluster's changes say it all.
   const [shadow = '', copy] = changed.find(([name]) => name === '') ?? changed[0] ?? [];
-  const plan = copy && (await planOf(session, copy, shadow));
+  const plan = copy && (await planOfCopy(session, copy, shadow));
   const { diff, impact, warnings = [], refusal } = plan ?? {};
   for (const text of warnings) session.say('warning', text);
-  if (isScript && copy && copy.writes > 1 && liveSource(copy)) {
+  const isSum = isScript && copy !== undefined && copy.writes > 1;
+  if (isSum && liveSource(copy)) {
     const risk = 'the cluster acts on each, and may interrupt more';
     session.say('warning', `the script commits ${copy.writes} times, but the plan is for their sum: ${risk}`);
   }
-  await show(session, PREVIEW, { value: { changes: [], ...diff, ...(impact && { impact }) } });
-  if (refusal) session.say('error', `the change would be refused: ${refusal.message}`);
+  const preview = { changes: [], ...diff, ...(impact && { impact }) };
+  // --if-plan admits one commit.
+  await show(session, PREVIEW, { value: isSum ? preview : identified(preview) });
+  const problem = refusal?.message ?? (await objectionTo(session, preview));
+  if (problem) session.say('error', `the change would be refused: ${problem}`);
   session.narrate('Dry run: nothing was changed.\n');
-  return refusal ? { ...result, ok: false, status: 1 } : result;
+  return problem ? { ...result, ok: false, status: 1 } : result;
 }
 
-async function planOf(session: Session, copy: PreviewClient, shadow: string): Promise<Plan<Preview>> {
+export async function planOfCopy(session: Session, copy: PreviewClient, shadow: string): Promise<Plan<Preview>> {
   await warnIfRestricted(session, copy);
   const impactOf = shadow === '' ? undefined : (edits: Edits) => impactOfCopy(session, edits, shadow);
   const settings = { now: session.now, findExposures: exposureFinder(session), impactOf };

@@ -65,7 +65,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         );
       }
       const args = line(id, name, value ?? '');
-      const input = ['show', 'get', 'check'].includes(action) ? {} : changing(session);
+      const input = ['show', 'get', 'check'].includes(action) ? {} : await changing(session);
       if (session.answer) return attributeFrom(session, tool, args, input, name);
       return succeeded(await showTool(session, tool, args, input));
     },

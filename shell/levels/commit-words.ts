@@ -1,4 +1,5 @@
 /** The options that `configure commit` and `cib commit` share. */
+
 import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { parseSpan } from '../../cib/time/span.js';
@@ -6,6 +7,7 @@ import { whyMissing } from '../../lib/clients/cib/capabilities.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { FILE, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
+import { DEFAULT_TRIAL_MS } from '../outcome/change.js';
 import type { Session } from '../session.js';
 
 const MINUTE_MS = 60_000;
@@ -41,12 +43,15 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
     else if (word === 'merge' || word === 'replace') words.mode = word;
     else if (word === 'test') words.test = reader.any(FILE);
     else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
-    else {
-      const time = reader.take(/\d.*/, free('<minutes>'))?.[0] ?? '10';
-      words.confirmWithin =
-        (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail('Expected a number of minutes', reader.at - 1);
-    }
+    else words.confirmWithin = readTimer(reader);
   }
+}
+
+/** The optional value of `confirm`, in milliseconds. @param pattern of the words that are meant as one */
+export function readTimer(reader: Reader, pattern = /\d.*/): number {
+  const time = reader.take(pattern, free('<minutes>'))?.[0];
+  if (time === undefined) return DEFAULT_TRIAL_MS;
+  return (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail('Expected a number of minutes', reader.at - 1);
 }
 
 /** Warns of a comment that will not be recorded. */
@@ -56,7 +61,7 @@ export function warnOfLostComment(session: Session, client: CibClient, { note }:
 }
 
 export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {
-  if (confirmWithin === undefined) return;
+  if (confirmWithin === undefined || session.options.rollbackOnFailure) return;
   const unit = confirmWithin === MINUTE_MS ? 'minute' : 'minutes';
   session.say('info', `will be rolled back in ${confirmWithin / MINUTE_MS} ${unit} unless you \`confirm\``);
 }

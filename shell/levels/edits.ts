@@ -2,10 +2,11 @@ import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
+import { isObserved, trialTime } from '../outcome/change.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { showTool, type ToolInput } from '../tool.js';
-import { checkSettings, noteCommit } from './review.js';
+import { checkSettings, commitObserved, impactInShadow, observing } from './review.js';
 
 /**
  * Change the configuration and commit at once. If edits are already staged, the change is only staged too.
@@ -52,37 +53,48 @@ async function immediately(
   session: Session,
   { named, withoutQuorum }: Immediate,
 ): Promise<[TransactionSettings, Reviewer]> {
-  noteCommit(session, await session.cib());
   const { advisoryChecks } = await import('../../lib/editing/checks.js');
   const checks = advisoryChecks(await checkSettings(session), named);
   const verified: Reviewer['verified'] = ({ findings }) => {
     for (const each of findings) session.tell({ ...each, level: 'warning' });
   };
-  return [{ now: session.now, checks, acceptsErrors: true, withoutQuorum }, { verified }];
+  const isShadow = Boolean(session.env['CIB_shadow']);
+  const [confirmWithin, impactOf] = [trialTime(session, isShadow), isShadow ? impactInShadow(session) : undefined];
+  return [{ now: session.now, checks, acceptsErrors: true, withoutQuorum, confirmWithin, impactOf }, { verified }];
 }
 
 /** Commit the edits of a command that writes at once. */
 export async function commitNow(session: Session, edits: Edits, options: Immediate = {}): Promise<Committed> {
   const { Transaction } = await import('../../lib/editing/transaction.js');
   const [settings, reviewer] = await immediately(session, options);
-  return Transaction.of(await session.cib(), edits, settings).commit(reviewer);
+  return commitObserved(session, Transaction.of(await session.cib(), edits, settings), reviewer);
 }
 
 /** The session's CIB for a command that writes by requests. Each is committed as by `commitNow`. */
 export async function committingCib(session: Session): Promise<CibClient> {
   const { Transaction } = await import('../../lib/editing/transaction.js');
-  return Transaction.perRequest(await session.cib(), ...(await immediately(session, {})));
+  await beforeRequests(session);
+  const [client, [settings, reviewer]] = [await session.cib(), await immediately(session, {})];
+  return Transaction.perRequest(client, settings, await observing(session, client, reviewer));
+}
+
+/** Call it before a command's first request that changes the cluster. @throws CibError if a safeguard refuses it */
+export async function beforeRequests(session: Session): Promise<void> {
+  const { env, change, previews } = session;
+  const target = { backend: env['CIB_shadow'] ? 'shadow' : env['CIB_file'] ? 'file' : 'live' } as const;
+  change.hasCommitted ||= target.backend === 'live' && !previews;
+  if (isObserved(session, target)) await (await import('../outcome/observe.js')).observeTool(session, target);
 }
 
 /** The input of a tool that changes the cluster, through its CIB or a daemon. */
-export function changing(session: Session): ToolInput {
-  session.hasCommitted ||= !session.env['CIB_shadow'] && !session.env['CIB_file'] && !session.previews;
+export async function changing(session: Session): Promise<ToolInput> {
+  await beforeRequests(session);
   return { cib: () => committingCib(session) };
 }
 
 /** Run a tool that changes the cluster, and show its output. @returns whether it succeeded */
-export const changeByTool = (session: Session, name: string, args: readonly string[]): Promise<boolean> =>
-  showTool(session, name, args, changing(session));
+export const changeByTool = async (session: Session, name: string, args: readonly string[]): Promise<boolean> =>
+  showTool(session, name, args, await changing(session));
 
 /** The command was typed at the prompt of `configure`, where users expect every edit to be staged. */
 export const isAtPrompt = ({ prompter, wasConfiguring }: Session): boolean => prompter !== undefined && wasConfiguring;

@@ -1,4 +1,5 @@
 /** The plans of staged edits and of shadow copies. All of crm's previews show one of these. */
+
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { EXIT_CHANGES } from '../../lib/editing/impact.js';
@@ -6,6 +7,8 @@ import { Branch, type Shadow } from '../../lib/editing/shadow.js';
 import { errorOf, type Plan, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { CommandResult } from '../level.js';
+import { objectionTo } from '../outcome/safeguards.js';
+import { identified } from '../plan/identity.js';
 import { planOf } from '../plan/plan.js';
 import type { Preview } from '../plan/preview.js';
 import { report } from '../report.js';
@@ -18,10 +21,15 @@ import { type ReviewOptions, showVerdict, transactionSettings } from './review.j
 import { exposureFinder, warnIfRestricted } from './schedule.js';
 import { secretNames } from './secrets.js';
 
-export async function describeEdits(session: Session, { base, cib }: Edits): Promise<Preview> {
+/** @param known the changes, if the caller has listed them already */
+export async function describeEdits(
+  session: Session,
+  { base, cib }: Edits,
+  known?: Preview['changes'],
+): Promise<Preview> {
   const schema = cib.get('validate-with');
   const isUpgrade = schema !== undefined && schema !== base.get('validate-with');
-  return { changes: await planOf(base, cib, await secretNames(session)), ...(isUpgrade && { schema }) };
+  return { changes: known ?? (await planOf(base, cib, await secretNames(session))), ...(isUpgrade && { schema }) };
 }
 
 /** Unlike a script's commit, a plan always takes the time to look for new single points of failure. */
@@ -83,12 +91,14 @@ export async function planOfStaged<Diff>(
 }
 
 /** Shows the findings and the refusal. The exit status is 0 without changes, 2 with changes, and 1 for a refusal. */
-export function planResult(session: Session, plan: Plan<Preview>): CommandResult<Preview> {
+export async function planResult(session: Session, plan: Plan<Preview>): Promise<CommandResult<Preview>> {
   const { diff, verdict, warnings, impact, refusal } = plan;
   for (const text of warnings) session.say('warning', text);
   showVerdict(session, verdict);
-  const value: Preview = { changes: [], ...diff, ...(impact && { impact }) };
+  const value = identified({ changes: [], ...diff, ...(impact && { impact }) });
   const hasChanges = value.changes.length > 0 || value.schema !== undefined || (impact?.effects.length ?? 0) > 0;
+  const objection = refusal ? undefined : await objectionTo(session, value);
+  if (objection) return { value, failed: true, messages: [{ level: 'error', text: objection }] };
   if (!refusal) return { value, status: hasChanges ? EXIT_CHANGES : 0 };
   report(session, errorOf(refusal));
   return { ...(diff && { value }), failed: true };

@@ -8,6 +8,7 @@ import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
 import { type Impact, impactText } from '../../lib/editing/impact.js';
 import type { Committed, Reviewer, Transaction, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { CommitEdits, ConflictPolicy } from '../../lib/editing/workspace.js';
+import { isGuarded, isObserved, trialTime } from '../outcome/change.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { type CommitWords, warnOfLostComment } from './commit-words.js';
@@ -41,6 +42,8 @@ export interface ReviewOptions extends CommitWords, Pick<CheckSettings, 'statedC
   readonly acceptsInterruption?: boolean | undefined;
   /** Print the impact on stderr when there is no prompt. */
   readonly logsImpact?: boolean;
+  /** On a terminal, print the diff, which the user may not have made. */
+  readonly showsDiff?: boolean;
   /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
   readonly isShadow?: boolean;
   /** Asked on a terminal even if no resource is interrupted. */
@@ -63,32 +66,56 @@ export async function transactionSettings(
     acceptsErrors: force,
     withoutQuorum: force,
     removal: { waiter: await waiterOf(session), force },
-    confirmWithin: options.confirmWithin,
+    confirmWithin: options.confirmWithin ?? trialTime(session, options.isShadow === true),
     note: options.note,
     test: await testGateFor(session, options.test),
     findExposures: isInteractive(session, options) ? exposureFinder(session) : undefined,
-    impactOf: options.isShadow
-      ? async (edits) => (await import('./cib/present.js')).impactOfCopy(session, edits)
-      : undefined,
+    impactOf: options.isShadow ? impactInShadow(session) : undefined,
   };
 }
+
+export const impactInShadow =
+  (session: Session): TransactionSettings['impactOf'] =>
+  async (edits) =>
+    (await import('./cib/present.js')).impactOfCopy(session, edits);
 
 /** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
 export function commitReviewed(session: Session, transaction: Transaction, options: ReviewOptions): Promise<Committed> {
   warnOfLostComment(session, transaction.client, options);
-  noteCommit(session, transaction.client);
-  return transaction.commit(reviewerFor(session, options));
+  return commitObserved(session, transaction, reviewerFor(session, options));
 }
 
-/** Makes `--wait` apply to the current line, if the CIB is a running cluster's. */
-export function noteCommit(session: Session, { backend }: CibClient): void {
-  session.hasCommitted ||= backend === 'live';
+/** Commit under the options that guard and follow a change. */
+export async function commitObserved(
+  session: Session,
+  transaction: Transaction,
+  reviewer: Reviewer,
+): Promise<Committed> {
+  const committed = await transaction.commit(await observing(session, transaction.client, reviewer));
+  if (!committed.version) await commitNothing(session, transaction.client);
+  return committed;
+}
+
+export async function observing(session: Session, client: CibClient, reviewer: Reviewer): Promise<Reviewer> {
+  session.change.hasCommitted ||= client.backend === 'live';
+  if (!isObserved(session, client)) return reviewer;
+  return { ...reviewer, ...(await import('../outcome/observe.js')).observer(session, client) };
+}
+
+/** A commit that finds nothing to write is still awaited. @throws CibError if --if-plan names a change */
+export async function commitNothing(session: Session, client: CibClient): Promise<void> {
+  const { change, previews } = session;
+  change.hasCommitted ||= client.backend === 'live';
+  if (previews || change.admitted || !isGuarded(session, client.backend === 'shadow')) return;
+  await (await import('../outcome/safeguards.js')).admitPlan(session, { changes: [] });
 }
 
 function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
-  const shouldAsk = isInteractive(session, options) && !options.acceptsInterruption;
+  const isApproved = options.acceptsInterruption || session.options.ifPlan !== undefined;
+  const shouldAsk = isInteractive(session, options) && !isApproved;
   const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
   return {
+    merged: options.showsDiff && session.isOnTerminal && !session.previews ? diffPrinter(session) : undefined,
     verified(verdict) {
       showVerdict(session, verdict);
       if (!verdict.accepted && (options.force || session.options.force)) session.say('info', 'commit forced');
@@ -107,6 +134,18 @@ function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
   };
 }
 
+/** Prints the diff again only if a concurrent change has altered it. */
+function diffPrinter(session: Session): Reviewer['merged'] {
+  let shown: string | undefined;
+  return async (edits) => {
+    const [{ describeEdits }, { PREVIEW }] = await Promise.all([import('./plans.js'), import('../plan/preview.js')]);
+    const text = PREVIEW.render.text(await describeEdits(session, edits), session);
+    if (text !== shown) session.narrate(text);
+    shown = text;
+    session.change.isDiffShown = true;
+  };
+}
+
 export const testGateFor = async (session: Session, file: string | undefined): Promise<TransactionSettings['test']> =>
   file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
@@ -118,6 +157,7 @@ export function showVerdict(session: Session, { violations, findings }: Verdict)
 
 /** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
 async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions): Promise<void> {
+  session.change.isPlanShown = true;
   session.narrate(impactText(impact, options.isShadow));
   const question = impact.interrupts
     ? 'Running resources will be interrupted. Do you want to commit?'
@@ -126,6 +166,7 @@ async function confirmImpact(session: Session, impact: Impact, options: ReviewOp
 }
 
 function log(session: Session, impact: Impact): void {
+  session.change.isPlanShown = true;
   if (session.answer) session.say('info', impactText(impact).trimEnd());
   else session.console.err(impactText(impact));
 }

@@ -15,6 +15,8 @@ export interface Preview {
   /** The shadow copy that is changed instead of the cluster. */
   readonly shadow?: string;
   readonly impact?: Impact | undefined;
+  /** For `--if-plan`. */
+  readonly plan_id?: string | undefined;
 }
 
 function previewText({ changes, status = [], schema, shadow, impact }: Preview, { console }: Session): string {
@@ -27,6 +29,12 @@ function previewText({ changes, status = [], schema, shadow, impact }: Preview, 
   return diff + (impact ? impactText(impact, shadow !== undefined) : '');
 }
 
+export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the masked diff and the interruptions'));
+
+/** Piped output has only the plan itself. */
+export const planIdNote = ({ plan_id: id, changes, status, schema }: Preview): string | undefined =>
+  id && (changes.length > 0 || status || schema) && `Plan id: ${id} (for \`crm --if-plan\`)\n`;
+
 export const PREVIEW = {
   output: object({
     changes: list('change', PLANNED_CHANGE),
@@ -34,6 +42,7 @@ export const PREVIEW = {
     schema: maybe(text('The new schema')),
     shadow: maybe(text('The shadow copy that is changed instead of the cluster')),
     impact: maybe(IMPACT_OUTPUT),
+    plan_id: PLAN_ID,
   }),
-  render: { text: previewText },
+  render: { text: previewText, note: planIdNote },
 } satisfies Pick<Command<unknown, Preview>, 'output' | 'render'>;

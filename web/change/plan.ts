@@ -1,4 +1,4 @@
-/** Previews a change under a user's ACLs, and applies it if its outcome is still the previewed one. */
+/** Previews a change under a user's ACLs, and applies it if its plan is still the previewed one. */
 
 import { MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
@@ -12,6 +12,7 @@ import { restoreSecrets } from '../../lib/editing/edits.js';
 import { editedCopy } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
 import { maskedLine } from '../../lib/editing/objects.js';
+import type { Written } from '../../lib/editing/outcome.js';
 import { Configuration } from '../../lib/editing/workspace.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { readCib } from '../access.js';
@@ -20,7 +21,7 @@ import { refuseAclChanges } from './grant.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
 import type { Applied, ChangeRequest, Plan } from './request.js';
-import { commitApproved, digestOf, OutcomeChanged, review } from './review.js';
+import { commitApproved, digestOf, PlanChanged, review } from './review.js';
 
 type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
@@ -29,6 +30,8 @@ export interface Planner {
   /** The user has pcsd's permission to change ACLs. */
   readonly mayGrant: boolean;
   now(): number;
+  /** Makes a change, and gives an id if it then follows it. */
+  follow?(change: () => Promise<Written>): Promise<Written & { id?: string }>;
 }
 
 /** The user's approval of a preview. */
@@ -72,12 +75,12 @@ export async function applyChange(
   { digest, force }: Approval,
   planner: Planner,
 ): Promise<Applied> {
-  const { previews, now } = planner;
+  const { previews, now, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
   if (request.kind === 'operation') {
     const current = await planOperation(client, request, now);
     if (current.digest !== digest) return { plan: current };
-    await run(operationOf(request).words, client, now);
-    return { revision: '' };
+    const { id } = await follow(() => run(operationOf(request).words, client, now).then(() => ({ impact: current })));
+    return { revision: '', ...(id && { outcome: id }) };
   }
   const previewed = previews.take(digest);
   const matchesPreview = previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
@@ -93,10 +96,10 @@ export async function applyChange(
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }
   try {
-    const version = await commitApproved(client, draft.edits, reviewed, now);
-    return { revision: version ? revisionOf(version) : '' };
+    const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, now));
+    return { revision: version ? revisionOf(version) : '', ...(id && { outcome: id }) };
   } catch (error) {
-    if (error instanceof OutcomeChanged) return { plan: await planDraft(client, draft, planner) };
+    if (error instanceof PlanChanged) return { plan: await planDraft(client, draft, planner) };
     throw error;
   }
 }

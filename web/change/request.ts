@@ -1,4 +1,5 @@
 import type { Effect, TimedImpact } from '../../lib/editing/impact.js';
+import type { Outcome } from '../../lib/editing/outcome.js';
 
 /** A change, as the browser sends it. */
 export type ChangeRequest =
@@ -39,12 +40,23 @@ export interface Plan {
   readonly digest: string;
 }
 
-/** The response to `apply`, which has exactly one of these fields. */
+/** The response to `apply`, which has either a revision or a plan. */
 export interface Applied {
   /** The new revision; empty if the configuration did not change. */
   readonly revision?: string;
   /** The updated plan, if it differs from the approved one. Nothing was changed. */
   readonly plan?: Plan;
+  /** The id for `outcome`, if the change is being followed. */
+  readonly outcome?: string | undefined;
+}
+
+/** The response to `outcome`. */
+export interface Progress {
+  /** How many have ended. */
+  readonly actions: number;
+  readonly verdict?: Outcome['verdict'];
+  /** The verdict's heading and details, or until then the latest action. */
+  readonly lines: readonly string[];
 }
 
 export const isRevision = (value: unknown): value is string =>

@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 import { configurationOf } from '../../cib/merge/configuration.js';
-import type { Version } from '../../cib/operations/request.js';
 import { describePatchset } from '../../cib/patch/describe.js';
 import { diff } from '../../cib/patch/diff.js';
 import { BOOKKEEPING } from '../../cib/patch/rebase.js';
@@ -15,23 +14,24 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verdict } from '../../lib/editing/checks.js';
 import type { Impact } from '../../lib/editing/impact.js';
 import { maskedPatch } from '../../lib/editing/objects.js';
+import type { Written } from '../../lib/editing/outcome.js';
 import { errorOf, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 
 /** The verification result and predicted impact, which the user approves together with the edits. */
-interface Outcome {
+interface Forecast {
   readonly verdict: Verdict;
   readonly impact: Impact;
 }
 
-export interface Reviewed extends Outcome {
+export interface Reviewed extends Forecast {
   readonly plan: Plan;
 }
 
 /** The cluster changed after the review, and with it the findings or the impact. */
-export class OutcomeChanged extends CibError {
+export class PlanChanged extends CibError {
   constructor() {
     super('ECANCELED');
   }
@@ -74,20 +74,27 @@ export async function review(client: CibClient, draft: Draft, now: () => number)
   return { plan, verdict, impact };
 }
 
-/** @returns undefined if there was nothing to write @throws OutcomeChanged with nothing changed */
+/** @throws PlanChanged with nothing changed */
 export async function commitApproved(
   client: CibClient,
   edits: Edits,
-  approved: Outcome,
+  approved: Forecast,
   now: () => number,
-): Promise<Version | undefined> {
+): Promise<Written> {
   const expect =
     (wanted: unknown) =>
     (found: unknown): void => {
-      if (digestOf(found) !== digestOf(wanted)) throw new OutcomeChanged();
+      if (digestOf(found) !== digestOf(wanted)) throw new PlanChanged();
     };
-  const reviewer = { verified: expect(approved.verdict), planned: expect(approved.impact) };
-  return (await Transaction.of(client, edits, settingsAt(now)).commit(reviewer)).version;
+  let merged: Edits | undefined;
+  const { version } = await Transaction.of(client, edits, settingsAt(now)).commit({
+    merged(result) {
+      merged = result;
+    },
+    verified: expect(approved.verdict),
+    planned: expect(approved.impact),
+  });
+  return { edits: merged, impact: approved.impact, version };
 }
 
 function changesOf({ base, cib }: Edits): string[] {

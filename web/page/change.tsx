@@ -26,8 +26,7 @@ export function CommandButton({ label, line }: { readonly label: string; readonl
 
 interface Props {
   readonly request: ChangeRequest;
-  /** @param revision the new revision, if the change was applied */
-  close(revision?: string): void;
+  close(applied?: Applied): void;
 }
 
 /** Previews a change and its impact, and applies it on confirmation. */
@@ -45,7 +44,7 @@ export function ChangeDialog({ request, close }: Props) {
     setBusy(true);
     try {
       const done = await post<Applied>('apply', { request, digest: plan?.digest, force });
-      if (!done.plan) return close(done.revision);
+      if (!done.plan) return close(done);
       setPlan(done.plan);
       setForce(false);
       setNotice('The cluster has changed since the preview. Updated impact:');

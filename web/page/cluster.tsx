@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { ChangeRequest } from '../change/request.js';
+import type { Applied, ChangeRequest } from '../change/request.js';
 import type { State } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
 import { ChangeDialog, Changes } from './change.js';
 import { Clusters } from './clusters.js';
 import { CommandBar } from './command.js';
 import { CreatePanel } from './create.js';
+import { Done } from './done.js';
 import { Grid } from './grid.js';
 import { Health } from './health.js';
 import { History } from './history.js';
@@ -33,10 +34,10 @@ export function ClusterPage({ user, initial, onLogout, open }: Props) {
   const { view, warning } = useLive(initial, () => onLogout('Your session has expired. Log in again.'));
   const route = useRoute();
   const [request, setRequest] = useState<ChangeRequest>();
-  const [done, setDone] = useState<string>();
-  const closed = (revision?: string): void => {
+  const [done, setDone] = useState<Applied>();
+  const closed = (applied?: Applied): void => {
     setRequest(undefined);
-    setDone(revision);
+    setDone(applied);
   };
   // Hide the previous change's notice, which could be mistaken for this one's result.
   const propose = (next: ChangeRequest): void => {
@@ -81,7 +82,7 @@ export function ClusterPage({ user, initial, onLogout, open }: Props) {
       )}
       {view && route.tab !== 'clusters' && <Body view={view} route={route} isStale={warning !== undefined} />}
       {request && <ChangeDialog request={request} close={closed} />}
-      {done !== undefined && <Done revision={done} propose={propose} close={() => setDone(undefined)} />}
+      {done !== undefined && <Done applied={done} propose={propose} close={() => setDone(undefined)} />}
     </Changes.Provider>
   );
 }
@@ -118,24 +119,3 @@ function Body({ view, route: { tab, subject }, isStale }: BodyProps) {
     </main>
   );
 }
-
-interface DoneProps {
-  readonly revision: string;
-  propose(request: ChangeRequest): void;
-  close(): void;
-}
-
-/** The success notice, with an Undo button. */
-const Done = ({ revision, propose, close }: DoneProps) => (
-  <p class="done" role="status">
-    Done.
-    {revision !== '' && (
-      <button type="button" onClick={() => propose({ kind: 'undo', revision })}>
-        Undo
-      </button>
-    )}
-    <button type="button" onClick={close} aria-label="Close">
-      ✕
-    </button>
-  </p>
-);

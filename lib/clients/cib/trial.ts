@@ -1,7 +1,7 @@
 import type { Trial } from '../../../cib/document/trial.js';
-import { ignoreCode } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from './client.js';
+import type { CibClient, JournalEntry } from './client.js';
 
 /** The changes of a trial: a `commit confirm` that is rolled back unless it is confirmed in time. */
 export type TrialContent =
@@ -25,6 +25,21 @@ export async function pendingTrialContent(client: CibClient): Promise<(Trial & T
   after.remove();
   return { ...parseTrial(reply), after, inverse };
 }
+
+/** Checks the revision first, so that a commit is not confirmed in place of an earlier one. */
+export async function confirmTrial(client: CibClient, revision: string): Promise<void> {
+  if ((await pendingTrial(client))?.revision !== revision) {
+    throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
+  }
+  await client.call({ operation: 'confirm' });
+}
+
+/** The start of the journal's comment on a client's rollback of a trial. */
+export const rollbackComment = (revision: string): string => `rollback of ${revision}: `;
+
+/** The revision that a change has rolled back, whether the cluster's timer or a client made it. */
+export const rolledBackBy = ({ client, command, comment }: JournalEntry): string | undefined =>
+  (client === 'rollback' ? /(\d+\.\d+\.\d+)/.exec(command ?? '') : /^rollback of ([\d.]+): /.exec(comment ?? ''))?.[1];
 
 const parseTrial = (reply: Element): Trial => ({
   revision: reply.get('revision') ?? '',

@@ -30,6 +30,14 @@ export interface TimedImpact {
   readonly effects: readonly Effect[];
 }
 
+/** The interruptions that a change causes now, or once a block or maintenance ends, or by a time rule. */
+export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Impact): Effect[] =>
+  [...effects, ...deferred, ...timed.flatMap((each) => each.effects)].filter(({ interrupts }) => interrupts);
+
+/** Why there may be further interruptions. The choice of a first primary interrupts nothing. */
+export const doubtOfInterruptions = ({ stalled, unknown }: Impact): string | undefined =>
+  stalled ?? unknown?.split('; ').find((doubt) => !/\bpromotion(?: score)?s\b/.test(doubt));
+
 /** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;
 

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { MAX_AWAITED_START_DELAY_MS } from '../../../cib/cluster/waits/operations.js';
-import { waitSummary } from '../../../cib/cluster/waits/wait.js';
+import { waitLines, waitSummary } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { waitingText } from '../../os/progress.js';
@@ -26,15 +26,17 @@ const isPostponed = ({ meta }: Action): boolean =>
 
 const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key}${node ? `\ton ${node.name}` : ''}`;
 
-/**
- * Whether an operation is in flight. A failed recurring monitor can stay pending in the history, so it is ignored.
- */
-export function hasActionInFlight({ cib, actions }: Cluster): boolean {
+export const pendingActions = ({ actions }: Cluster): Action[] => actions.filter(isPending);
+
+export const hasActionInFlight = (cluster: Cluster): boolean => operationsInFlight(cluster).length > 0;
+
+/** A failed recurring monitor can stay pending in the history, so it is ignored. */
+export function operationsInFlight({ cib, actions }: Cluster): Element[] {
   // History names the instances of anonymous clones without their numbers.
   const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
   const entries = operationsIn(cib);
   const failed = new Set(entries.filter(({ id }) => id?.endsWith('_last_failure_0')).map(keyOf));
-  return entries.some((entry) => {
+  return entries.filter((entry) => {
     if (entry.get('rc-code') !== '193') return false;
     if (entry.get('operation') !== 'monitor' || (entry.get('interval') ?? '0') === '0') return true;
     const key = keyOf(entry);
@@ -85,6 +87,12 @@ export const pendingLines = ({ actions }: Cluster): string[] => [
 
 export const progressText = (cluster: Cluster, elapsedMs: number, given?: string): string =>
   waitingText(elapsedMs, given ?? awaitedText(cluster) ?? scheduledText(cluster));
+
+/** What the cluster is waiting for, with the way out. */
+export function awaitedLines(cluster: Cluster): string[] {
+  const waits = waitsOf(cluster);
+  return waits.length > 0 || isSettled(cluster) ? waitLines(waits) : [`Waiting for ${scheduledText(cluster)}`];
+}
 
 /** The longest-running operation, or else whatever keeps operations from beginning. */
 function awaitedText(cluster: Cluster): string | undefined {

@@ -111,6 +111,8 @@ export interface IdleOptions {
   readonly needsDc?: boolean;
   /** Ends the wait before the cluster is idle. */
   readonly orUntil?: (cluster: Cluster) => boolean;
+  /** Prolongs the wait in an idle cluster. */
+  readonly andUntil?: (cluster: Cluster) => boolean;
 }
 
 /**
@@ -122,6 +124,7 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
   const isPacemaker = await runsPacemaker(client);
   const [leaderless, quiet] = [new Stopwatch(waiter), new Stopwatch(waiter)];
   let dc: string | undefined;
+  const { andUntil = () => true } = options;
   return waitUntil(client, waiter, async (read) => {
     // Query Pacemaker's DC first: it may plan actions that we do not, and the query is cheaper than reading the CIB.
     if (isPacemaker && dc === undefined) dc = (await read()).dc?.name;
@@ -134,7 +137,8 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
     if (client.backend !== 'live') return isSettled(cluster);
     dc = cluster.dc?.name;
     // An action that has just begun is not in the CIB yet.
-    if (isSettled(cluster)) return isPacemaker || (await dcActivity(waiter, dc)) !== 'executing' || 'poll';
+    if (isSettled(cluster))
+      return andUntil(cluster) && (isPacemaker || (await dcActivity(waiter, dc)) !== 'executing' || 'poll');
     const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => cluster.cib.get(name)).join('.');
     const delay = parseInterval(cluster.options.text.get('transition-delay') ?? '0');
     if (quiet.since(version) < REACTION_MS + delay) return false;
@@ -142,7 +146,7 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
     if (options.needsDc && leaderless.since(activity === 'absent' ? version : undefined) >= ELECTION_TIMEOUT_MS) {
       throw new NoDc();
     }
-    return activity === 'idle' && !hasActionInFlight(cluster);
+    return activity === 'idle' && !hasActionInFlight(cluster) && andUntil(cluster);
   });
 }
 
@@ -169,7 +173,7 @@ async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<DcAct
 }
 
 /** Measures for how long a value has stayed the same. */
-class Stopwatch {
+export class Stopwatch {
   private value: string | undefined;
   private start = 0;
 

@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
+import { rolledBackBy } from '../../clients/cib/trial.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { changedObjects } from '../objects/changes.js';
 import { type ConflictPolicy, Reconciler } from '../transaction/conflicts.js';
@@ -103,10 +104,14 @@ export class Branch {
   }
 }
 
-async function wasRolledBack(client: CibClient, committed: Element, { revision, previous }: Trial): Promise<boolean> {
+export async function wasRolledBack(
+  client: CibClient,
+  committed: Element,
+  { revision, previous }: Trial,
+): Promise<boolean> {
   const journal = await changesSince(client, revisionIn(previous));
   if (journal.some(({ to }) => revisionOf(to) === revision)) {
-    return journal.some((entry) => entry.client === 'rollback' && entry.command?.split(' ').includes(revision));
+    return journal.some((entry) => rolledBackBy(entry) === revision);
   }
   // The journal lacks the commit. Assume that it was rolled back if reverting it would change nothing.
   const current = (await Workspace.open(client)).base;

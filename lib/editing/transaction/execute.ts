@@ -63,11 +63,10 @@ export class Execution {
       const base = removal?.unheld(current.cib) ?? current.cib;
       review.prepare();
       const merged = await reconciler.merge(base);
-      const discarded = discardWarnings(merged);
-      if (discarded.length === 0 && isSameConfiguration(base, merged.cib)) return async () => undefined;
+      if (discardWarnings(merged).length === 0 && isSameConfiguration(base, merged.cib)) return async () => undefined;
       const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
       const rebased = { base, cib: merged.cib, renames: merged.renames, revision };
-      await review.run(rebased, discarded);
+      await review.run(rebased, merged);
       let latest = current;
       const write = (dryRun: boolean) =>
         writeOver(client, latest, merged, { ...settings, call: this.callOptions(dryRun) });

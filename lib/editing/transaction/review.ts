@@ -1,3 +1,6 @@
+import type { Discarded } from '../../../cib/merge/discarded.js';
+import type { Merged } from '../../../cib/merge/merge.js';
+import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
@@ -6,20 +9,26 @@ import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edit
 import { type Impact, impactText } from '../impact/impact.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
+import { discardWarnings } from './conflicts.js';
 import type { TransactionSettings } from './settings.js';
 
 /** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
 export interface Reviewer {
-  /** Gets the edits as they apply to the current configuration, before they are verified. */
-  merged?(edits: Edits): void;
+  /** Gets the edits as they apply to the current configuration, before they are verified, and those lost in conflicts. */
+  merged?: ((edits: Edits, discarded: readonly Discarded[]) => Promise<void> | void) | undefined;
   /** Called if there are findings. */
   verified?(verdict: Verdict): Promise<void> | void;
   /** Called if the findings refuse the change. @returns whether the user wants it nevertheless */
   overrides?(verdict: Verdict): Promise<boolean> | boolean;
-  /** Called if the change has an impact. Without it, the impact is not calculated. */
+  /** Gets the whole plan, each time that it is calculated. */
+  admits?: ((edits: Edits, impact: Impact) => Promise<void>) | undefined;
+  /** Called if the change has an impact. Without it and `admits`, the impact is not calculated. */
   planned?: ((impact: Impact) => Promise<void> | void) | undefined;
   /** Call `planned` even if the change has no impact. */
   readonly alwaysPlans?: boolean | undefined;
+  /** The review is over, and the first stop or the write comes next. */
+  approved?(edits: Edits, impact: Impact | undefined): Promise<void>;
+  written?(version: Version): void;
 }
 
 export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: true };
@@ -49,12 +58,13 @@ export class Review {
     if (reviewer.planned && !settings.impactOf && client.backend === 'live') this.status = prefetchStatus(client);
   }
 
-  /** @param discarded the warnings of the merge, which precede the findings */
-  async run(merged: Edits, discarded: readonly string[] = []): Promise<void> {
+  /** @param merge its warnings precede the findings */
+  async run(merged: Edits, merge?: Merged): Promise<void> {
     const { client, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
-    reviewer.merged?.(edits);
+    await reviewer.merged?.(edits, merge?.discarded.mine ?? []);
+    const discarded = merge ? discardWarnings(merge) : [];
     const found = await verdictOn(client, edits, settings);
     const verdict = {
       ...found,
@@ -66,14 +76,21 @@ export class Review {
         throw verificationFailed();
     }
     await settings.test?.(edits.cib, client);
-    if (!reviewer.planned) return;
+    const impact = (reviewer.planned ?? reviewer.admits) ? await this.plan(edits) : undefined;
+    await reviewer.approved?.(edits, impact);
+  }
+
+  private async plan(edits: Edits): Promise<Impact> {
+    const { client, settings, reviewer } = this;
     const impact =
       (await settings.impactOf?.(edits)) ??
       (await impactOfEdits(edits, client, settings.now().getTime(), this.status, settings.findExposures));
+    await reviewer.admits?.(edits, impact);
     const hasImpact =
       impact.effects.length > 0 ||
       (impact.stalled ?? impact.deferred ?? impact.timed ?? impact.exposures) !== undefined;
-    if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned(impact);
+    if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned?.(impact);
+    return impact;
   }
 
   private isNew(texts: readonly string[]): boolean {

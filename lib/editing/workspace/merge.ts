@@ -6,6 +6,7 @@ import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource, type Stops } from '../../clients/cib/client.js';
+import { rolledBackBy } from '../../clients/cib/trial.js';
 import { changesSince, revisionIn } from '../journal/past.js';
 import { MergeConflict } from './merge-conflict.js';
 
@@ -45,7 +46,7 @@ export async function theirsFor(client: CibClient, { base, shadow }: Edits, cib:
   if (entries[0]?.from.epoch !== epochOf(base)) return { cib };
   // A copy's own commits are part of its base already, unless they were rolled back.
   const others = entries.filter((entry) => shadow === undefined || entry.shadow !== shadow);
-  if (others.length < entries.length && others.some((entry) => entry.client === 'rollback')) return { cib };
+  if (others.length < entries.length && others.some(rolledBackBy)) return { cib };
   return { cib, renames: renamesIn(others) };
 }
 

@@ -11,10 +11,10 @@ import type { Session } from '../../session.js';
 import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
 import {
   cancelled,
+  commitNothing,
   commitReviewed,
   conflictPolicy,
   isInteractive,
-  noteCommit,
   transactionSettings,
 } from '../review.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
@@ -40,7 +40,7 @@ export function nameAndOptions(
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit a shadow copy to the cluster',
-  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy on which no edit was made or attempted is a backup: committing it restores it, on a terminal after a question if that overwrites newer changes. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
+  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy on which no edit was made or attempted is a backup: committing it restores it, on a terminal after a question if that overwrites newer changes. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [
     'commit',
     'commit test theirs',
@@ -61,12 +61,11 @@ export const COMMIT = command({
     const settings = await transactionSettings(session, words, `cib commit ${name}`);
     warnOfStaged(session, shadow);
     const committed = await withCluster(session, async (client) => {
-      noteCommit(session, client);
       const branch = await branchToMerge(session, shadow, client, words);
-      if (branch && !branch.hasEdits) return undefined;
+      if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
       const transaction = await transactionOn(shadow, branch, client, settings);
       if (!branch && isInteractive(session, words)) await confirmReplacement(session, shadow, transaction.edits, words);
-      return commitReviewed(session, transaction, { ...words, logsImpact: true });
+      return commitReviewed(session, transaction, { ...words, logsImpact: true, showsDiff: true });
     });
     if (!committed) {
       const hint = `\`cib commit ${name} replace\` restores the copy as it is`;

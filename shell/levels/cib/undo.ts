@@ -3,6 +3,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, commitWords } from '../commit-words.js';
+import { beforeRequests } from '../edits.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
@@ -77,7 +78,8 @@ export const UNDO = command({
     const revision =
       given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
     if (given !== undefined) await confirmCombined(session, revision, words.force);
-    if (!(await undoChange(client, revision, historyCommit(session, `cib undo ${revision}`, words))) && !words.prefer)
+    const commit = historyCommit(session, `cib undo ${revision}`, words);
+    if (!(await undoChange(client, revision, commit, () => beforeRequests(session))) && !words.prefer)
       throw new CibError(
         'old_data',
         `conflict with a concurrent CIB change: later changes have already reverted ${revision}`,

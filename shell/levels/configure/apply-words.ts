@@ -1,4 +1,5 @@
 /** The arguments of `apply`. */
+
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
@@ -8,11 +9,12 @@ import type { Workspace } from '../../../lib/editing/workspace.js';
 import { isDirectory } from '../../../lib/os/fs/kinds.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { FILE, literal } from '../../grammar/expectation.js';
+import { FILE, free, literal } from '../../grammar/expectation.js';
 import { sourcesIn } from '../../source/paths.js';
+import { type CommitWords, readTimer } from '../commit-words.js';
 import { SELECTOR } from './selection.js';
 
-export interface Apply {
+export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note'> {
   /** Paths and selectors. The first is a path. */
   readonly words: readonly string[];
   readonly plan: boolean;
@@ -22,25 +24,33 @@ export interface Apply {
 }
 
 const FLAGS = ['--plan', '--keep-operations'];
+/** A file such as 10-web.crm is no time. */
+const MINUTES = /\d+(?:\.\d+)?[a-z]*/;
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
-  usage: '<path> [<path> ...] [--plan] [--keep-operations] [--test <file>] [<selector> ...]',
+  usage:
+    '<path> [<path> ...] [--plan] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
   read(reader) {
     const words: string[] = [];
     const flags = new Set<string>();
     let test: string | undefined;
+    const commit: Pick<CommitWords, 'confirmWithin' | 'note'> = {};
     while (!reader.done) {
       if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
       else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      else if (reader.keyword('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
+      else if (reader.keyword('--comment')) commit.note = { comment: reader.any(free('<text>')) };
       // As a selector, a mistyped --plan would match nothing, and the file would be committed.
       else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
-        reader.fail('Expected --plan, --keep-operations, --test <file>, a path or a selector');
+        reader.fail(
+          'Expected --plan, --keep-operations, --test <file>, --confirm, --comment <text>, a path or a selector',
+        );
       else words.push(reader.any(FILE));
     }
-    const options = [...FLAGS, '--test'].map((flag) => literal(flag));
+    const options = [...FLAGS, '--test', '--confirm', '--comment'].map((flag) => literal(flag));
     for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
     if (words.length === 0) return reader.fail('Expected <file>');
-    return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test };
+    return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test, ...commit };
   },
 };
 
@@ -89,9 +99,10 @@ const OPTION_ADVICE: ReadonlyMap<string, string> = new Map([
   ['keep-operations', 'write --keep-operations'],
   ['test', 'write --test'],
   ['force', 'run crm with --force'],
-  ['comment', 'set CIB_comment'],
+  ['comment', 'write --comment'],
+  ['confirm', 'write --confirm'],
   ['merge', 'use `load update`'],
-  ...['confirm', 'replace', 'mine', 'theirs'].map((word) => [word, STAGE_FIRST] as const),
+  ...['replace', 'mine', 'theirs'].map((word) => [word, STAGE_FIRST] as const),
 ]);
 
 /** Without a value, these are more likely the ids of objects that an earlier run has deleted. */

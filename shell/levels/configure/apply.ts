@@ -1,20 +1,23 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import { EXIT_CHANGES, type Impact, impactText } from '../../../lib/editing/impact.js';
+import { EXIT_CHANGES, impactText } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
+import { identified } from '../../plan/identity.js';
 import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
+import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
+import { reportDeadline } from '../commit-words.js';
 import { isAtPrompt } from '../edits.js';
 import {
+  commitNothing,
   commitReviewed,
   Declined,
   isInteractive,
-  noteCommit,
   type ReviewOptions,
   testGateFor,
   transactionSettings,
@@ -27,9 +30,7 @@ import { contentOf } from './load.js';
 import { selectExisting } from './selection.js';
 import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 
-interface Applied {
-  readonly changes: readonly PlannedChange[];
-  readonly impact?: Impact;
+interface Applied extends Pick<Preview, 'changes' | 'impact' | 'plan_id'> {
   /** What operators have stopped, moved, or put in standby or maintenance, and the files lack. */
   readonly ended?: readonly string[];
   readonly kept?: readonly string[];
@@ -51,11 +52,13 @@ export const APPLY = command({
     'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
     'leaves them in place, and lists them.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
-    'With --test, the result must also pass the failover tests in that file.',
+    'With --test, the result must also pass the failover tests in that file.\n\n' +
+    'With --confirm, the cluster rolls the change back unless `confirm` follows within that many minutes (default: 10). `cib log` shows the --comment.',
   examples: [
     'apply cluster.crm',
     'apply cluster.crm --plan',
     'apply cluster.crm --keep-operations',
+    'apply cluster.crm --confirm 5 --comment "release 42"',
     'apply web.crm type:location',
   ],
   grammar: APPLY_GRAMMAR,
@@ -73,11 +76,13 @@ export const APPLY = command({
   output: object({
     changes: list('change', PLANNED_CHANGE),
     impact: maybe(IMPACT_OUTPUT),
+    plan_id: PLAN_ID,
     ended: maybe(list('operation', text(), 'The stops, moves, standby and maintenance that the change ends')),
     kept: maybe(list('operation', text(), 'Those that --keep-operations leaves in place')),
     applied: flag('The CIB was changed'),
   }),
   render: {
+    note: planIdNote,
     text({ changes, impact, ended, kept, applied }: Applied, session) {
       const { env, console } = session;
       const wasShown = applied && isInteractive(session, session.options);
@@ -95,7 +100,7 @@ export const APPLY = command({
 const endingText = (operations: readonly string[]): string =>
   `ends ${operations.join(', ')}; --keep-operations prevents that`;
 
-async function applyFiles(session: Session, { words, plan, test, keepsOperations }: Apply): Promise<Result> {
+async function applyFiles(session: Session, { words, plan, test, keepsOperations, ...commit }: Apply): Promise<Result> {
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
@@ -127,8 +132,8 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   if (!changed) {
     await (await testGateFor(session, test))?.(workspace.cib, await session.cib());
-    if (!plan) noteCommit(session, await session.cib());
-    return { value: { changes: [], ...listed, applied: false } };
+    if (!plan) await commitNothing(session, await session.cib());
+    return { value: { changes: [], ...(plan && identified({ changes: [] })), ...listed, applied: false } };
   }
   // A saved file's record has the whole configuration, so it says nothing about one of several files.
   const [file = ''] = files;
@@ -138,6 +143,7 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
   const options = {
+    ...commit,
     force: session.options.force,
     isShadow: session.env['CIB_shadow'] !== undefined,
     test,
@@ -167,16 +173,21 @@ async function planChanges(
   options: ReviewOptions,
 ): Promise<Result> {
   const { Transaction } = await import('../../../lib/editing/transaction.js');
-  const { planResult, planSettings } = await import('../plans.js');
+  const { describeEdits, planResult, planSettings } = await import('../plans.js');
   const transaction = Transaction.of(await session.cib(), workspace, await planSettings(session, options));
   await warnIfRestricted(session, transaction.client);
-  const plan = await transaction.plan(() => ({ changes }));
+  const plan = await transaction.plan((edits) => describeEdits(session, edits, changes));
   // A job that looks for drift often runs as a user who may only read.
   const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);
   if (isOnlyDenied) session.say('warning', `this user's \`apply\` would be refused: ${plan.refusal?.message}`);
-  const { failed } = planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan);
-  const value = { changes, ...(plan.impact && { impact: plan.impact }), applied: false };
-  return failed ? { value, failed } : { value, status: EXIT_CHANGES };
+  const result = await planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan);
+  const value = {
+    changes,
+    ...(plan.impact && { impact: plan.impact }),
+    plan_id: result.value?.plan_id,
+    applied: false,
+  };
+  return result.failed ? { ...result, value } : { value, status: EXIT_CHANGES };
 }
 
 async function commitChanges(
@@ -189,9 +200,11 @@ async function commitChanges(
   const question = isAtPrompt(session) ? '`apply` is not staged. Do you want to commit the file now?' : undefined;
   const transaction = Transaction.of(await session.cib(), workspace, await transactionSettings(session, options));
   // Before any question.
-  if (isInteractive(session, session.options)) session.narrate(planText(changes, session.console.paint));
+  session.change.isDiffShown = isInteractive(session, session.options);
+  if (session.change.isDiffShown) session.narrate(planText(changes, session.console.paint));
   try {
-    await commitReviewed(session, transaction, { ...options, question });
+    const { version } = await commitReviewed(session, transaction, { ...options, question });
+    if (version) reportDeadline(session, options);
   } catch (error) {
     if (error instanceof Declined) return { failed: true };
     throw error;

@@ -5,7 +5,7 @@ import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { commitReviewed, Declined, isInteractive, noteCommit, transactionSettings } from '../review.js';
+import { commitNothing, commitReviewed, Declined, isInteractive, transactionSettings } from '../review.js';
 
 interface CommitRequest extends CommitWords {
   /** The user has already accepted any interruption of resources. */
@@ -21,7 +21,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   if (!workspace.isChanged && request.confirmWithin === undefined) {
     session.say('info', 'apparently there is nothing to commit');
     session.say('info', 'try changing something first');
-    noteCommit(session, await session.cib());
+    await commitNothing(session, await session.cib());
     return true;
   }
   const { Transaction } = await import('../../../lib/editing/transaction.js');

@@ -136,7 +136,6 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
       if (!isSingleCommand) session.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, acceptsInterruption });
-      if (ok && session.options.wait) ok = await (await import('../../wait.js')).awaitGoals(session);
     }
     // Save the edits as a draft, whether the commit was declined or failed.
     if (shouldAsk && session.openWorkspace?.isChanged) {

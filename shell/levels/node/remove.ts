@@ -6,11 +6,11 @@ import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
+import { safeguardOf } from '../../outcome/change.js';
 import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
-import { changeByTool, committingCib } from '../edits.js';
-import { noteCommit } from '../review.js';
+import { beforeRequests, changeByTool, committingCib } from '../edits.js';
 import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
@@ -34,6 +34,7 @@ export const DELETE = command({
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
     if (isOnline && client.backend === 'live') {
+      if (safeguardOf(session)) throw (await import('../../outcome/safeguards.js')).cannotGuard(session);
       // A running node would rejoin at once.
       const { setupFor } = await import('../cluster/host-engine.js');
       const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
@@ -41,6 +42,7 @@ export const DELETE = command({
       await session.disconnect();
       return remarks(`node ${name} deleted`);
     }
+    await beforeRequests(session);
     const [problem, ...rest] =
       client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
     if (problem !== undefined) session.say('warning', problem);
@@ -92,8 +94,8 @@ async function runFencerCommand(
   args: readonly string[],
   what: string,
 ): Promise<CommandResult<never> | undefined> {
+  await beforeRequests(session);
   const { status, output, errorOutput } = await askFencer(session, args, what);
-  noteCommit(session, await session.cib());
   const message = (errorOutput || output).trim();
   return status === 0 ? undefined : failure(message || `the fencer returned status ${status}`);
 }

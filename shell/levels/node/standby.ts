@@ -17,7 +17,7 @@ import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { committingCib } from '../edits.js';
+import { beforeRequests, committingCib } from '../edits.js';
 import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
@@ -63,6 +63,7 @@ async function editNodes(
   const mayChangeTransient = setsTransient || hasTransientStandby(current);
   const planned = client.backend === 'live' && mayChangeTransient ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
+  await beforeRequests(session);
   const early = await updatedFirst(client, transient);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);

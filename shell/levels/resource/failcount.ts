@@ -65,7 +65,7 @@ export const FAILCOUNT = command({
     if (given.action === 'set') return set(session, found.element, { ...given, node: name });
     const flag = given.action === 'delete' ? '-D' : '-G';
     const args = [flag, '-r', given.id, '-N', name];
-    const input = given.action === 'delete' ? changing(session) : {};
+    const input = given.action === 'delete' ? await changing(session) : {};
     if (session.answer) return attributeFrom(session, 'crm_failcount', args, input);
     return succeeded(await showTool(session, 'crm_failcount', args, input));
   },

@@ -2,10 +2,12 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Presence } from '../../../lib/editing/live.js';
 import { many } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { reportingOf } from '../../outcome/change.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
 import { resource } from '../arguments.js';
+import { beforeRequests } from '../edits.js';
 import { resourcesOf, setMeta } from './meta.js';
 
 export const RESTART = command({
@@ -38,6 +40,8 @@ export const RESTART = command({
     for (const id of ids.filter((each) => !selected.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }
+    // It waits by itself, and under -w not for unrelated resources.
+    if (reportingOf(session) !== 'wait') await beforeRequests(session);
     const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
     return problems.length > 0 ? failure(...problems) : undefined;
   },

@@ -3,6 +3,7 @@ import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
+import { reportingOf } from '../../outcome/change.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
@@ -16,7 +17,7 @@ async function startOrStop(session: Session, words: readonly string[], kind: 'st
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
     return { failed: true };
   // If edits were already staged, this change is staged too, so there is nothing to wait for.
-  if (!session.options.wait || session.openWorkspace?.isChanged) return {};
+  if (!reportingOf(session) || session.openWorkspace?.isChanged) return {};
   const workspace = await session.workspace();
   return { goals: words.flatMap((text) => resourcesOf(workspace, text)).map(({ id }) => ({ kind, id })) };
 }

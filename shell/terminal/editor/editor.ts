@@ -38,6 +38,9 @@ type Frame = readonly [prompt: string, line: Line, below?: readonly string[], de
 
 /** A line editor with readline's key bindings. It releases the terminal between lines. */
 export class Editor {
+  private readonly lifetime = new AbortController();
+  /** Aborts when the shell ends. */
+  readonly closing = this.lifetime.signal;
   private readonly keyboard: Keyboard;
   private readonly pasted = new PastedLines();
   private readonly view: View | PlainView;
@@ -85,6 +88,7 @@ export class Editor {
   }
 
   close(): void {
+    this.lifetime.abort();
     this.keyboard.close();
     this.output.off('resize', this.onResize).off('error', this.keyboard.end);
     process.off('SIGCONT', this.onResume);
@@ -160,6 +164,12 @@ export class Editor {
       this.overlay = undefined;
       this.keyboard.release();
     }
+  }
+
+  /** Wait for the last work of a command, unless input arrives first. That is left for the next line. */
+  async unlessTyping<T>(work: Promise<T>): Promise<T | undefined> {
+    if (!this.pasted.isEmpty) return undefined;
+    return Promise.race([work, this.keyboard.listen().then(() => undefined)]);
   }
 
   /** End `display` without a key, if it has not ended. */

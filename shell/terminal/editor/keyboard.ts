@@ -17,6 +17,8 @@ export class Keyboard {
   /** No more keys will come. */
   closed = false;
   isHeld = false;
+  /** Keys are queued as if the terminal were held, but no line is on the screen. */
+  private isListening = false;
   /** Treat a lone Escape as a key, not as an Alt prefix. */
   wantsEscape = false;
   /** Called for Ctrl-C while the terminal is released. */
@@ -34,13 +36,14 @@ export class Keyboard {
   }
 
   close(): void {
+    if (this.isListening) this.release();
     this.input.off('data', this.onData).off('end', this.end).off('error', this.end).pause();
   }
 
   private readonly onData = (chunk: Buffer | string): void => {
     const isEscape = this.wantsEscape && String(chunk) === ESCAPE;
     for (const key of isEscape ? [{ name: 'escape', text: '' }] : this.decoder.decode(chunk)) {
-      if (key.name === 'ctrl-c' && !this.isHeld) this.onInterrupt?.();
+      if (key.name === 'ctrl-c' && !this.isHeld && !this.isListening) this.onInterrupt?.();
       else this.keys.push(key);
     }
     this.wake?.();
@@ -66,6 +69,20 @@ export class Keyboard {
 
   hold(): void {
     this.isHeld = true;
+    this.takeInput();
+  }
+
+  /**
+   * Resolves when a key is queued. The terminal stays in raw mode until the next line has been read, because in between
+   * it would echo and edit the rest of a paste.
+   */
+  async listen(): Promise<void> {
+    this.isListening = true;
+    this.takeInput();
+    await this.arrival();
+  }
+
+  private takeInput(): void {
     if (this.keepFlowControl) this.keepFlowControl(() => this.setRaw(true));
     else this.setRaw(true);
     if (this.input.isTTY && this.marksPastes) this.write(PASTE_ON);
@@ -74,6 +91,7 @@ export class Keyboard {
 
   release(): void {
     this.isHeld = false;
+    this.isListening = false;
     if (this.input.isTTY && this.marksPastes) this.write(PASTE_OFF);
     this.setRaw(false);
     if (this.input.isTTY) this.input.pause();
@@ -81,12 +99,16 @@ export class Keyboard {
 
   /** @returns undefined at the end of input */
   async next(): Promise<Key | undefined> {
+    if (this.keys.length === 0) await this.arrival();
+    return this.keys.shift();
+  }
+
+  private async arrival(): Promise<void> {
     while (this.keys.length === 0 && !this.closed) {
       await new Promise<void>((resolve) => {
         this.wake = resolve;
       });
     }
-    return this.keys.shift();
   }
 
   private setRaw(enabled: boolean): void {

@@ -1,0 +1,88 @@
+/** What a change should do, and which resources it is responsible for. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
+import type { Version } from '../../../cib/operations/request.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
+import { predictEdits, withStatus } from '../impact/edits.js';
+import type { Impact } from '../impact/impact.js';
+import { scheduleConfigured } from '../impact/predict.js';
+import type { Goal } from '../live/goals.js';
+import { operationsInFlight, pendingActions } from '../live/pending.js';
+import { instancesNamed } from '../live/state.js';
+import type { Edits } from '../workspace/merge.js';
+import type { OperationRecord } from './records.js';
+import type { ResultLog } from './result-log.js';
+
+/** What a command has done. All is absent for a request to a daemon that cannot be previewed. */
+export interface Written {
+  /** The edits as they were merged, and the version that they led to. */
+  readonly edits?: Edits | undefined;
+  readonly version?: Version | undefined;
+  /** The whole CIB before and after, from a dry run of a command that may change the status. */
+  readonly rehearsal?: Edits | undefined;
+  /** The plan, if it has been calculated. */
+  readonly impact?: Impact | undefined;
+  readonly goals?: readonly Goal[] | undefined;
+}
+
+export interface Expectation {
+  readonly before: Cluster;
+  readonly impact: Impact | undefined;
+  /** The configuration after the change. */
+  readonly cib: Element;
+  readonly epoch: number;
+  readonly goals: readonly Goal[];
+  /** The primitives for which the change causes an action, probes and monitors included. */
+  readonly scope: ReadonlySet<string>;
+  /** Those that had an action due before the change. */
+  readonly busy: ReadonlySet<string>;
+  readonly earlierRequests: ReadonlySet<string>;
+}
+
+/** Whether no transition since the change asked for a result: that of an older monitor, or of `crm_resource --fail`. */
+export const isSpontaneous = ({ earlierRequests }: Expectation, { request, action }: OperationRecord): boolean =>
+  earlierRequests.has(request) || action === 'asyncmon';
+
+const nameOf = ({ resource }: Action): string => withoutInstance(resource?.id ?? '');
+
+/** The primitives that have a scheduled or running action. */
+export const busyIn = (cluster: Cluster): Set<string> =>
+  new Set([
+    ...pendingActions(cluster).map(nameOf),
+    ...operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? '')),
+  ]);
+
+export async function expectationOf(log: ResultLog, written: Written, now: number): Promise<Expectation> {
+  const { edits, rehearsal, goals = [] } = written;
+  const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
+  const change = rehearsal ?? (edits && { ...edits, base: whole(edits.base), cib: whole(edits.cib) });
+  const { epoch } = (await log.client.call({ operation: 'query', options: { noChildren: true } })).version;
+  const before = await scheduleConfigured(log.before, now);
+  const after = change ? await scheduleConfigured(change.cib, now) : before;
+  const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
+  const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
+  const scope = [
+    ...(impact?.effects ?? []).map(({ subject }) => subject),
+    ...named.flatMap((resource) => [...within(resource)].map(({ id }) => id)),
+    ...withNewActions(before, after),
+  ];
+  return {
+    ...{ before, impact, goals, epoch, cib: after.cib, busy: busyIn(before), earlierRequests: log.earlierRequests },
+    scope: new Set(scope.map(withoutInstance)),
+  };
+}
+
+/** An action that was due already is the change's too, if it now runs with another definition. */
+function withNewActions(before: Cluster, after: Cluster): string[] {
+  const keyOf = ({ key, node }: Action): string => `${key.replace(/:\d+/, '')} ${node?.name}`;
+  const due = new Set(pendingActions(before).map(keyOf));
+  const definitions = new Map(primitivesOf(before).map(({ id, xml }) => [id, xml]));
+  const isRedefined = ({ resource }: Action): boolean =>
+    resource !== undefined && !equal(definitions.get(resource.id) ?? resource.xml, resource.xml);
+  return pendingActions(after)
+    .filter((action) => !due.has(keyOf(action)) || isRedefined(action))
+    .map(nameOf);
+}

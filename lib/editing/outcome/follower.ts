@@ -1,0 +1,192 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isReachable } from '../../../cib/cluster/placement/instances.js';
+import { repeated } from '../../../cib/order/lists.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Daemons } from '../../command/daemons.js';
+import { revisionOf } from '../journal/past.js';
+import { awaitedLines, isSettled } from '../live/pending.js';
+import { Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../live/wait.js';
+import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
+import { attribute, type Judgement, judge, recordedFailures } from './judge.js';
+import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
+import { type OperationRecord, resultOf } from './records.js';
+import type { ResultLog } from './result-log.js';
+
+/** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
+export const OUTAGE_GRACE_MS = 60_000;
+/** How long a change that goes through another daemon may take to reach the CIB. */
+export const REACTION_GRACE_MS = 3000;
+const MAX_QUOTED_FAILURES = 4 * MAX_NAMED;
+
+interface FailedOperation extends Pick<OperationRecord, 'resource' | 'node' | 'action' | 'time'> {
+  readonly intervalMs: number;
+}
+
+export interface FollowerContext extends Waiter, Pick<Daemons, 'attributes'> {
+  /** The last lines that each operation printed. */
+  outputsOf?(failures: FailedOperation[]): Promise<readonly { lines: readonly string[]; unavailable?: string }[]>;
+  /** Called for each action as it ends. */
+  onAction?(action: ActionResult): void;
+}
+
+/** When to stop waiting. */
+export interface Ending {
+  /** Whether to stop although actions are due. */
+  givesUp(cluster: Cluster): boolean;
+  /** Whether the actions of a primitive are awaited. */
+  awaits(cluster: Cluster): (name: string) => boolean;
+  /** For how long those must have been over. */
+  graceMs(cluster: Cluster): number;
+}
+
+/** A resource whose monitor fails is restarted for ever, so the cluster never becomes idle. */
+export const repeats = (failures: readonly OperationRecord[]): boolean =>
+  repeated(failures.map(({ historyId, node, action }) => `${historyId} ${node} ${action}`)).length > 0;
+
+/** Follows one change until the cluster has finished with it. */
+export class Follower {
+  /** The results that are shown. */
+  readonly actions: ActionResult[] = [];
+  readonly revision: string | undefined;
+
+  private constructor(
+    readonly log: ResultLog,
+    readonly written: Written,
+    readonly expected: Expectation,
+    readonly context: FollowerContext,
+  ) {
+    this.revision = written.version && revisionOf(written.version);
+  }
+
+  /** @param log was opened before the change */
+  static async of(log: ResultLog, written: Written, context: FollowerContext): Promise<Follower> {
+    return new Follower(log, written, await expectationOf(log, written, context.now().getTime()), context);
+  }
+
+  /** @param isHasty end at the first failure, while the cluster still tries other nodes */
+  async follow(timeoutMs = this.context.timeoutMs, isHasty = false): Promise<Outcome> {
+    const { expected, log } = this;
+    const ending: Ending = {
+      givesUp(cluster) {
+        const { failures } = attribute(expected, log.results, cluster);
+        if (!expected.impact) return repeats(log.results.filter(({ failed }) => failed));
+        return isHasty ? failures.length > 0 : repeats(failures);
+      },
+      awaits: (cluster) => (expected.impact ? attribute(expected, log.results, cluster).isOwn : () => true),
+      graceMs: (cluster) => graceOf(judge(expected, log.results, cluster)),
+    };
+    try {
+      return await this.outcomeAt(await this.wait(ending, timeoutMs));
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return error instanceof WaitTimeout ? this.outcomeAt(error.cluster, true) : this.unknownOutcome(error);
+    }
+  }
+
+  /** @throws WaitTimeout, or another CibError if the connection is lost */
+  wait({ givesUp, awaits, graceMs }: Ending, timeoutMs = this.context.timeoutMs): Promise<Cluster> {
+    const { log, context } = this;
+    this.showResults();
+    const quiet = new Stopwatch(context);
+    // Without a DC, the status may be outdated or incomplete.
+    const isOver = (cluster: Cluster): boolean =>
+      isReachable(cluster.dc) && quiet.since(String(this.actions.length)) >= graceMs(cluster);
+    return waitForIdle(
+      log.client,
+      { ...context, timeoutMs },
+      {
+        andUntil: isOver,
+        orUntil(cluster) {
+          log.addStatus(cluster.cib);
+          if (givesUp(cluster)) return true;
+          const isFencing = cluster.nodes.some(({ unclean }) => unclean);
+          // The actions of other resources may take any time.
+          return !isSettled(cluster) && !isFencing && ![...busyIn(cluster)].some(awaits(cluster)) && isOver(cluster);
+        },
+      },
+    );
+  }
+
+  /** The outcome, if the wait ends in this state. */
+  async outcomeAt(cluster: Cluster, isTimeout = false): Promise<Outcome> {
+    const { expected, log } = this;
+    this.showResults();
+    log.addStatus(cluster.cib);
+    const { failures, unrelated, problems, deviations, disturbances, isOwn } = judge(expected, log.results, cluster);
+    const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
+    const hasFailed = failures.length > 0 || (!isTimeout && problems.length > 0);
+    const verdict = hasFailed ? 'failed' : isTimeout ? 'timed-out' : deviations.length > 0 ? 'elsewhere' : 'as-planned';
+    const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
+    return {
+      ...this.summary(verdict),
+      failures: await this.quoted(failures),
+      problems: [...problems, ...(isTimeout ? awaitedLines(cluster) : [])],
+      deviations:
+        verdict === 'as-planned'
+          ? []
+          : [...disturbances, ...(isUnfinished && verdict !== 'elsewhere' ? [] : deviations)],
+      earlierFailures: recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : [])),
+      unrelatedFailures: unrelated.map(resultOf),
+    };
+  }
+
+  private unknownOutcome({ message }: CibError): Outcome {
+    const { expected } = this;
+    const failures = this.log.results
+      .filter(
+        (each) => each.failed && !each.isMasked && expected.scope.has(each.resource) && !isSpontaneous(expected, each),
+      )
+      .map(resultOf);
+    return {
+      ...this.summary(failures.length > 0 ? 'failed' : 'unknown'),
+      ...{ failures, deviations: [], earlierFailures: [], unrelatedFailures: [] },
+      problems: [`cannot read the cluster's state: ${message}`],
+    };
+  }
+
+  private summary(verdict: Outcome['verdict']): Pick<Outcome, 'verdict' | 'revision' | 'actions' | 'undo'> {
+    const { revision } = this;
+    const undo = revision && verdict !== 'as-planned' && verdict !== 'elsewhere' && `crm cib undo ${revision}`;
+    return { verdict, revision, actions: [...this.actions], ...(undo && { undo }) };
+  }
+
+  private async quoted(failures: readonly OperationRecord[]): Promise<Failure[]> {
+    const operations = failures.slice(0, MAX_QUOTED_FAILURES).map((each) => ({
+      ...each,
+      action: each.action === 'probe' ? 'monitor' : each.action,
+      intervalMs: each.interval,
+    }));
+    const outputs = operations.length > 0 ? await this.context.outputsOf?.(operations) : [];
+    return failures.map((failure, at) => {
+      const { lines = [], unavailable } = outputs?.[at] ?? {};
+      return { ...resultOf(failure), ...(lines.length > 0 && { output: lines }), ...(unavailable && { unavailable }) };
+    });
+  }
+
+  /** Begins with the results that arrived during the commit. */
+  private showResults(): void {
+    if (this.log.onResult) return;
+    const { scope, busy, impact } = this.expected;
+    const foreign = new Set(impact ? busy : []);
+    const reloads = impact?.effects.filter(({ what }) => what === 'Reload') ?? [];
+    const reloading = new Set(reloads.map(({ subject, from }) => `${withoutInstance(subject)} ${from}`));
+    this.log.onResult = (record) => {
+      const { resource, node, action, failed, isMasked } = record;
+      if (failed && isSpontaneous(this.expected, record)) foreign.add(resource);
+      if ((action === 'probe' && (!failed || isMasked)) || (foreign.has(resource) && !scope.has(resource))) return;
+      // The status records a reload as a start.
+      const isReload = reloading.delete(`${resource} ${node}`) && action === 'start';
+      const result = resultOf(isReload ? { ...record, action: 'reload' } : record);
+      this.actions.push(result);
+      this.context.onAction?.(result);
+    };
+    for (const record of this.log.results) this.log.onResult(record);
+  }
+}
+
+function graceOf({ failures, unrelated, outages, deviations, disturbances }: Judgement): number {
+  if (failures.length > 0) return 0;
+  if (outages.length > 0) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
+  return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
+}

@@ -1,0 +1,109 @@
+/** Decides from the results so far and the cluster's state whether a change has worked. No I/O. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isRemote } from '../../../cib/cluster/model/node.js';
+import { isReachable } from '../../../cib/cluster/placement/instances.js';
+import { equal } from '../../../cib/xml/element.js';
+import { startDeferredBy } from '../live/deferred.js';
+import { type Goal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
+import { type Expectation, isSpontaneous } from './expectation.js';
+import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
+import { type OperationRecord, recordOf } from './records.js';
+
+export interface Attribution {
+  /** Whether the change is responsible for what happens to a primitive. */
+  isOwn(name: string): boolean;
+  /** What else has happened that can cause actions, except failures. */
+  readonly disturbances: readonly string[];
+  readonly failures: readonly OperationRecord[];
+}
+
+export interface Judgement extends Attribution {
+  readonly unrelated: readonly OperationRecord[];
+  readonly outages: readonly Need[];
+  readonly problems: readonly string[];
+  readonly deviations: readonly string[];
+}
+
+export const recordedFailures = ({ failedOperations }: Cluster): OperationRecord[] =>
+  failedOperations
+    .map((entry) => recordOf(entry, entry.get('rsc-id') ?? '', entry.get('uname') ?? ''))
+    .filter(({ isMasked }) => !isMasked);
+
+const RECONFIGURED = 'the configuration was changed again meanwhile (see `crm cib log`)';
+
+function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): string[] {
+  const [then, now] = [before, cluster].map(({ nodes }) =>
+    nodes.filter((node) => !isRemote(node) && isReachable(node)).map(({ name }) => name),
+  ) as [string[], string[]];
+  const [written, current] = [cib.child('configuration'), cluster.cib.child('configuration')];
+  const isAsWritten = Number(cluster.cib.get('epoch')) <= epoch && written && current && equal(written, current);
+  return [
+    ...(isAsWritten ? [] : [RECONFIGURED]),
+    ...then.filter((name) => !now.includes(name)).map((name) => `${name} left the cluster meanwhile`),
+    ...now.filter((name) => !then.includes(name)).map((name) => `${name} joined the cluster meanwhile`),
+  ];
+}
+
+/**
+ * A change is responsible for its scope. If nothing else can have caused an action, it is responsible for that too,
+ * because agents can set attributes that no plan foresees.
+ */
+export function attribute(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Attribution {
+  const { before, impact, scope, busy } = expected;
+  const disturbances = disturbancesOf(expected, cluster);
+  const failed = results.filter((each) => each.failed && !each.isMasked);
+  const isEarlier = (result: OperationRecord): boolean => isSpontaneous(expected, result);
+  const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && (disturbances.length === 0 || !impact);
+  // A cleanup or a failure-timeout can start these at any time.
+  const broken = new Set(impact ? recordedFailures(before).map(({ resource }) => resource) : []);
+  const isOwn = (name: string): boolean => scope.has(name) || (isOnlyCause && !broken.has(name));
+  return { isOwn, disturbances, failures: failed.filter((each) => isOwn(each.resource) && !isEarlier(each)) };
+}
+
+export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {
+  const { before, impact, goals, busy } = expected;
+  const attribution = attribute(expected, results, cluster);
+  const { isOwn, disturbances } = attribution;
+  const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
+  const isUnplanned = (name: string): boolean => isOwn(name) && !planned.has(name) && !busy.has(name);
+  const kept = needsOfState(placesIn(before)).filter(({ name }) => isUnplanned(name));
+  const outages = unmet([...(impact ? needsOfPlan(impact) : []), ...kept], cluster);
+  const down = new Set(outages.map(({ name }) => name));
+  const counted = new Set(attribution.failures);
+  for (const each of results) if (each.isMasked && down.has(each.resource)) counted.add(each);
+  const surprises = kept
+    .filter(({ name }) => impact && !down.has(name))
+    .filter(({ name }) => results.some(({ resource, action }) => resource === name && /^(stop|demote)$/.test(action)));
+  const missed = down.size > 0 ? [] : goals.flatMap((goal) => missOf(goal, cluster, disturbances) ?? []);
+  const texts = (isFailure: boolean): string[] =>
+    missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
+  const deviations = impact ? deviationsFrom(impact, placesIn(cluster), down) : [];
+  return {
+    ...attribution,
+    failures: [...counted],
+    unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
+    outages,
+    problems: [...outageLines(outages), ...texts(true)],
+    deviations: [
+      ...(deviations.length > 0 ? deviations : texts(false)),
+      ...surprises.map(({ name }) => `${name} was interrupted, which the plan did not foresee`),
+    ],
+  };
+}
+
+function missOf(
+  goal: Goal,
+  cluster: Cluster,
+  disturbances: readonly string[],
+): { text: string; isFailure: boolean } | undefined {
+  const problem = missedGoal(cluster, goal);
+  if (problem === undefined) return undefined;
+  const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
+  if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isFailure: false };
+  const runsElsewhere = 'before' in goal && servingNodes(placementOf(cluster, goal.id)).length > 0;
+  return {
+    text: 'id' in goal ? `${problem} (see \`crm resource why ${goal.id}\`)` : problem,
+    isFailure: !runsElsewhere && !disturbances.includes(RECONFIGURED),
+  };
+}

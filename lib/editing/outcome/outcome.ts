@@ -1,0 +1,128 @@
+import { firstOf, groupBy } from '../../../cib/order/lists.js';
+
+/** An action that has ended. */
+export interface ActionResult {
+  /** The configured id. */
+  readonly resource: string;
+  readonly node: string;
+  /** `start`, `monitor`, `probe` … */
+  readonly action: string;
+  /** Milliseconds, as is `took`. */
+  readonly interval: number;
+  readonly took: number;
+  readonly failed: boolean;
+  /** `OK`, `Timed out` …, with the exit reason. */
+  readonly result: string;
+}
+
+export interface Failure extends ActionResult {
+  /** The last lines of the agent's output or the unit's journal. */
+  readonly output?: readonly string[];
+  /** Why they could not be read. */
+  readonly unavailable?: string;
+}
+
+export const VERDICTS = ['as-planned', 'elsewhere', 'failed', 'timed-out', 'unknown'] as const;
+
+export interface Outcome {
+  readonly verdict: (typeof VERDICTS)[number];
+  /** Absent if the configuration did not change. */
+  readonly revision?: string | undefined;
+  readonly actions: readonly ActionResult[];
+  /** The failures that count against the change. */
+  readonly failures: readonly Failure[];
+  /** What does not run, or what the cluster is still waiting for. */
+  readonly problems: readonly string[];
+  /** The differences from the plan that are no failure, and what else happened meanwhile. */
+  readonly deviations: readonly string[];
+  readonly earlierFailures: readonly ActionResult[];
+  readonly unrelatedFailures: readonly ActionResult[];
+  /** The command that undoes a change that has failed. */
+  readonly undo?: string | undefined;
+  readonly trial?: TrialEnd;
+}
+
+export const TRIAL_STATES = ['confirmed', 'rolled-back', 'pending'] as const;
+
+export interface TrialEnd {
+  /** A `pending` trial is left to the cluster's timer. */
+  readonly state: (typeof TRIAL_STATES)[number];
+  /** After a rollback: all that ran before the change runs again. */
+  readonly recovered?: boolean;
+  /** The actions of the recovery. */
+  readonly actions?: readonly ActionResult[];
+  readonly cleaned?: readonly ActionResult[];
+  readonly problems: readonly string[];
+}
+
+export const isSuccess = ({ verdict, trial }: Outcome): boolean =>
+  (verdict === 'as-planned' || verdict === 'elsewhere') && (trial?.state ?? 'confirmed') === 'confirmed';
+
+export const MAX_NAMED = 8;
+
+export function actionText({ action, resource, node, failed, result, took }: ActionResult): string {
+  const end = failed ? `FAILED: ${result}` : 'ok';
+  return `  ${action.padEnd(8)} ${resource} on ${node}: ${end} (${(took / 1000).toFixed(1)} s)`;
+}
+
+/** Such as `start of web on node1, node2`, for each resource and action. */
+export const operationsText = (results: readonly ActionResult[]): string =>
+  firstOf(
+    [...groupBy(results, ({ action, resource }) => `${action} of ${resource}`)].map(
+      ([operation, same]) => `${operation} on ${firstOf([...new Set(same.map(({ node }) => node))], MAX_NAMED)}`,
+    ),
+    MAX_NAMED,
+    '; ',
+  );
+
+/** Nodes share a line if the operation failed in the same words. */
+function failureLines(failures: readonly Failure[]): string[] {
+  const groups = groupBy(failures, (each) => JSON.stringify([each.resource, each.action, each.result, each.output]));
+  const lines = [...groups.values()].slice(0, MAX_NAMED).flatMap((same) => {
+    const { result, output = [] } = same[0] as Failure;
+    return [`${operationsText(same)}: ${result}`, ...output.map((line) => `  | ${line}`)];
+  });
+  const reasons = new Set(failures.flatMap(({ unavailable }) => unavailable ?? []));
+  return [
+    ...lines,
+    ...(groups.size > MAX_NAMED ? [`and ${groups.size - MAX_NAMED} more failures`] : []),
+    ...[...reasons].map((reason) => `no output: ${reason}`),
+  ];
+}
+
+const HEADINGS: Readonly<Record<Outcome['verdict'], string>> = {
+  'as-planned': 'went as planned',
+  elsewhere: 'ended elsewhere than planned',
+  failed: 'was written, but failed',
+  'timed-out': 'was written, but the time ran out',
+  unknown: 'was written, but its outcome is unknown',
+};
+
+/** A heading, and indented details. */
+export function verdictLines(outcome: Outcome): string[] {
+  const { verdict, revision, failures, problems, deviations, earlierFailures, unrelatedFailures, undo } = outcome;
+  const named = (label: string, results: readonly ActionResult[]): string[] =>
+    results.length > 0 ? [`${label} (not counted): ${operationsText(results)}`] : [];
+  const details = [
+    ...failureLines(failures),
+    ...problems,
+    ...deviations.slice(0, MAX_NAMED),
+    ...(deviations.length > MAX_NAMED ? [`and ${deviations.length - MAX_NAMED} more differences`] : []),
+    ...named('failed before the change', earlierFailures),
+    ...named('failed meanwhile', unrelatedFailures),
+    ...(undo ? [`to undo the change: ${undo}`] : []),
+  ];
+  return [`${revision ? `Change ${revision}` : 'The change'} ${HEADINGS[verdict]}.`, ...details.map(indented)];
+}
+
+const indented = (line: string): string => `  ${line}`;
+
+export function trialLines({ state, recovered, cleaned = [], problems }: TrialEnd): string[] {
+  const heading = {
+    confirmed: 'The change is confirmed.',
+    pending: "The change is still in effect; the cluster's timer will roll it back.",
+    'rolled-back': `The change was rolled back, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered.`,
+  }[state];
+  const details = [...(cleaned.length > 0 ? [`cleaned up: ${operationsText(cleaned)}`] : []), ...problems];
+  return [heading, ...details.map(indented)];
+}

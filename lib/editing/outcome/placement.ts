@@ -1,0 +1,82 @@
+/** Compares where resources run with a plan, or with an earlier state. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { type Instance, instancesWithin, isInService } from '../../../cib/cluster/placement/instances.js';
+import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { firstOf, groupBy } from '../../../cib/order/lists.js';
+import type { Effect, Impact } from '../impact/impact.js';
+import { startDeferredBy } from '../live/deferred.js';
+import { instancesNamed } from '../live/state.js';
+import { MAX_NAMED } from './outcome.js';
+
+/** The instances that are in service, by configured id. */
+export type Places = ReadonlyMap<string, readonly Instance[]>;
+
+export const placesIn = (cluster: Cluster): Places =>
+  groupBy(primitivesOf(cluster).flatMap(instancesWithin).filter(isInService), ({ primitive }) =>
+    withoutInstance(primitive.id),
+  );
+
+const nodesOf = (places: Places, name: string, asPrimary: boolean): string[] =>
+  (places.get(name) ?? []).filter(({ isPromoted }) => isPromoted || !asPrimary).map(({ place }) => place.name);
+
+/** A resource has to run on some node, or to have a primary. */
+export interface Need {
+  readonly name: string;
+  readonly asPrimary: boolean;
+}
+
+const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what === 'Re-promote';
+
+export const needsOfPlan = ({ effects }: Impact): Need[] =>
+  effects
+    .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
+    .map((effect) => ({ name: withoutInstance(effect.subject), asPrimary: isPromotion(effect) }));
+
+export const needsOfState = (places: Places): Need[] =>
+  [...places].map(([name, instances]) => ({ name, asPrimary: instances.some(({ isPromoted }) => isPromoted) }));
+
+function isStoppedOnPurpose(cluster: Cluster, name: string): boolean {
+  const [resource] = instancesNamed(cluster, name);
+  return !resource || resource.removed || isDisabled(resource) || startDeferredBy(cluster, name).length > 0;
+}
+
+/** The needs that are not met, unless somebody has stopped or deleted the resource, or what it depends on. */
+export function unmet(needs: readonly Need[], cluster: Cluster): Need[] {
+  const places = placesIn(cluster);
+  return needs
+    .filter(({ name, asPrimary }) => nodesOf(places, name, asPrimary).length === 0)
+    .filter(({ name }) => !isStoppedOnPurpose(cluster, name))
+    .map(({ name }) => ({ name, asPrimary: places.has(name) }));
+}
+
+export const outageLines = (needs: readonly Need[]): string[] =>
+  [...groupBy(needs, ({ asPrimary }) => (asPrimary ? 'not promoted' : 'not running'))].map(([state, same]) => {
+    const names = [...new Set(same.map(({ name }) => name))];
+    return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
+  });
+
+/** A line for each planned action that has ended differently. @param skipped resources that are reported otherwise */
+export function deviationsFrom({ effects, unknown }: Impact, places: Places, skipped: ReadonlySet<string>): string[] {
+  const planned = groupBy(effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
+  const deviationOf = (name: string, effect: Effect, siblings: readonly Effect[]): string | undefined => {
+    const { what, from, to, alternatives = [] } = effect;
+    const asPrimary = isPromotion(effect) || what === 'Demote';
+    const nodes = nodesOf(places, name, asPrimary);
+    const state = asPrimary ? 'promoted' : 'running';
+    if (what === 'Stop' || what === 'Demote') {
+      const arrivals = siblings.filter((each) => (asPrimary ? isPromotion(each) : each.what !== 'Stop'));
+      const mayReturn = arrivals.some((each) => [each.to, ...(each.alternatives ?? [])].includes(from));
+      return nodes.includes(from ?? '') && !mayReturn ? `${name} is still ${state} on ${from}` : undefined;
+    }
+    // A plan that admits doubt may list a move that depends on timing.
+    const allowed = [to, ...alternatives, unknown && from];
+    if (to === undefined || nodes.some((node) => allowed.includes(node))) return undefined;
+    return nodes.length > 0 ? `${name} is ${state} on ${nodes.join(', ')}, not on ${to}` : `${name} is not ${state}`;
+  };
+  const lines = [...planned].flatMap(([name, own]) =>
+    skipped.has(name) ? [] : own.flatMap((effect) => deviationOf(name, effect, own) ?? []),
+  );
+  return [...new Set(lines)];
+}

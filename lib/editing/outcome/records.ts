@@ -1,0 +1,81 @@
+/** Reads the operations that a CIB or a patchset records. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import {
+  Execution,
+  Exit,
+  effectiveExit,
+  expectedExit,
+  historyKey,
+  intervalOf,
+  isMaskedProbe,
+} from '../../../cib/cluster/history/operation.js';
+import { executionText, exitText } from '../../../cib/cluster/history/text.js';
+import { parsePath } from '../../../cib/patch/path.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { printable } from '../../os/logging/printable.js';
+import type { ActionResult } from './outcome.js';
+
+export interface OperationRecord extends ActionResult {
+  /** With the instance number of a unique clone. */
+  readonly historyId: string;
+  /** Identifies the request. All results of a recurring monitor share it. */
+  readonly request: string;
+  /** Identifies the result. */
+  readonly key: string;
+  /** The transition's number, and its DC. */
+  readonly transition: string;
+  readonly hasEnded: boolean;
+  /** A probe has found that the resource cannot run on this node. That is normal for a node that need not run it. */
+  readonly isMasked: boolean;
+  /** Milliseconds since 1970. */
+  readonly time: number;
+}
+
+const PROBE_RESULTS: readonly number[] = [Exit.ok, Exit.notRunning, Exit.runningPromoted];
+
+export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
+  const [status, exit] = [Number(entry.get('op-status')), effectiveExit(Number(entry.get('rc-code')))];
+  const [task = '', interval] = [entry.get('operation'), intervalOf(entry)];
+  const isProbe = task === 'monitor' && interval === 0;
+  const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
+  const isExpected = isProbe ? PROBE_RESULTS.includes(exit) : exit === expectedExit(entry);
+  const transitionKey = entry.get('transition-key') ?? '';
+  const [, number, , dc] = transitionKey.split(':');
+  const request = `${node} ${historyKey(entry)} ${transitionKey}`;
+  const result = [status === Execution.done ? exitText(exit) : executionText(status), entry.get('exit-reason')];
+  return {
+    ...{ resource: withoutInstance(historyId), historyId, node, interval, request, hasEnded },
+    action: isProbe ? 'probe' : task,
+    took: Number(entry.get('exec-time')) || 0,
+    failed: hasEnded && (status !== Execution.done || !isExpected),
+    result: printable(result.filter(Boolean).join(': ')),
+    key: `${request} ${status} ${exit}`,
+    transition: `${number}:${dc}`,
+    isMasked: isMaskedProbe(entry),
+    time: Number(entry.get('last-rc-change')) * 1000,
+  };
+}
+
+export const resultOf = ({ resource, node, action, interval, took, failed, result }: ActionResult): ActionResult => ({
+  ...{ resource, node, action, interval, took, failed, result },
+});
+
+/** @param node and `historyId` are those of the element's ancestors */
+export function recordsIn(element: Element | undefined, node = '', historyId = ''): OperationRecord[] {
+  if (!element || element.name === 'configuration' || element.name === 'transient_attributes') return [];
+  const { name, id = '' } = element;
+  if (name === 'lrm_rsc_op') return element.get('operation') === 'notify' ? [] : [recordOf(element, historyId, node)];
+  const place = name === 'node_state' ? (element.get('uname') ?? id) : node;
+  return element.elements().flatMap((child) => recordsIn(child, place, name === 'lrm_resource' ? id : historyId));
+}
+
+/** @param nameOf gives a node's name for its id */
+export function recordsInPatch(patch: Element, nameOf: (id: string) => string): OperationRecord[] {
+  return patch.elements('change').flatMap((change) => {
+    const path = change.get('path') ?? '';
+    if (!path.startsWith('/cib/status')) return [];
+    const steps = parsePath(path);
+    const idOf = (tag: string): string => steps.find(({ name }) => name === tag)?.id ?? '';
+    return recordsIn(change, nameOf(idOf('node_state')), idOf('lrm_resource'));
+  });
+}

@@ -1,0 +1,111 @@
+/** After a rollback: clears the failures that the change caused, and waits for the resources to run again. */
+
+import { whereActive } from '../../../cib/cluster/kinds/status.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isRemote } from '../../../cib/cluster/model/node.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { isReachable } from '../../../cib/cluster/placement/instances.js';
+import { CibError } from '../../../cib/result/error.js';
+import { withClient } from '../../clients/with-client.js';
+import { awaitedLines } from '../live/pending.js';
+import { WaitTimeout } from '../live/wait.js';
+import { isSpontaneous } from './expectation.js';
+import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
+import { recordedFailures } from './judge.js';
+import { type Outcome, operationsText, type TrialEnd } from './outcome.js';
+import { type Need, needsOfState, outageLines, placesIn, unmet } from './placement.js';
+import { type OperationRecord, resultOf } from './records.js';
+
+/** After any other failure, the state of the service is for an operator to judge. */
+const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);
+
+/** @param notes on the rollback itself */
+export async function followRecovery(
+  follower: Follower,
+  outcome: Outcome,
+  notes: readonly string[],
+): Promise<TrialEnd> {
+  const { log, expected } = follower;
+  const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
+  const isAffected = (name: string): boolean =>
+    own.has(name) || follower.actions.some(({ resource }) => resource === name);
+  // Their actions have the failed configuration, also those that end after the rollback.
+  const transitions = new Set(log.transitions);
+  const failures = (ofChange: boolean): OperationRecord[] =>
+    log.results
+      .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
+      .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
+  const needs = needsOfState(placesIn(expected.before));
+  const outagesIn = (cluster: Cluster): Need[] => unmet(needs, cluster).filter(({ name }) => isAffected(name));
+  const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
+    follower.wait({ givesUp: () => repeats(failures(false)), awaits: () => isAffected, graceMs });
+  const cleaned: OperationRecord[] = [];
+  const problems: string[] = [];
+  const remarks = [...notes];
+  try {
+    // A failure's record makes the cluster stop what is left of the service, so it stays until then.
+    const idle = await wait(() => 0);
+    for (const failure of cleanable(failures(true), failures(false), idle)) {
+      await clean(follower, failure, idle).then(
+        () => cleaned.push(failure),
+        (error: unknown) => remarks.push(`cannot clean up ${operationsText([failure])}: ${linesOf(error)[0]}`),
+      );
+    }
+    const isCleared = (cluster: Cluster): boolean =>
+      cleaned.every(
+        (each) => attributeOf(cluster, each, 'fail-count') === attributeOf(expected.before, each, 'fail-count'),
+      );
+    const cluster = await wait((now) => {
+      if (failures(false).length > 0) return 0;
+      if (!isCleared(now)) return REACTION_GRACE_MS;
+      const isExplained = recordedFailures(now).some(({ resource }) => own.has(resource));
+      return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
+    });
+    problems.push(...outageLines(outagesIn(cluster)));
+  } catch (error) {
+    problems.push(...linesOf(error));
+  }
+  const again = failures(false);
+  if (again.length > 0) remarks.push(`failed after the rollback: ${operationsText(again)}`);
+  return {
+    state: 'rolled-back',
+    recovered: problems.length === 0 && !repeats(again),
+    actions: follower.actions.slice(outcome.actions.length),
+    cleaned: cleaned.map(resultOf),
+    problems: [...remarks, ...problems],
+  };
+}
+
+function linesOf(error: unknown): string[] {
+  if (!(error instanceof CibError)) throw error;
+  return [error.message, ...(error instanceof WaitTimeout ? awaitedLines(error.cluster) : [])];
+}
+
+/** A node has one failure record for a resource, so all of its new failures there must be cleanable. */
+function cleanable(caused: OperationRecord[], later: OperationRecord[], cluster: Cluster): OperationRecord[] {
+  const placeOf = ({ historyId, node }: OperationRecord): string => `${historyId} ${node}`;
+  const spared = new Set([...later, ...caused.filter(({ action }) => !CLEANED_ACTIONS.has(action))].map(placeOf));
+  const chosen = caused.filter((each) => !spared.has(placeOf(each)) && isReachable(findNode(cluster, each.node)));
+  return [...new Map(chosen.map((each) => [`${each.node} ${attributeName(each, '')}`, each])).values()];
+}
+
+const attributeName = ({ historyId, action, interval }: OperationRecord, prefix: string): string =>
+  `${prefix}-${historyId}#${action === 'probe' ? 'monitor' : action}_${interval}`;
+
+const attributeOf = (cluster: Cluster, failure: OperationRecord, prefix: string): string | undefined =>
+  findNode(cluster, failure.node)?.attributes.get(attributeName(failure, prefix));
+
+/** Puts the fail count back to what it was, and removes the failure's record. The rest of the history stays. */
+async function clean({ context, expected }: Follower, failure: OperationRecord, cluster: Cluster): Promise<void> {
+  const { historyId, node: name } = failure;
+  const node = findNode(cluster, name);
+  const remote = node !== undefined && isRemote(node);
+  const updates = ['fail-count', 'last-failure'].map((prefix) => ({
+    ...{ name: attributeName(failure, prefix), node: name, remote },
+    value: attributeOf(expected.before, failure, prefix),
+  }));
+  const host = node?.remote && whereActive(node.remote).node;
+  const route = host ? { node: host.name, remote: name } : { node: name };
+  await withClient(context.controller(), (controller) => controller.forget(historyId, { ...route, failureOnly: true }));
+  await withClient(context.attributes(), (attributes) => attributes.update(updates));
+}

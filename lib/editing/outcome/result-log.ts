@@ -1,0 +1,63 @@
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient, LiveClient } from '../../clients/cib/client.js';
+import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
+import { type OperationRecord, recordsIn, recordsInPatch } from './records.js';
+
+/**
+ * The results of all operations since a moment. The status keeps only each resource's latest ones, so they are taken
+ * from its patchsets. Where those are not available, the follower's queries supply them.
+ */
+export class ResultLog {
+  readonly results: OperationRecord[] = [];
+  /** The transitions that have begun an operation. */
+  readonly transitions = new Set<string>();
+  /** The requests that precede the log. */
+  readonly earlierRequests: ReadonlySet<string>;
+  onResult: ((result: OperationRecord) => void) | undefined;
+  private readonly known: Set<string>;
+
+  /** @param before the whole CIB at the start */
+  private constructor(
+    readonly client: CibClient,
+    readonly before: Element,
+    readonly close: () => void,
+  ) {
+    const earlier = recordsIn(before);
+    this.known = new Set(earlier.map(({ key }) => key));
+    this.earlierRequests = new Set(earlier.map(({ request }) => request));
+  }
+
+  /** Call it just before the change. @throws CibError `EACCES` if ACLs hide the status */
+  static async open(client: CibClient): Promise<ResultLog> {
+    let log: ResultLog | undefined;
+    const subscribe = () => (client as LiveClient).subscribe(({ patch }) => log?.addPatch(patch));
+    const isPacemaker = (await client.installedScheduler?.()) !== undefined;
+    const before = requireVisibleRoot(await queryCib(client));
+    if (!before.child('status')) throw new CibError('EACCES', 'cannot follow the change: ACLs hide the status');
+    const unsubscribe = isPacemaker ? undefined : await subscribe().catch(ignoreCode('EACCES'));
+    log = new ResultLog(client, before, () => unsubscribe?.());
+    return log;
+  }
+
+  addStatus(cib: Element): void {
+    const records = recordsIn(cib).filter(({ key }) => !this.known.has(key));
+    this.add(records.sort((a, b) => a.time - b.time));
+  }
+
+  private addPatch(patch: Element): void {
+    const status = this.before.child('status');
+    this.add(recordsInPatch(patch, (id) => status?.child('node_state', id)?.get('uname') ?? id));
+  }
+
+  private add(records: readonly OperationRecord[]): void {
+    for (const record of records) {
+      if (this.known.has(record.key)) continue;
+      this.known.add(record.key);
+      this.transitions.add(record.transition);
+      if (!record.hasEnded) continue;
+      this.results.push(record);
+      this.onResult?.(record);
+    }
+  }
+}

@@ -1,0 +1,74 @@
+/** Ends a trial commit by its outcome: confirms it, or rolls it back. */
+import { withoutEndedHolds } from '../../../cib/merge/holds.js';
+import { invertRenames } from '../../../cib/merge/recorded.js';
+import type { Version } from '../../../cib/operations/request.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { confirmTrial, pendingTrial, rollbackComment } from '../../clients/cib/trial.js';
+import { withStatus } from '../impact/edits.js';
+import { revisionOf } from '../journal/past.js';
+import { wasRolledBack } from '../shadow/branch.js';
+import { Transaction } from '../transaction.js';
+import type { Edits } from '../workspace/merge.js';
+import type { Follower } from './follower.js';
+import { isSuccess, type Outcome, operationsText, type TrialEnd } from './outcome.js';
+import { followRecovery } from './recovery.js';
+
+/** The share of a trial's time that is left for the client's rollback, which precedes the cluster's. */
+const ROLLBACK_SHARE = 0.1;
+
+/** @param onVerdict gets the outcome before the trial ends */
+export async function followTrial(follower: Follower, onVerdict?: (outcome: Outcome) => void): Promise<Outcome> {
+  const { log, context, written } = follower;
+  const { edits, version } = written;
+  const trial = await pendingTrial(log.client).catch(ignoreCibError);
+  const leftMs = trial && version && (trial.deadline - context.now().getTime()) * (1 - ROLLBACK_SHARE);
+  const timeoutMs = leftMs === undefined ? undefined : Math.max(1, Math.min(leftMs, context.timeoutMs || leftMs));
+  const { undo, ...outcome } = await follower.follow(timeoutMs, true);
+  onVerdict?.(outcome);
+  if (!edits || !version) return outcome;
+  const end = await endTrial(follower, edits, version, outcome).catch((error: unknown): TrialEnd => {
+    if (!(error instanceof CibError)) throw error;
+    const step = isSuccess(outcome) ? 'confirm' : 'roll back';
+    return { state: 'pending', problems: [`cannot ${step}: ${error.message}`, ...error.details] };
+  });
+  return { ...outcome, ...(undo && end.state !== 'rolled-back' && { undo }), trial: end };
+}
+
+async function endTrial(follower: Follower, edits: Edits, version: Version, outcome: Outcome): Promise<TrialEnd> {
+  const [{ client }, revision] = [follower.log, revisionOf(version)];
+  if ((await pendingTrial(client))?.revision !== revision) {
+    if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
+      return followRecovery(follower, outcome, ["the cluster's timer ended the trial"]);
+    const remedy = isSuccess(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
+    return { state: 'confirmed', problems: [`another command has confirmed it${remedy}`] };
+  }
+  if (isSuccess(outcome)) {
+    await confirmTrial(client, revision);
+    return { state: 'confirmed', problems: [] };
+  }
+  const kept = await revert(follower, edits, version, outcome);
+  // If this fails, the timer finds nothing left to roll back.
+  await confirmTrial(client, revision).catch(ignoreCibError);
+  return followRecovery(follower, outcome, kept);
+}
+
+/** Commits the inverse, as `cib undo REVISION theirs` does. @returns what later changes have kept in place */
+async function revert({ log, context }: Follower, edits: Edits, version: Version, outcome: Outcome): Promise<string[]> {
+  // The merge asks the journal for the renames since the version of its base.
+  const base = withStatus(edits.cib, undefined).set('epoch', String(version.epoch)).set('num_updates', '0');
+  const cib = withoutEndedHolds(edits.base, edits.cib);
+  const inverse: Edits = { base, cib, renames: invertRenames(edits.renames ?? []), purpose: 'undo' };
+  const reason =
+    outcome.failures.length > 0 ? `${operationsText(outcome.failures.slice(0, 1))} failed` : outcome.verdict;
+  const note = { comment: `${rollbackComment(revisionOf(version))}${reason}` };
+  const kept = new Set<string>();
+  await Transaction.of(log.client, inverse, {
+    ...{ now: context.now, checks: 'none', prefer: 'theirs', note },
+    removal: { waiter: context },
+  }).commit({
+    merged(_, discarded) {
+      for (const { subject } of discarded) kept.add(`kept because of a later change: ${subject}`);
+    },
+  });
+  return [...kept];
+}

@@ -1,0 +1,23 @@
+import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
+import { noting } from '../lib/clients/cib/forced.js';
+import type { Environment, Session } from './session.js';
+
+/** The CIB that an environment names. A live connection reconnects, so that the shell survives the loss of its node. */
+export async function connect(session: Session, env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
+  if (session.outside.cib) return session.outside.cib();
+  const { openCib } = await import('../lib/clients/cib/open.js');
+  const open = () => openCib(env, 'crm', undefined, { unchecked: true });
+  const first = await open();
+  if (first.backend !== 'live') return first;
+  const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
+  const { watchingTrials } = await import('../lib/editing/transaction.js');
+  const reconnecting = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
+  const client = noting(reconnecting, () => ({ subcommand: subcommandOf(session) }));
+  return warnsOfTrials ? watchingTrials(client, session.now, (text) => session.say('warning', text)) : client;
+}
+
+function subcommandOf({ prompter, line, command, commandArguments }: Session): string | undefined {
+  // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
+  const words = [...command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...commandArguments];
+  return prompter || line > 0 ? words.join(' ') : undefined;
+}

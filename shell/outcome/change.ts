@@ -1,0 +1,51 @@
+/** What a line has done to the cluster, and which of crm's options apply to that. */
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { ResultLog, Written } from '../../lib/editing/outcome.js';
+import type { CommandResult } from '../level.js';
+import type { Preview } from '../plan/preview.js';
+import type { Session } from '../session.js';
+
+export interface LineChange {
+  /** It has committed to a running cluster, or found nothing left to commit. */
+  hasCommitted?: boolean;
+  /** Runs the line's command in another session. Absent if a dry run cannot preview it, or has done so. */
+  rerun?: ((other: Session) => Promise<CommandResult | undefined> | CommandResult | undefined) | undefined;
+  /** The plan that has passed --if-plan and --no-interrupt. */
+  admitted?: Preview;
+  isDiffShown?: boolean;
+  isPlanShown?: boolean;
+  /** Open from just before the change, on a connection of its own. */
+  log?: ResultLog | undefined;
+  written?: Written;
+}
+
+/** The exit status if a change was written, but did not work. */
+export const EXIT_FAILED_CHANGE = 3;
+
+export const DEFAULT_TRIAL_MS = 600_000;
+
+/** The option that can refuse a change, if one is given. */
+export function safeguardOf({ options }: Session): string | undefined {
+  if (options.ifPlan !== undefined) return '--if-plan';
+  return options.noInterrupt ? '--no-interrupt' : options.rollbackOnFailure ? '--rollback-on-failure' : undefined;
+}
+
+/** In a script or at the prompt, the safeguards are meant for `cib commit`, and not for the edits of a copy. */
+export const isGuarded = (session: Session, isShadow: boolean): boolean =>
+  safeguardOf(session) !== undefined && !(isShadow && (session.line > 0 || session.prompter !== undefined));
+
+/** The timer of a commit that names none. */
+export const trialTime = (session: Session, isShadow: boolean): number | undefined =>
+  session.options.rollbackOnFailure && isGuarded(session, isShadow) ? DEFAULT_TRIAL_MS : undefined;
+
+/** How the outcome of a change is reported. */
+export function reportingOf({ options, editor }: Session): 'follow' | 'wait' | 'prompt' | undefined {
+  if (options.follow || options.rollbackOnFailure) return 'follow';
+  if (options.wait) return 'wait';
+  return editor && options.format === 'text' ? 'prompt' : undefined;
+}
+
+/** Whether a commit needs more than to be written. A dry run applies the safeguards to its sum. */
+export const isObserved = (session: Session, { backend }: Pick<CibClient, 'backend'>): boolean =>
+  !session.previews &&
+  (isGuarded(session, backend === 'shadow') || (backend === 'live' && reportingOf(session) !== undefined));

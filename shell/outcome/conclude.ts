@@ -1,0 +1,101 @@
+/** The end of a line that has changed the cluster: -w, --follow, --rollback-on-failure, or the prompt's report. */
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import {
+  actionText,
+  Follower,
+  followTrial,
+  isSuccess,
+  type Outcome,
+  type ResultLog,
+  trialLines,
+  verdictLines,
+} from '../../lib/editing/outcome.js';
+import { warnIfRestricted } from '../levels/schedule.js';
+import { report } from '../report.js';
+import type { LineResult } from '../run.js';
+import type { Session } from '../session.js';
+import { awaitGoals } from '../wait.js';
+import { EXIT_FAILED_CHANGE, type LineChange, reportingOf } from './change.js';
+import { closeLog, openLog } from './observe.js';
+import { followAtPrompt } from './prompt.js';
+import { followerContext, paintedLines, showPlan } from './reporting.js';
+import { OUTCOME_OUTPUT } from './shape.js';
+
+export async function conclude(session: Session, line: LineResult): Promise<LineResult> {
+  const { change } = session;
+  const failed = (status: number): LineResult => ({
+    ...line,
+    ok: false,
+    status,
+    isFailedChange: status === EXIT_FAILED_CHANGE,
+  });
+  try {
+    // A trial has to end, even if its command failed afterwards.
+    const isDue = line.ok || (session.options.rollbackOnFailure && change.written?.version);
+    const status = isDue ? await reportOn(session, change) : 0;
+    return status === 0 ? line : failed(status);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    report(session, error);
+    return failed(change.written?.version && reportingOf(session) === 'follow' ? EXIT_FAILED_CHANGE : 1);
+  } finally {
+    await closeLog(change);
+  }
+}
+
+/** @returns the exit status */
+async function reportOn(session: Session, change: LineChange): Promise<number> {
+  const reporting = reportingOf(session);
+  if (reporting === 'prompt') await followAtPrompt(session, change).catch(ignoreCibError);
+  if (reporting === 'wait') return (await waitAndWarn(session, change)) ? 0 : 1;
+  if (reporting !== 'follow') return 0;
+  await openLog(session);
+  if (!isSuccess(await follow(session, change, change.log as ResultLog))) return EXIT_FAILED_CHANGE;
+  return !session.options.wait || (await awaitGoals(session, change.written?.goals)) ? 0 : 1;
+}
+
+async function follow(session: Session, change: LineChange, log: ResultLog): Promise<Outcome> {
+  const { answer, console, options } = session;
+  const print = (lines: readonly string[]): void => {
+    console.progress?.('');
+    if (!answer) session.narrate(lines.map((text) => `${session.mask.hide(text)}\n`).join(''));
+  };
+  const printVerdict = (outcome: Outcome): void => print(paintedLines(session, outcome, verdictLines(outcome)));
+  const follower = await Follower.of(log, change.written ?? {}, {
+    ...(await followerContext(session, log)),
+    onAction: (action) => print([actionText(action)]),
+  });
+  await warnIfRestricted(session, log.client);
+  if (!answer) showPlan(session, change, follower);
+  let outcome: Outcome;
+  if (options.rollbackOnFailure && follower.revision) {
+    print([
+      `Change ${follower.revision} is on trial: if this command is interrupted, the cluster's timer rolls it back.`,
+    ]);
+    outcome = await followTrial(follower, (early) => {
+      printVerdict(early);
+      if (!isSuccess(early)) print(['Rolling back:']);
+    });
+    if (outcome.trial) print(paintedLines(session, outcome, trialLines(outcome.trial)));
+  } else {
+    outcome = await follower.follow();
+    printVerdict(outcome);
+  }
+  answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
+  if (answer && !isSuccess(outcome))
+    session.say('error', [...verdictLines(outcome), ...(outcome.trial ? trialLines(outcome.trial) : [])].join('\n'));
+  return outcome;
+}
+
+/** The verdict does not affect the exit status, or how long the wait takes. */
+async function waitAndWarn(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
+  // `awaitGoals` reports the goals.
+  const { goals, ...change } = written;
+  const follower = log && (await Follower.of(log, change, await followerContext(session, log)).catch(ignoreCibError));
+  return awaitGoals(session, goals, async (cluster, isTimeout) => {
+    const outcome = await follower?.outcomeAt(cluster, isTimeout);
+    if (!outcome) return;
+    session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
+    if (outcome.verdict !== 'as-planned') session.say('warning', verdictLines(outcome).join('\n'));
+  });
+}

@@ -1,0 +1,100 @@
+/** What happens just before a change: the safeguards see its plan, and the log of results opens. */
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { PreviewClient } from '../../lib/clients/cib/preview.js';
+import { ResultLog } from '../../lib/editing/outcome.js';
+import type { Reviewer } from '../../lib/editing/transaction.js';
+import { connect } from '../connection.js';
+import { planOfCopy } from '../dry-run/report.js';
+import { statusChanges } from '../dry-run/status-changes.js';
+import { onCancel, throwIfInterrupted } from '../interruption.js';
+import { describeEdits } from '../levels/plans.js';
+import { type Console, redirected, type Session } from '../session.js';
+import { PLAIN } from '../syntax/paint.js';
+import { isGuarded, type LineChange, reportingOf } from './change.js';
+import { admitPlan } from './safeguards.js';
+
+/** @throws CibError if the user has asked to follow the change, and that is not possible */
+export async function openLog(session: Session): Promise<void> {
+  const [{ change }, reporting] = [session, reportingOf(session)];
+  if (change.log || reporting === undefined) return;
+  const open = async (): Promise<ResultLog> => {
+    const client = await connect(session, { ...session.env, CIB_shadow: undefined }, { warnsOfTrials: false });
+    return ResultLog.open(client).catch(async (error: unknown) => {
+      await client.close();
+      throw error;
+    });
+  };
+  change.log = await (reporting === 'follow' ? open() : open().catch(ignoreCibError));
+  onCancel(() => closeLog(change));
+  throwIfInterrupted();
+}
+
+export async function closeLog({ log }: LineChange): Promise<void> {
+  log?.close();
+  await log?.client.close();
+}
+
+/** The part of a commit's reviewer that serves the safeguards and the verdict. */
+export function observer(session: Session, { backend }: CibClient): Reviewer {
+  const { change, options } = session;
+  const checksPlan = isGuarded(session, backend === 'shadow') && (options.ifPlan !== undefined || options.noInterrupt);
+  return {
+    admits:
+      checksPlan && !change.written?.rehearsal
+        ? async (edits, impact) => admitPlan(session, { ...(await describeEdits(session, edits)), impact })
+        : undefined,
+    async approved(edits, impact) {
+      if (backend === 'live') await openLog(session);
+      change.written = { ...change.written, edits, impact: change.written?.impact ?? impact };
+    },
+    written(version) {
+      change.written = { ...change.written, version };
+    },
+  };
+}
+
+/** A tool may send several requests, also to other daemons. So its plan comes from a dry run of the command. */
+export async function observeTool(session: Session, { backend }: Pick<CibClient, 'backend'>): Promise<void> {
+  const { change } = session;
+  const { rerun } = change;
+  change.rerun = undefined;
+  if (rerun && isGuarded(session, backend === 'shadow')) await rehearse(session, rerun, admitCopy);
+  else if (rerun) await rehearse(session, rerun).catch(ignoreCibError);
+  if (backend === 'live') await openLog(session);
+}
+
+const MUTE: Console = { out() {}, err() {}, paint: PLAIN, color: false };
+
+async function rehearse(
+  session: Session,
+  rerun: NonNullable<LineChange['rerun']>,
+  admit?: (session: Session, copy: PreviewClient) => Promise<void>,
+): Promise<void> {
+  const other = session.fork({ dryRun: true, format: 'text', rollbackOnFailure: false });
+  other.prompter = undefined;
+  try {
+    const result = await redirected(MUTE, async () => rerun(other));
+    const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');
+    if (result?.failed || !copy) {
+      const errors = [...other.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
+      throw new CibError('EINVAL', errors.trim() || 'the command has no plan; nothing was changed');
+    }
+    const { base, cib, stops } = copy;
+    session.change.written = { rehearsal: { base, cib, stops } };
+    await admit?.(session, copy);
+  } finally {
+    await other.close();
+  }
+}
+
+async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {
+  const { options, change, env } = session;
+  if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0)) {
+    const problem = '--rollback-on-failure needs a single change of the configuration, and this command makes others';
+    throw new CibError('ENOTSUP', `${problem}; nothing was changed (--follow reports the outcome)`);
+  }
+  const { diff, impact } = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
+  await admitPlan(session, { changes: [], ...diff, impact });
+  change.written = { ...change.written, impact };
+}

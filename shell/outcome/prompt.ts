@@ -1,0 +1,64 @@
+/** At the prompt, a change is followed for a few seconds or until a key is pressed, and then in the background. */
+import { realSleep } from '../../lib/clients/cib/changes.js';
+import { actionText, Follower, type FollowerContext, type Outcome, verdictLines } from '../../lib/editing/outcome.js';
+import type { Session } from '../session.js';
+import type { Editor } from '../terminal/editor/editor.js';
+import { clockText } from '../terminal/prompt.js';
+import type { LineChange } from './change.js';
+import { closeLog } from './observe.js';
+import { followerContext, paintedLines, showPlan } from './reporting.js';
+
+const FOREGROUND_MS = 5000;
+
+export async function followAtPrompt(session: Session, change: LineChange): Promise<void> {
+  const [{ log, written = {} }, { editor, console }] = [change, session];
+  if (!log || !editor) return;
+  // The output of a piped command is not on the screen yet.
+  let isInFront = console.aside === undefined;
+  const follower = await Follower.of(log, written, {
+    ...(await followerContext(session, log)),
+    ...untilClosed(session, editor),
+    onAction: (action) => isInFront && console.out(`${session.mask.hide(actionText(action))}\n`),
+  });
+  if (follower.expected.impact && follower.expected.scope.size === 0) return;
+  showPlan(session, change, follower);
+  const show = (outcome: Outcome): void => {
+    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && isInFront) return;
+    const lines = verdictLines(outcome).map((line) => session.mask.hide(line));
+    const [heading, ...details] = paintedLines(session, outcome, lines);
+    if (isInFront) console.out(`${[heading, ...details].join('\n')}\n`);
+    else for (const line of [`${clockText(session.now())} ${heading}`, ...details]) editor.announce(line);
+  };
+  // The log outlives the line.
+  change.log = undefined;
+  const ended = follower
+    .follow()
+    .then(
+      show,
+      (error: Error) => editor.closing.aborted || editor.announce(`cannot follow the change: ${error.message}`),
+    )
+    .finally(() => closeLog({ log }));
+  if (!isInFront) return;
+  const timer = new AbortController();
+  const timeout = realSleep(FOREGROUND_MS, timer.signal).then(
+    () => 'timeout' as const,
+    () => undefined,
+  );
+  const end = await editor.unlessTyping(Promise.race([ended, timeout]));
+  timer.abort();
+  isInFront = false;
+  if (end === 'timeout') console.out('Still under way; the verdict will appear above the prompt.\n');
+}
+
+/** A clock that Ctrl-C of a command does not stop, but the end of the shell does. */
+function untilClosed(session: Session, { closing }: Editor): Pick<FollowerContext, 'now' | 'sleep' | 'progress'> {
+  const { sleep = realSleep } = session.outside;
+  return {
+    progress: undefined,
+    sleep: (milliseconds, signal = closing) => sleep(milliseconds, AbortSignal.any([closing, signal])),
+    now() {
+      closing.throwIfAborted();
+      return session.now();
+    },
+  };
+}

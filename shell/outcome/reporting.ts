@@ -1,0 +1,36 @@
+/** What --follow and the prompt share. */
+import { impactText } from '../../lib/editing/impact.js';
+import {
+  type Follower,
+  type FollowerContext,
+  isSuccess,
+  type Outcome,
+  type ResultLog,
+} from '../../lib/editing/outcome.js';
+import type { Session } from '../session.js';
+import { waiterOf } from '../wait.js';
+import type { LineChange } from './change.js';
+
+export async function followerContext(session: Session, { client }: ResultLog): Promise<FollowerContext> {
+  const daemons = session.daemons('crm');
+  const env = { ...session.env, CIB_shadow: undefined };
+  return {
+    ...(await waiterOf(session)),
+    attributes: daemons.attributes,
+    async outputsOf(failures) {
+      const { failureOutputs } = await import('../../lib/history/live/outputs.js');
+      return failureOutputs({ ...daemons, env, cib: async () => client }, failures);
+    },
+  };
+}
+
+/** Says what the change moves, unless its review has done so. */
+export function showPlan(session: Session, { isPlanShown }: LineChange, { expected: { impact } }: Follower): void {
+  if (!isPlanShown && impact?.effects.length) session.narrate(impactText(impact));
+}
+
+/** Colours the heading. */
+export function paintedLines({ console }: Session, outcome: Outcome, [heading = '', ...details]: string[]): string[] {
+  const { ok, warn, error } = console.paint.state;
+  return [(isSuccess(outcome) ? (outcome.verdict === 'as-planned' ? ok : warn) : error)(heading), ...details];
+}

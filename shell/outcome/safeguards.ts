@@ -1,0 +1,75 @@
+/** --if-plan and --no-interrupt, and the commands that no safeguard can cover. */
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { firstOf } from '../../cib/order/lists.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { restrictionWarning } from '../../lib/clients/cib/restricted.js';
+import { doubtOfInterruptions, impactText, possibleInterruptions } from '../../lib/editing/impact.js';
+import { canPreview } from '../dry-run/admit.js';
+import type { Word } from '../grammar/words.js';
+import type { Command } from '../level.js';
+import { withCluster } from '../levels/cib/shadow.js';
+import { COMMON, UP } from '../levels/common.js';
+import { diffKey, identified, interruptionKeys, planId } from '../plan/identity.js';
+import { PREVIEW, type Preview } from '../plan/preview.js';
+import type { Session } from '../session.js';
+import { isReadOnly } from '../target.js';
+import { safeguardOf } from './change.js';
+
+const MAX_NAMED_RESOURCES = 10;
+
+/** Why the safeguards refuse a plan. Force does not override them. */
+export async function objectionTo(session: Session, preview: Preview): Promise<string | undefined> {
+  const { ifPlan, noInterrupt } = session.options;
+  const id = planId(preview);
+  if (ifPlan !== undefined && id !== ifPlan) return `--if-plan: the plan is now ${id}, not ${ifPlan}`;
+  if (!noInterrupt || !preview.impact) return undefined;
+  const { impact } = preview;
+  const names = [...new Set(possibleInterruptions(impact).map(({ subject }) => withoutInstance(subject)))];
+  if (names.length > 0) {
+    const verb = impact.interrupts ? 'would interrupt' : 'would later interrupt';
+    return `--no-interrupt: the change ${verb} ${firstOf(names, MAX_NAMED_RESOURCES)}`;
+  }
+  const doubt =
+    doubtOfInterruptions(impact) ??
+    (await withCluster(session, (client) => restrictionWarning(client, session.env)).catch(ignoreCibError));
+  return doubt && `--no-interrupt: the change might interrupt resources, because ${doubt}`;
+}
+
+/** A commit reviews its change again after it has stopped the resources that it removes. */
+function isRestOf(admitted: Preview, preview: Preview): boolean {
+  const approved = new Set(interruptionKeys(admitted.impact));
+  return diffKey(admitted) === diffKey(preview) && interruptionKeys(preview.impact).every((key) => approved.has(key));
+}
+
+/** @throws CibError after showing the present plan, if a safeguard refuses it */
+export async function admitPlan(session: Session, preview: Preview): Promise<void> {
+  const { change, answer } = session;
+  if (change.admitted && isRestOf(change.admitted, preview)) return;
+  const objection = await objectionTo(session, preview);
+  if (objection === undefined) {
+    change.admitted = preview;
+    return;
+  }
+  if (answer) answer.attach('plan', identified(preview), PREVIEW.output);
+  else if (change.isDiffShown && preview.impact) session.narrate(impactText(preview.impact));
+  else session.narrate(PREVIEW.render.text(preview, session));
+  throw new CibError('ECANCELED', `${objection}; nothing was changed`);
+}
+
+export const cannotGuard = (session: Session): CibError =>
+  new CibError(
+    'ENOTSUP',
+    `${safeguardOf(session)} cannot cover a command that does more than change the CIB; nothing was run`,
+  );
+
+/** @throws CibError for a command that acts on hosts or daemons, and so has no plan */
+export function admitCommand(session: Session, command: Command, words: readonly Word[]): void {
+  const { level } = session;
+  if (command.name === 'test' && words.some(({ text }) => text === '--live')) throw cannotGuard(session);
+  const isNavigation = [...COMMON, UP].some(({ run }) => run === command.run);
+  if (isNavigation || canPreview(command, level) || isReadOnly({ levels: [], command, words })) return;
+  // The other commands of `configure` only read or write files.
+  const isOperation = level.previews === true && level.name !== 'configure';
+  const runsScript = level.name === 'script' && ['run', 'json'].includes(command.name);
+  if ((command.actsLive ?? level.actsLive) || isOperation || runsScript) throw cannotGuard(session);
+}

@@ -1,0 +1,42 @@
+import { TRIAL_STATES, VERDICTS } from '../../lib/editing/outcome.js';
+import { flag, list, maybe, named, number, object, oneOf, type Shape, text } from '../answer/shape.js';
+
+const ACTION = named('actionResult', () =>
+  object({
+    resource: text(),
+    node: text(),
+    action: text('start, stop, monitor, probe …'),
+    interval: number('Milliseconds'),
+    took: number('Milliseconds'),
+    failed: flag(),
+    result: text('With the exit reason'),
+    output: maybe(list('line', text(), "The last lines of a failed agent's output, or of the unit's journal")),
+    unavailable: maybe(text('Why the output could not be read')),
+  }),
+);
+
+const actions = (about: string): Shape => list('action', ACTION, about);
+
+export const OUTCOME_OUTPUT: Shape = object(
+  {
+    verdict: oneOf(VERDICTS),
+    revision: maybe(text('Of the change, as in `cib log`')),
+    actions: actions('In the order in which they ended'),
+    failures: actions('The failures that count against the change'),
+    problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),
+    deviations: list('deviation', text(), 'Other differences from the plan, and what else happened meanwhile'),
+    earlierFailures: actions('Not counted'),
+    unrelatedFailures: actions('Not counted'),
+    undo: maybe(text('The command that undoes a change that has failed')),
+    trial: maybe(
+      object({
+        state: oneOf(TRIAL_STATES, "A pending trial is left to the cluster's timer"),
+        recovered: maybe(flag('After a rollback: what ran before the change runs again')),
+        actions: maybe(actions('Those of the recovery')),
+        cleaned: maybe(actions('The failures that were cleaned up')),
+        problems: list('problem', text()),
+      }),
+    ),
+  },
+  'What the cluster did about the change, with --follow, --rollback-on-failure or --wait',
+);

@@ -1,0 +1,204 @@
+/** Compares crm's verdicts and rollbacks with what the agents of the simulated daemons did. */
+import assert from 'node:assert/strict';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { loadEngine } from '../../../cib/xpath/select.js';
+import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { Outcome } from '../../../lib/editing/outcome.js';
+import { meta, pairs, primitive } from '../../harness/cib.js';
+import { Random } from '../random.js';
+import { runCrm } from './crm.js';
+import { PLAIN } from './features.js';
+import type { Machine } from './machine.js';
+import { NODES } from './plan-changes.js';
+import { Site } from './site.js';
+
+const monitored = (id: string): string =>
+  primitive(id, `<operations><op id="${id}-monitor" name="monitor" interval="2s" timeout="20s"/></operations>`);
+
+const RESOURCES = `${monitored('data')}<group id="shop">${monitored('ip')}${monitored('web')}</group>${monitored('other')}`;
+const SERVICES = ['data', 'ip', 'web'];
+
+interface Story {
+  readonly line: string;
+  /** The primitive that the line edits, creates or moves. */
+  readonly id: string;
+  /** Text that the configuration has while the change is in effect. */
+  readonly mark: string;
+  /** Whether an action is one that only the change causes. */
+  isNew(node: string, action: ResourceAction): boolean;
+}
+
+class OutcomeRun {
+  private readonly site: Site;
+  /** `ACTION RESOURCE NODE` of the agents that have ended. */
+  private readonly ran: string[] = [];
+  private readonly failed: string[] = [];
+  private readonly events: string[] = [];
+  private lost: string | undefined;
+
+  constructor(
+    private readonly random: Random,
+    private readonly home: string,
+  ) {
+    this.site = new Site(random, { ...PLAIN, resourceDefaults: { 'resource-stickiness': 100 } });
+    this.site.onFenced = (name) => this.site.powerOff(name);
+  }
+
+  private async until(holds: () => boolean): Promise<void> {
+    if (!holds()) await this.site.timeline.play(300_000, holds);
+    assert(holds(), 'timed out');
+  }
+
+  private async reply<T>(request: Promise<T>): Promise<T> {
+    let isDone = false;
+    void request.then(() => {
+      isDone = true;
+    });
+    await this.until(() => isDone);
+    return request;
+  }
+
+  private async settle(): Promise<void> {
+    await this.site.timeline.play(3000);
+    await this.until(() => this.site.isIdle);
+  }
+
+  private async setUp(): Promise<void> {
+    const { site } = this;
+    for (const node of site.nodelist) site.boot(node);
+    await this.settle();
+    const input = parseXml((await this.reply(site.query(site.dc))) ?? '').child('configuration');
+    for (const each of input?.child('resources')?.elements() ?? []) if (each.get('class') !== 'stonith') each.remove();
+    for (const each of parseXml(`<r>${RESOURCES}</r>`).elements()) input?.child('resources')?.append(each.clone());
+    input?.child('constraints')?.remove();
+    input?.append(parseXml('<constraints><rsc_order id="data-first" first="data" then="shop"/></constraints>'));
+    assert(await this.reply(site.change(site.dc, { operation: 'replace', section: 'configuration', input })));
+    await this.settle();
+  }
+
+  private drawStory(): Story {
+    const { random, site } = this;
+    const id = random.pick(SERVICES);
+    const target = random.pick(NODES.filter((node) => !site.reality.places(id).includes(node)));
+    const isNew: Story['isNew'] = (_, { parameters }) => parameters['state'] === 'edited';
+    const create = 'configure primitive extra ocf:heartbeat:Dummy params state=edited op monitor interval=2s';
+    return random.pick<Story>([
+      { id, isNew, mark: '"edited"', line: `configure set ${id}.params.state edited` },
+      { id, isNew, mark: '"edited"', line: `resource param ${id} set state edited` },
+      { id: 'extra', isNew, mark: '"edited"', line: create },
+      { id, isNew: (node) => node === target, mark: 'cli-prefer', line: `resource move ${id} ${target}` },
+      { id: 'named', isNew: () => true, mark: '"named"', line: `configure rename ${id} named` },
+    ]);
+  }
+
+  /** The change's resource fails once or always. `other` may fail too, but through no fault of the change. */
+  private breakAgents({ id, isNew }: Story): void {
+    const { random, site } = this;
+    const task = random.pick(['none', 'none', 'start', 'start', 'monitor']);
+    let left = random.pick([1, Number.POSITIVE_INFINITY]);
+    const otherFailsAt = random.chance(0.3) ? site.timeline.now : Number.POSITIVE_INFINITY;
+    this.events.push(`${task} fails ${left} times`, `other fails at ${otherFailsAt}`);
+    site.fault = (node, action) => {
+      if (action.resource === 'other') return action.interval > 0 && site.timeline.now >= otherFailsAt;
+      const isTask = action.action === task && (task !== 'monitor' || action.interval > 0);
+      return action.resource === id && isTask && isNew(node, action) && left-- > 0;
+    };
+    site.reality.onEnd((node, { resource, action }, { exit }) => {
+      this.ran.push(`${action} ${resource} ${node}`);
+      if (exit === 1) this.failed.push(`${action} ${resource} ${node}`);
+    });
+  }
+
+  /** Soon after the change's first start. @returns the ids of the colleague's acknowledged edits */
+  private interfere({ id }: Story, client: Machine): string[] {
+    const { random, site } = this;
+    const acknowledged: string[] = [];
+    const [section, operation, xml] = random.pick([
+      ['resources', 'modify', `<primitive id="${id}">${meta('colleague', { priority: '1' })}</primitive>`],
+      [
+        'resources',
+        'modify',
+        `<primitive id="other">${pairs('instance_attributes', 'colleague', { state: 'x' })}</primitive>`,
+      ],
+      ['constraints', 'create', `<rsc_location id="colleague" rsc="${id}" node="node1" score="1"/>`],
+    ] as const);
+    const edit = async (): Promise<void> => {
+      if (await site.change(client, { operation, section, input: parseXml(xml) })) acknowledged.push(xml);
+    };
+    const loseDc = (): void => {
+      this.lost = site.dc?.node.name;
+      site.powerOff(this.lost ?? '');
+    };
+    const planned = [...(random.chance(0.6) ? [edit] : []), ...(random.chance(0.3) ? [loseDc] : [])];
+    site.reality.onBegin = (_, { resource, action }) => {
+      if (resource !== id || action !== 'start') return;
+      for (const each of planned.splice(0)) site.timeline.after(random.between(0, 200), each);
+    };
+    return acknowledged;
+  }
+
+  private checkVerdict({ verdict, failures, actions, trial }: Outcome, status: number, { id }: Story): void {
+    const keyOf = ({ action, resource, node }: Outcome['actions'][number]): string => `${action} ${resource} ${node}`;
+    // A node that loses its power may not have reported its last result.
+    const reported = this.failed.filter((key) => key.includes(` ${id} `) && !key.endsWith(` ${this.lost}`));
+    for (const key of failures.map(keyOf))
+      assert(this.failed.includes(key) && !key.includes(' other '), `${key} is counted`);
+    for (const key of [...actions, ...(trial?.actions ?? [])].map(keyOf))
+      assert(this.ran.includes(key) || key.includes(' fence '), `${key} did not run`);
+    assert.equal(verdict === 'failed', reported.length + failures.length > 0);
+    assert.equal(status, verdict === 'failed' ? 3 : 0);
+    if (verdict === 'failed') return assert(failures.length > 0);
+    assert(verdict === 'as-planned' || this.lost, 'it ended elsewhere for no reason');
+    const monitors = this.ran.slice(this.ran.findLastIndex((key) => key.startsWith(`start ${id} `)));
+    assert(
+      monitors.some((key) => key.startsWith(`monitor ${id} `)),
+      'the verdict precedes the first monitor',
+    );
+    assert(this.lost || this.site.reality.places(id).length === 1, `${id} does not run`);
+  }
+
+  private checkTrial({ verdict, trial }: Outcome, story: Story, cib: string, edits: readonly string[]): void {
+    const configuration = cib.slice(0, cib.indexOf('<status'));
+    assert(edits.length === 0 || configuration.includes('"colleague'), "the colleague's change is lost");
+    assert.equal(trial?.state, verdict === 'failed' ? 'rolled-back' : 'confirmed');
+    const isKept = trial?.problems.some((line) => line.startsWith('kept because')) === true;
+    assert(!isKept || edits.some((xml) => xml.includes('"extra"')), 'a part was kept needlessly');
+    assert.equal(configuration.includes(story.mark), verdict !== 'failed' || isKept);
+    if (this.failed.some((key) => key.includes(' other ')) && !this.lost && edits.length === 0)
+      assert.match(cib, /fail-count-other/, 'an unrelated failure was cleaned up');
+    // After a move, the recovery from the loss of a node may meet the broken node again.
+    if (verdict !== 'failed' || isKept || (this.lost && story.mark === 'cli-prefer')) return;
+    assert(trial?.recovered, 'no recovery');
+    for (const id of SERVICES) assert.equal(this.site.reality.places(id).length, 1, `${id} does not run`);
+    assert.doesNotMatch(cib, /fail-count-(?!other)/);
+  }
+
+  /** @returns the verdict, and what else happened */
+  async play(): Promise<string[]> {
+    const { site, random, events } = this;
+    await this.setUp();
+    const client = random.pick([...site.machines.values()].filter((each) => each !== site.dc));
+    const [story, rollbackOnFailure] = [this.drawStory(), random.chance(0.6)];
+    this.breakAgents(story);
+    const edits = this.interfere(story, client);
+    const answer = await runCrm(site, client, this.home, story.line, { follow: true, rollbackOnFailure });
+    try {
+      this.checkVerdict(answer.outcome, answer.status.code, story);
+      if (rollbackOnFailure) {
+        await site.timeline.play(this.lost ? 60_000 : 3000);
+        this.checkTrial(answer.outcome, story, (await this.reply(site.query(client))) ?? '', edits);
+      }
+    } catch (error) {
+      const message = (error as Error).message.slice(0, 300);
+      throw new Error([message, ...events, ...edits, `lost: ${this.lost}`, JSON.stringify(answer)].join('\n'));
+    }
+    const { verdict, trial } = answer.outcome;
+    return [verdict, trial?.state, this.lost && 'lost DC', edits.length > 0 && 'colleague'].filter(Boolean);
+  }
+}
+
+/** @param home a directory for crm's files @throws if the verdict or the rollback is wrong */
+export async function judgeOutcome(seed: number, home: string): Promise<string[]> {
+  await loadEngine();
+  return new OutcomeRun(new Random(seed), home).play();
+}

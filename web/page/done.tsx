@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Applied, Progress } from '../change/request.js';
+import type { Propose } from './change.js';
+import { get } from './request.js';
+
+/** Asks for news of a change until it has a verdict. */
+function useProgress(id: string | undefined): Progress {
+  const [progress, setProgress] = useState<Progress>({ actions: 0, lines: [] });
+  useEffect(() => {
+    let isShown = id !== undefined;
+    const follow = async (): Promise<void> => {
+      for (let latest = progress; isShown && !latest.verdict; setProgress(latest))
+        latest = await get<Progress>(`outcome?id=${id}&seen=${latest.actions}`);
+    };
+    follow().catch(({ message }: Error) =>
+      setProgress({ actions: 0, verdict: 'unknown', lines: [`Cannot follow the change: ${message}`] }),
+    );
+    return () => {
+      isShown = false;
+    };
+  }, [id]);
+  return progress;
+}
+
+interface Props {
+  readonly applied: Applied;
+  readonly propose: Propose;
+  close(): void;
+}
+
+/** The notice after a change: its latest action, then its verdict, with an Undo button. */
+export function Done({ applied: { revision, outcome }, propose, close }: Props) {
+  const { verdict, lines } = useProgress(outcome);
+  const [heading, ...details] = verdict ? lines : [outcome ? 'Applied; waiting for the cluster …' : 'Done.', ...lines];
+  const hasFailed = verdict !== undefined && verdict !== 'as-planned' && verdict !== 'elsewhere';
+  return (
+    <div class={hasFailed ? 'done unsuccessful' : 'done'} role={hasFailed ? 'alert' : 'status'}>
+      <div>
+        {heading}
+        {details.length > 0 && <pre>{details.join('\n')}</pre>}
+      </div>
+      {revision && (
+        <button type="button" onClick={() => propose({ kind: 'undo', revision })}>
+          Undo
+        </button>
+      )}
+      <button type="button" onClick={close} aria-label="Close">
+        ✕
+      </button>
+    </div>
+  );
+}
