@@ -2,6 +2,7 @@
  * A cluster in this process for live commands: the real CIB operations and scheduler, with a controller that advances
  * only while a command sleeps. An action is dispatched, then recorded as pending, and then completed.
  */
+
 import type { Synapse } from '../../cib/cluster/model/graph.js';
 import { Cib } from '../../cib/document/cib.js';
 import { perform } from '../../cib/operations/perform.js';
@@ -17,6 +18,7 @@ import type { Daemons } from '../../lib/command/daemons.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import { SimulatedCluster } from '../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../lib/simulation/transition.js';
+import { parseCommandLine } from '../../shell/options.js';
 import { capture, runEmbedded } from '../../tools/embedded.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { runLine } from '../../tools/pcs/run.js';
@@ -117,13 +119,17 @@ export class SteppedCluster {
     };
     const { daemons } = this;
     if (program === 'crm') {
-      const { run, output } = bench(this.directory, {
+      const { options, words } = parseCommandLine(args);
+      const { run, output, result } = bench(this.directory, {
         env: { ...env, CIB_file: '' },
-        options: { wait: args[0] === '-w' },
+        options: { ...options, settings: [['core.ignore_missing_metadata', 'yes'], ...(options.settings ?? [])] },
         clock: () => this.time,
         outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
-      return { status: (await run(args.filter((word) => word !== '-w').join(' '))) ? 0 : 1, output: output() };
+      return {
+        status: (await run(words.join(' '))) ? 0 : result().isFailedChange ? result().status : 1,
+        output: output(),
+      };
     }
     const embedder = { ...daemons, env, now: () => new Date(this.time), sleep, cib: async () => client };
     const { status, output, errorOutput } = await (program === 'pcs'

@@ -90,8 +90,10 @@ export class Follower {
     this.showResults();
     const quiet = new Stopwatch(context);
     // Without a DC, the status may be outdated or incomplete.
-    const isOver = (cluster: Cluster): boolean =>
-      isReachable(cluster.dc) && quiet.since(String(this.actions.length)) >= graceMs(cluster);
+    const isOver = (cluster: Cluster): boolean => {
+      const awaited = log.results.map(({ resource }) => resource).filter(awaits(cluster));
+      return isReachable(cluster.dc) && quiet.since(String(awaited.length)) >= graceMs(cluster);
+    };
     return waitForIdle(
       log.client,
       { ...context, timeoutMs },
@@ -173,7 +175,8 @@ export class Follower {
     const reloading = new Set(reloads.map(({ subject, from }) => `${withoutInstance(subject)} ${from}`));
     this.log.onResult = (record) => {
       const { resource, node, action, failed, isMasked } = record;
-      if (failed && isSpontaneous(this.expected, record)) foreign.add(resource);
+      // The verdict names it. Its recovery may never end.
+      if (failed && !isMasked && impact) foreign.add(resource);
       if ((action === 'probe' && (!failed || isMasked)) || (foreign.has(resource) && !scope.has(resource))) return;
       // The status records a reload as a start.
       const isReload = reloading.delete(`${resource} ${node}`) && action === 'start';

@@ -27,8 +27,12 @@ export async function followRecovery(
 ): Promise<TrialEnd> {
   const { log, expected } = follower;
   const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
-  const isAffected = (name: string): boolean =>
-    own.has(name) || follower.actions.some(({ resource }) => resource === name);
+  // A failure also moves the resources that depend on it.
+  const affected = (): ((name: string) => boolean) => {
+    const moved = new Set(follower.actions.map(({ resource }) => resource));
+    for (const { resource, failed, isMasked } of log.results) if (failed && !isMasked) moved.delete(resource);
+    return (name) => own.has(name) || moved.has(name);
+  };
   // Their actions have the failed configuration, also those that end after the rollback.
   const transitions = new Set(log.transitions);
   const failures = (ofChange: boolean): OperationRecord[] =>
@@ -36,9 +40,10 @@ export async function followRecovery(
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
   const needs = needsOfState(placesIn(expected.before));
-  const outagesIn = (cluster: Cluster): Need[] => unmet(needs, cluster).filter(({ name }) => isAffected(name));
+  const outagesIn = (cluster: Cluster, isAffected = affected()): Need[] =>
+    unmet(needs, cluster).filter(({ name }) => isAffected(name));
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
-    follower.wait({ givesUp: () => repeats(failures(false)), awaits: () => isAffected, graceMs });
+    follower.wait({ givesUp: () => repeats(failures(false)), awaits: affected, graceMs });
   const cleaned: OperationRecord[] = [];
   const problems: string[] = [];
   const remarks = [...notes];

@@ -142,6 +142,36 @@ t.test('with --wait, a command that has changed the cluster returns when that is
   }
 });
 
+t.test('the safeguards cover every command, and a healthy cluster does as planned', async (t) => {
+  const random = new Random(SEED);
+  const found: string[] = [];
+  let checked = 0;
+  for (const command of commands.filter(({ name }) => name.startsWith('crm'))) {
+    const line = random.pick(linesFor(command));
+    let cluster = new SteppedCluster(top, cib);
+    const run = (options: string) => cluster.run(line.replace('crm', `crm ${options}`), { env });
+    const before = cluster.configuration;
+    const preview = await run('--dry-run');
+    const [, id] = /^Plan id: (\w+)/m.exec(preview.output) ?? [];
+    const wrong = await run('--if-plan 0');
+    if (cluster.configuration !== before) found.push(`${line}: committed another plan`);
+    if (id === undefined || preview.status !== 0) continue;
+    checked++;
+    if (wrong.status !== 1) found.push(`${line}: exit ${wrong.status} for another plan`);
+    const right = await run(`--if-plan ${id} --follow`);
+    const isGoalOutOfReach = /did not|was not|is running on/.test(right.output) && /^crm (resource|node) /.test(line);
+    if (!(/went as planned/.test(right.output) || isGoalOutOfReach) || !cluster.isIdle)
+      found.push(`${line}: ${right.output}`);
+    const interrupts = cluster.actions.some((action) => /^(?:stop|demote) /.test(action));
+    cluster = new SteppedCluster(top, cib);
+    const careful = await run('--no-interrupt');
+    const isRefused = careful.status === 1 && cluster.configuration === before && cluster.isIdle;
+    if (isRefused !== interrupts && !careful.output.includes('would later')) found.push(`${line}: ${careful.output}`);
+  }
+  t.same(found, [], `SEED=${SEED}`);
+  t.ok(checked > 25, `${checked} commands`);
+});
+
 t.test('a command that stops nothing first warns of a restart only if there is one', async (t) => {
   const cluster = new SteppedCluster(top, cib);
   const { output } = await cluster.run('pcs resource unclone db-clone', { env });

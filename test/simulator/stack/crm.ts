@@ -11,7 +11,7 @@ import { EPOCH_MS } from '../host.js';
 import type { Machine } from './machine.js';
 import type { Site } from './site.js';
 
-const TIMEOUT_MS = 900_000;
+const TIMEOUT_MS = 240_000;
 /** The product's limit on a request to the DC is in real time. */
 const REQUEST_TIMEOUT_MS = 10_000;
 
@@ -68,7 +68,7 @@ export async function runCrm(site: Site, machine: Machine, home: string, line: s
   while (!isDone) {
     await setImmediate();
     if (waiting > 0) await timeline.play(1000, () => isDone || waiting === 0);
-    assert(timeline.now < deadline, `crm ${line} does not end`);
+    if (timeline.now > deadline) assert.fail(`crm ${line} does not end\n${site.log.slice(-10).join('\n')}`);
   }
   await ended;
   return JSON.parse(stdout());

@@ -147,7 +147,8 @@ class OutcomeRun {
       assert(this.ran.includes(key) || key.includes(' fence '), `${key} did not run`);
     assert.equal(verdict === 'failed', reported.length + failures.length > 0);
     assert.equal(status, verdict === 'failed' ? 3 : 0);
-    if (verdict === 'failed') return assert(failures.length > 0);
+    assert.equal(verdict === 'failed', failures.length > 0);
+    if (verdict === 'failed') return;
     assert(verdict === 'as-planned' || this.lost, 'it ended elsewhere for no reason');
     const monitors = this.ran.slice(this.ran.findLastIndex((key) => key.startsWith(`start ${id} `)));
     assert(
@@ -166,8 +167,12 @@ class OutcomeRun {
     assert.equal(configuration.includes(story.mark), verdict !== 'failed' || isKept);
     if (this.failed.some((key) => key.includes(' other ')) && !this.lost && edits.length === 0)
       assert.match(cib, /fail-count-other/, 'an unrelated failure was cleaned up');
-    // After a move, the recovery from the loss of a node may meet the broken node again.
-    if (verdict !== 'failed' || isKept || (this.lost && story.mark === 'cli-prefer')) return;
+    if (verdict !== 'failed' || isKept) return;
+    // Stickiness keeps a moved resource on the broken node, and a lost node may leave no other choice.
+    if (story.mark === 'cli-prefer' && trial?.problems.some((line) => line.startsWith('failed after the rollback'))) {
+      assert(this.failed.filter((key) => key.includes(` ${story.id} `)).length > 1, 'it did not fail again');
+      return;
+    }
     assert(trial?.recovered, 'no recovery');
     for (const id of SERVICES) assert.equal(this.site.reality.places(id).length, 1, `${id} does not run`);
     assert.doesNotMatch(cib, /fail-count-(?!other)/);

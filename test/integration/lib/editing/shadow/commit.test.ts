@@ -241,7 +241,7 @@ scenario('changes during the review and just before the write survive, under con
     now: () => new Date(),
     acceptsErrors: true,
   });
-  await transaction.commit({ merged: () => reviews++ });
+  await transaction.commit({ merged: () => void reviews++ });
   t.ok(reviews > 1, 'what is written was reviewed');
   t.match(await show(), /during.*late1.*late2.*late3.*mine/s);
   t.match(await crm('cib status s'), /copy:\n\+ primitive next Dummy\nChanges in the cluster/);

@@ -1,0 +1,80 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { CRM } from '../../../harness/crm.js';
+import { startLab } from '../../../harness/lab-shell.js';
+import { haveTerminals, NO_TERMINALS, Terminal } from '../../../harness/pty.js';
+
+const { directory, env, sh } = await startLab(t, 2);
+const gate = join(directory, 'gate');
+
+writeFileSync(
+  join(directory, 'Server'),
+  `#!/bin/sh
+state=${directory}/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node
+case $1/$OCF_RESKEY_config in
+  meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions/></resource-agent>';;
+  monitor/absent) echo 'ocf-exit-reason:no such program' >&2; exit 5;;
+  start/bad) echo 'line 12: unknown directive' >&2; exit 1;;
+  start/slow*) cat ${gate}; touch "$state";;
+  start/*) touch "$state";;
+  stop/*) rm -f "$state";;
+  monitor/*) [ -e "$state" ] || exit 7;;
+esac
+`,
+  { mode: 0o755 },
+);
+t.match(
+  await sh(`mkfifo ${gate}; mkdir $OCF_ROOT/resource.d/own; cp $T/Server $OCF_ROOT/resource.d/own
+    crm configure primitive power stonith:fence_lab; crm configure op_defaults timeout=120s
+    crm --follow configure primitive web ocf:own:Server params config=good op monitor interval=10s`),
+  { status: 0, output: /monitor +web on node.: ok.*as planned/s },
+);
+const config = async (): Promise<string> => (await sh('crm_resource -r web -g config')).output.trim();
+
+t.test('a copy keeps its edits after their rollback, and the script ends there', async (t) => {
+  const script = 'cib new a\\nconfigure set web.params.config bad\\ncib commit a\\ncib use\\nresource stop web\\n';
+  t.match(await sh(`printf '${script}' | crm --rollback-on-failure`), {
+    status: 3,
+    output: /\| line 12: unknown directive.*rolled back, and the cluster has recovered/s,
+  });
+  t.equal(await config(), 'good');
+  t.match(await sh('crm expect web started --timeout 0; crm cib log'), {
+    status: 0,
+    output: /rollback of .*start of web/,
+  });
+  t.match(await sh('crm cib plan a'), { status: 2, output: /\+ params config=bad/ });
+  t.match(await sh('crm configure confirm'), { status: 1, output: /no change is awaiting/ });
+});
+
+t.test('a resource that is installed on no node has failed', async (t) => {
+  t.match(await sh('crm --rollback-on-failure configure primitive new ocf:own:Server params config=absent'), {
+    status: 3,
+    output: /probe of new on node., node.: Not installed: no such program.*rolled back/s,
+  });
+});
+
+t.test('apply takes a timer and a comment, and the trial outlives a client that dies', async (t) => {
+  const { output } = await sh(`crm configure show | sed s/config=good/config=slow/ >$T/slow.crm
+    crm --rollback-on-failure configure apply $T/slow.crm --confirm 7 --comment 'release 42' &
+    exec 3>${gate}; kill -9 $!; exec 3>&-
+    crm_resource --wait; crm cib log; crm configure confirm`);
+  t.match(output, /release 42.*commit \S+ by \w+ confirmed/s);
+});
+
+t.test('the prompt follows a change until a key is pressed', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
+  const terminal = new Terminal([...CRM, 'lab', 'sh', 'node1', 'crm'], { env, cwd: directory, columns: 120 });
+  t.teardown(() => terminal.close());
+  await terminal.shows(/# $/);
+  await terminal.dialogue(
+    ['resource param web set config slower\r', /Restart +web/],
+    ['resource sta', /# resource sta/],
+  );
+  await sh(`echo >${gate}`);
+  t.match(await terminal.shows(/as planned.\n.*# resource sta/), /\d\d:\d\d.* Change \S+ went as planned/);
+  await terminal.dialogue(['tus web\r', /is running on[\s\S]*# $/]);
+  t.match(await terminal.dialogue(['cib commit a mine\r', /\(y\/n\)\? $/]), /\+ params config=bad/);
+  t.match(await terminal.dialogue(['y\r', /cib undo[\s\S]*# $/]), /unknown directive/);
+  terminal.type('quit\r');
+  await terminal.ended;
+});

@@ -1,0 +1,62 @@
+import t from 'tap';
+import { shop } from './cluster.js';
+
+t.test('--follow prints the plan, each action and the verdict', async (t) => {
+  t.match(await shop(t).run('crm --follow resource move web n2'), {
+    status: 0,
+    output: /Move +web from n1 to n2.*\n {2}stop +web on n1: ok.*\n {2}start +web on n2: ok.*went as planned\.\n$/s,
+  });
+});
+
+for (const [option, status] of [
+  ['--follow', 3],
+  ['-w', 0],
+] as const) {
+  t.test(`${option} reports a failure, and exits with ${status}`, async (t) => {
+    const cluster = shop(t);
+    cluster.failing.add('start db');
+    t.match(await cluster.run(`crm ${option} configure set db.params.fake 1`), {
+      status,
+      output:
+        /Change (\S+) was written, but failed.\n {2}start of db on n1, n2.*not running: db, web.*crm cib undo \1/s,
+    });
+    const next = await cluster.run(`crm ${option} configure set other.params.fake 1`);
+    t.match(next, { status: 0, output: option === '-w' ? /^$/ : /as planned.\n.*before the change.*start of db/ });
+  });
+}
+
+t.test("a colleague's change makes it end elsewhere", async (t) => {
+  for (const [line, text] of [
+    ['resource ban web n1', 'web is running on n2, not on n1'],
+    ['resource stop db', 'web is not running'],
+  ]) {
+    const cluster = shop(t);
+    const lines = [line];
+    const step = async (kind: string) => {
+      if (kind === 'sleep') for (const each of lines.splice(0)) await cluster.run(`crm ${each}`);
+    };
+    t.match(await cluster.run('crm --follow configure set web.params.fake 1', { step }), {
+      status: 0,
+      output: new RegExp(`ended elsewhere.*changed again.*${text}`, 's'),
+    });
+  }
+});
+
+t.test('when the time runs out, it names what the cluster waits for', async (t) => {
+  const cluster = shop(t);
+  cluster.seconds.set('start web', 500);
+  const { status, output } = await cluster.run(
+    'crm -o json -o core.idle_timeout=30 --follow configure set web.params.fake 1',
+  );
+  const { outcome } = JSON.parse(output);
+  t.equal(status, 3);
+  t.match(outcome, { verdict: 'timed-out', undo: /cib undo/ });
+  t.match(outcome.problems.join('\n'), /Waiting for .*start.*web on n1/);
+});
+
+t.test('a start that an earlier failure prevents has failed', async (t) => {
+  const cluster = shop(t);
+  cluster.failing.add('start web');
+  await cluster.run('crm -w configure set web.params.fake 1');
+  t.match(await cluster.run('crm --follow resource start web'), { status: 3, output: /web did not start/ });
+});

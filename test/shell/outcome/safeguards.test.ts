@@ -1,0 +1,66 @@
+import t from 'tap';
+import type { SteppedCluster } from '../../harness/stepped-cluster.js';
+import { shop } from './cluster.js';
+
+const idOf = async (cluster: SteppedCluster, line: string): Promise<string> =>
+  /^Plan id: (\w+)/m.exec((await cluster.run(`crm --dry-run ${line}`)).output)?.[1] ?? '';
+
+t.test('a plan outlasts an unrelated change, but not a further interruption', async (t) => {
+  const cluster = shop(t);
+  const line = 'configure set db.params.fake 1';
+  const id = await idOf(cluster, line);
+  await cluster.run('crm -w configure order late Mandatory: db other');
+  const before = cluster.configuration;
+  for (const options of ['', '--force ']) {
+    const refused = await cluster.run(`crm ${options}--if-plan ${id} ${line}`);
+    t.match(refused, { status: 1, output: /\+ params fake=1.*Restart +other.*the plan is now \w+, not/s });
+  }
+  t.equal(cluster.configuration, before);
+  await cluster.run('crm -w configure delete late');
+  await cluster.run('crm -w resource stop other');
+  t.equal((await cluster.run(`crm --if-plan ${id} ${line}`)).status, 0);
+  t.match(await cluster.run(`crm --if-plan ${id} ${line}`), { status: 1, output: /Nothing to change/ });
+});
+
+t.test('the id reveals no secret, and does not depend on when a lifetime begins', async (t) => {
+  const cluster = shop(t);
+  const idWith = (value: string) => idOf(cluster, `configure set db.params.passwd ${value}`);
+  t.equal(await idWith('one'), await idWith('two'));
+  const id = await idOf(cluster, 'resource move web n2 1h');
+  cluster.seconds.set('stop other', 90);
+  await cluster.run('crm -w resource stop other');
+  t.equal((await cluster.run(`crm --if-plan ${id} resource move web n2 1h`)).status, 0);
+});
+
+t.test('a removal keeps its approval if another change arrives while it stops the resource', async (t) => {
+  const cluster = shop(t);
+  const id = await idOf(cluster, 'configure delete db');
+  const step = async (kind: string) => {
+    if (kind === 'sleep') await cluster.run('crm configure set other.meta.priority 1');
+  };
+  t.match(await cluster.run(`crm --if-plan ${id} configure delete db`, { step }), { status: 0 });
+  t.notMatch(cluster.configuration, 'id="db"');
+});
+
+t.test('--no-interrupt refuses what maintenance mode defers, and what has no plan', async (t) => {
+  const cluster = shop(t);
+  for (const line of ['resource restart web', 'node fence n2', 'cluster stop'])
+    t.match(await cluster.run(`crm -F --no-interrupt ${line}`), { status: 1, output: /cannot cover/ }, line);
+  t.match(await cluster.run('crm --no-interrupt node standby n1 reboot'), { status: 1, output: /would interrupt/ });
+  t.match(await cluster.run('crm --no-interrupt --dry-run resource stop db'), { status: 1, output: /be refused/ });
+  t.match(await cluster.run('crm --no-interrupt maintenance on'), { status: 0 });
+  const { output } = await cluster.run('crm -o json --no-interrupt configure set db.params.fake 1');
+  t.match(JSON.parse(output), {
+    plan: { plan_id: /^\w{12}$/, changes: [{ id: 'db' }] },
+    status: { code: 1, errors: [/would later interrupt db, web/] },
+  });
+  cluster.finish();
+  t.same(cluster.actions, []);
+});
+
+t.test('--rollback-on-failure refuses a change of the status', async (t) => {
+  const cluster = shop(t);
+  const refused = await cluster.run('crm --rollback-on-failure node standby n1 reboot');
+  t.match(refused, { status: 1, output: /nothing was changed/ });
+  t.ok(cluster.isIdle);
+});
