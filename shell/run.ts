@@ -4,7 +4,7 @@ import { reportSuccess } from '../lib/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
-import { noteEditAttempt } from './edit-attempt.js';
+import { isEditAttempt, noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
@@ -259,8 +259,18 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   await show(session, command, result);
   const given = words.slice(1).map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);
+  if (!result.failed && isIdleEdit(session, command, given))
+    await (await import('./levels/review.js')).commitNothing(session, await session.cib());
   change.written = { ...change.written, goals: result.goals };
   return result;
+}
+
+/** A single edit that changes nothing reaches no commit, but --if-plan and --follow still have to answer for it. */
+function isIdleEdit(session: Session, command: Command, given: readonly string[]): boolean {
+  const { options, level, wasConfiguring, line, openWorkspace } = session;
+  if (options.ifPlan === undefined && reportingOf(session) !== 'follow') return false;
+  const isSingle = level.name === 'configure' && !wasConfiguring && line === 0;
+  return isSingle && !openWorkspace?.isChanged && command.previews !== false && isEditAttempt(command, given);
 }
 
 /**

@@ -1,4 +1,4 @@
 /** Shadow copies. */
-export { Branch, createShadow } from './shadow/branch.js';
+export { Branch, createShadow, wasRolledBack } from './shadow/branch.js';
 export { type Shadow, ShadowStore } from './shadow/store.js';
 export { overwrittenBy, rebaseShadow } from './shadow/transfer.js';

@@ -1,6 +1,8 @@
 /** What a line has done to the cluster, and which of crm's options apply to that. */
+
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { ResultLog, Written } from '../../lib/editing/outcome.js';
+import type { Written } from '../../lib/outcome/expectation.js';
+import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { CommandResult } from '../level.js';
 import type { Preview } from '../plan/preview.js';
 import type { Session } from '../session.js';

@@ -1,15 +1,10 @@
 /** The end of a line that has changed the cluster: -w, --follow, --rollback-on-failure, or the prompt's report. */
+
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import {
-  actionText,
-  Follower,
-  followTrial,
-  isSuccess,
-  type Outcome,
-  type ResultLog,
-  trialLines,
-  verdictLines,
-} from '../../lib/editing/outcome.js';
+import { Follower } from '../../lib/outcome/follower.js';
+import { actionText, isSuccess, type Outcome, trialLines, verdictLines } from '../../lib/outcome/outcome.js';
+import type { ResultLog } from '../../lib/outcome/result-log.js';
+import { followTrial } from '../../lib/outcome/trial.js';
 import { warnIfRestricted } from '../levels/schedule.js';
 import { report } from '../report.js';
 import type { LineResult } from '../run.js';

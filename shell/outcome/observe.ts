@@ -1,9 +1,10 @@
 /** What happens just before a change: the safeguards see its plan, and the log of results opens. */
+
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import { ResultLog } from '../../lib/editing/outcome.js';
 import type { Reviewer } from '../../lib/editing/transaction.js';
+import { ResultLog } from '../../lib/outcome/result-log.js';
 import { connect } from '../connection.js';
 import { planOfCopy } from '../dry-run/report.js';
 import { statusChanges } from '../dry-run/status-changes.js';

@@ -1,6 +1,8 @@
 /** At the prompt, a change is followed for a few seconds or until a key is pressed, and then in the background. */
+
 import { realSleep } from '../../lib/clients/cib/changes.js';
-import { actionText, Follower, type FollowerContext, type Outcome, verdictLines } from '../../lib/editing/outcome.js';
+import { Follower, type FollowerContext } from '../../lib/outcome/follower.js';
+import { actionText, type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
 import { clockText } from '../terminal/prompt.js';

@@ -1,12 +1,9 @@
 /** What --follow and the prompt share. */
+
 import { impactText } from '../../lib/editing/impact.js';
-import {
-  type Follower,
-  type FollowerContext,
-  isSuccess,
-  type Outcome,
-  type ResultLog,
-} from '../../lib/editing/outcome.js';
+import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
+import { isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
+import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { LineChange } from './change.js';

@@ -1,4 +1,4 @@
-import { TRIAL_STATES, VERDICTS } from '../../lib/editing/outcome.js';
+import { TRIAL_STATES, VERDICTS } from '../../lib/outcome/outcome.js';
 import { flag, list, maybe, named, number, object, oneOf, type Shape, text } from '../answer/shape.js';
 
 const ACTION = named('actionResult', () =>

@@ -1,11 +1,15 @@
 /** Follows the changes that the web UI has applied, so that the page can show their verdicts. */
+
 import { randomUUID } from 'node:crypto';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { actionText, Follower, ResultLog, verdictLines, type Written } from '../../lib/editing/outcome.js';
 import { failureOutputs } from '../../lib/history/live/outputs.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import type { Written } from '../../lib/outcome/expectation.js';
+import { Follower } from '../../lib/outcome/follower.js';
+import { actionText, verdictLines } from '../../lib/outcome/outcome.js';
+import { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Progress } from './request.js';
 
 const TIMEOUT_MS = 15 * 60_000;

@@ -1,5 +1,5 @@
 import type { Effect, TimedImpact } from '../../lib/editing/impact.js';
-import type { Outcome } from '../../lib/editing/outcome.js';
+import type { Outcome } from '../../lib/outcome/outcome.js';
 
 /** A change, as the browser sends it. */
 export type ChangeRequest =

@@ -14,9 +14,9 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verdict } from '../../lib/editing/checks.js';
 import type { Impact } from '../../lib/editing/impact.js';
 import { maskedPatch } from '../../lib/editing/objects.js';
-import type { Written } from '../../lib/editing/outcome.js';
 import { errorOf, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
+import type { Written } from '../../lib/outcome/expectation.js';
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 

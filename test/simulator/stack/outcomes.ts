@@ -1,9 +1,10 @@
 /** Compares crm's verdicts and rollbacks with what the agents of the simulated daemons did. */
+
 import assert from 'node:assert/strict';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
-import type { Outcome } from '../../../lib/editing/outcome.js';
+import type { Outcome } from '../../../lib/outcome/outcome.js';
 import { meta, pairs, primitive } from '../../harness/cib.js';
 import { Random } from '../random.js';
 import { runCrm } from './crm.js';

@@ -1,18 +1,16 @@
 /** What a change should do, and which resources it is responsible for. */
 
-import { withoutInstance } from '../../../cib/cluster/find.js';
-import type { Action } from '../../../cib/cluster/model/action.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
-import type { Version } from '../../../cib/operations/request.js';
-import { type Element, equal } from '../../../cib/xml/element.js';
-import { predictEdits, withStatus } from '../impact/edits.js';
-import type { Impact } from '../impact/impact.js';
-import { scheduleConfigured } from '../impact/predict.js';
-import type { Goal } from '../live/goals.js';
-import { operationsInFlight, pendingActions } from '../live/pending.js';
-import { instancesNamed } from '../live/state.js';
-import type { Edits } from '../workspace/merge.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Action } from '../../cib/cluster/model/action.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
+import type { Version } from '../../cib/operations/request.js';
+import { type Element, equal } from '../../cib/xml/element.js';
+import type { Impact } from '../editing/impact.js';
+import { predictEdits, scheduleConfigured, withStatus } from '../editing/impact.js';
+import type { Goal } from '../editing/live.js';
+import { instancesNamed, operationsInFlight, pendingActions } from '../editing/live.js';
+import type { Edits } from '../editing/workspace.js';
 import type { OperationRecord } from './records.js';
 import type { ResultLog } from './result-log.js';
 

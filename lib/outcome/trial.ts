@@ -1,14 +1,14 @@
 /** Ends a trial commit by its outcome: confirms it, or rolls it back. */
-import { withoutEndedHolds } from '../../../cib/merge/holds.js';
-import { invertRenames } from '../../../cib/merge/recorded.js';
-import type { Version } from '../../../cib/operations/request.js';
-import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { confirmTrial, pendingTrial, rollbackComment } from '../../clients/cib/trial.js';
-import { withStatus } from '../impact/edits.js';
-import { revisionOf } from '../journal/past.js';
-import { wasRolledBack } from '../shadow/branch.js';
-import { Transaction } from '../transaction.js';
-import type { Edits } from '../workspace/merge.js';
+import { withoutEndedHolds } from '../../cib/merge/holds.js';
+import { invertRenames } from '../../cib/merge/recorded.js';
+import type { Version } from '../../cib/operations/request.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
+import { withStatus } from '../editing/impact.js';
+import { revisionOf } from '../editing/journal.js';
+import { wasRolledBack } from '../editing/shadow.js';
+import { Transaction } from '../editing/transaction.js';
+import type { Edits } from '../editing/workspace.js';
 import type { Follower } from './follower.js';
 import { isSuccess, type Outcome, operationsText, type TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';

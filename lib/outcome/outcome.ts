@@ -1,4 +1,5 @@
-import { firstOf, groupBy } from '../../../cib/order/lists.js';
+/** What the cluster did after a commit, as data and as text. See docs/design/outcome.md. */
+import { firstOf, groupBy } from '../../cib/order/lists.js';
 
 /** An action that has ended. */
 export interface ActionResult {

@@ -1,7 +1,7 @@
-import { CibError, ignoreCode } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient, LiveClient } from '../../clients/cib/client.js';
-import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
+import { CibError, ignoreCode } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient, LiveClient } from '../clients/cib/client.js';
+import { queryCib, requireVisibleRoot } from '../clients/cib/find.js';
 import { type OperationRecord, recordsIn, recordsInPatch } from './records.js';
 
 /**

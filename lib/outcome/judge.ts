@@ -1,11 +1,10 @@
 /** Decides from the results so far and the cluster's state whether a change has worked. No I/O. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isRemote } from '../../../cib/cluster/model/node.js';
-import { isReachable } from '../../../cib/cluster/placement/instances.js';
-import { equal } from '../../../cib/xml/element.js';
-import { startDeferredBy } from '../live/deferred.js';
-import { type Goal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { isRemote } from '../../cib/cluster/model/node.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { equal } from '../../cib/xml/element.js';
+import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
 import { type Expectation, isSpontaneous } from './expectation.js';
 import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
 import { type OperationRecord, recordOf } from './records.js';

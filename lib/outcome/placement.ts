@@ -1,13 +1,12 @@
 /** Compares where resources run with a plan, or with an earlier state. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { type Instance, instancesWithin, isInService } from '../../../cib/cluster/placement/instances.js';
-import { isDisabled } from '../../../cib/cluster/target-role.js';
-import { firstOf, groupBy } from '../../../cib/order/lists.js';
-import type { Effect, Impact } from '../impact/impact.js';
-import { startDeferredBy } from '../live/deferred.js';
-import { instancesNamed } from '../live/state.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
+import { type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
+import { isDisabled } from '../../cib/cluster/target-role.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
+import type { Effect, Impact } from '../editing/impact.js';
+import { instancesNamed, startDeferredBy } from '../editing/live.js';
 import { MAX_NAMED } from './outcome.js';
 
 /** The instances that are in service, by configured id. */

@@ -1,5 +1,5 @@
 /** Reads the operations that a CIB or a patchset records. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
 import {
   Execution,
   Exit,
@@ -8,11 +8,11 @@ import {
   historyKey,
   intervalOf,
   isMaskedProbe,
-} from '../../../cib/cluster/history/operation.js';
-import { executionText, exitText } from '../../../cib/cluster/history/text.js';
-import { parsePath } from '../../../cib/patch/path.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { printable } from '../../os/logging/printable.js';
+} from '../../cib/cluster/history/operation.js';
+import { executionText, exitText } from '../../cib/cluster/history/text.js';
+import { parsePath } from '../../cib/patch/path.js';
+import type { Element } from '../../cib/xml/element.js';
+import { printable } from '../os/logging/printable.js';
 import type { ActionResult } from './outcome.js';
 
 export interface OperationRecord extends ActionResult {

@@ -1,14 +1,13 @@
 /** After a rollback: clears the failures that the change caused, and waits for the resources to run again. */
 
-import { whereActive } from '../../../cib/cluster/kinds/status.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isRemote } from '../../../cib/cluster/model/node.js';
-import { findNode } from '../../../cib/cluster/nodes.js';
-import { isReachable } from '../../../cib/cluster/placement/instances.js';
-import { CibError } from '../../../cib/result/error.js';
-import { withClient } from '../../clients/with-client.js';
-import { awaitedLines } from '../live/pending.js';
-import { WaitTimeout } from '../live/wait.js';
+import { whereActive } from '../../cib/cluster/kinds/status.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { isRemote } from '../../cib/cluster/model/node.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { CibError } from '../../cib/result/error.js';
+import { withClient } from '../clients/with-client.js';
+import { awaitedLines, WaitTimeout } from '../editing/live.js';
 import { isSpontaneous } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
 import { recordedFailures } from './judge.js';
