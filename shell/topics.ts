@@ -109,6 +109,13 @@ To let the node with the resources win a fencing race:
     summary: 'Command-line options',
     text: `  crm [OPTIONS] [COMMAND ...]
 
-${optionsText()}`,
+${optionsText()}
+
+To commit exactly what was reviewed, and to see it work:
+  crm cib plan draft
+  crm --if-plan ID --follow cib commit draft
+
+The exit status is then 1 if the change was refused, and 3 if it was written but failed. To wait for less than an hour,
+add -o core.idle_timeout=SECONDS.`,
   },
 ];

@@ -48,6 +48,19 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await dialog.getByRole('button', { name: 'Apply' }).click();
     await placeOf(page, 'website').waitFor();
     t.match(await pcs('resource config'), 'Resource: website');
+    await page.getByText(/Change \S+ went as planned/).waitFor();
+  });
+
+  await t.test("a change that fails has a verdict with the agent's words, and can be undone", async (t) => {
+    const apply = () => page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click();
+    await page.keyboard.press(':');
+    await page.keyboard.type('resource create broken ocf:metronome:Dummy state=/missing/state\n');
+    await apply();
+    const notice = page.getByRole('alert').filter({ hasText: 'but failed' });
+    t.match(await notice.innerText(), /start of broken on .*\| .*\/missing/s);
+    await notice.getByRole('button', { name: 'Undo' }).click();
+    await apply();
+    await page.getByText(/went as planned/).waitFor();
   });
 
   await t.test('the health view shows findings and their fixes', async (t) => {

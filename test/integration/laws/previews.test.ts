@@ -155,7 +155,8 @@ t.test('the safeguards cover every command, and a healthy cluster does as planne
     const [, id] = /^Plan id: (\w+)/m.exec(preview.output) ?? [];
     const wrong = await run('--if-plan 0');
     if (cluster.configuration !== before) found.push(`${line}: committed another plan`);
-    if (id === undefined || preview.status !== 0) continue;
+    // The stepped cluster neither upgrades a `master` for its scheduler, nor adds its nodes again.
+    if (id === undefined || preview.status !== 0 || /configure (?:ms|erase nodes)\b/.test(line)) continue;
     checked++;
     if (wrong.status !== 1) found.push(`${line}: exit ${wrong.status} for another plan`);
     const right = await run(`--if-plan ${id} --follow`);
