@@ -90,7 +90,7 @@ export const progressText = (cluster: Cluster, elapsedMs: number, given?: string
 
 /** What the cluster is waiting for, with the way out. */
 export function awaitedLines(cluster: Cluster): string[] {
-  const waits = waitsOf(cluster);
+  const waits = waitsOf(cluster, { isLive: true });
   return waits.length > 0 || isSettled(cluster) ? waitLines(waits) : [`Waiting for ${scheduledText(cluster)}`];
 }
 

@@ -10,7 +10,7 @@ const order = (first: string, then: string): string =>
 const ticket = (id: string): string => `<rsc_ticket id="t" rsc="${id}" ticket="T"/>`;
 const banned = (id: string): string =>
   ['n1', 'n2'].map((node) => `<rsc_location id="ban-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`).join('');
-const FAILS = /^ERROR: .*did not start;/;
+const FAILS = /^ERROR: .*did not start;/m;
 
 const CASES: readonly (readonly [constraints: string, output: RegExp, failing?: string])[] = [
   [ticket('g'), /^WARNING: g1, g2 did not start yet: ticket T is not granted/],
