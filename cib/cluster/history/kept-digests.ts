@@ -3,6 +3,9 @@
  * digests of the replaced one, and the scheduler can still tell that a restart or reload is due.
  */
 import type { Element } from '../../xml/element.js';
+import type { Node } from '../model/node.js';
+import type { Resource } from '../model/resource.js';
+import { calculateDigests } from '../operations/digest.js';
 import { Execution, Exit } from './operation.js';
 
 /**
@@ -28,6 +31,17 @@ export function digestTask(entry: Element): string {
   if (!isSoundDemotion(entry)) return own;
   const [task, key] = entry.get(DIGESTS_FROM)?.split(';') ?? [];
   return task && key === entry.get('transition-key') ? task : own;
+}
+
+/**
+ * The operation to compare an entry with. Kept digests that equal those of a start are current, even if their own
+ * operation has gained parameters since, such as `trace_ra`.
+ */
+export function comparedTask(resource: Resource, node: Node, entry: Element): string {
+  const task = digestTask(entry);
+  if (task === (entry.get('operation') ?? '')) return task;
+  const { all } = calculateDigests(resource, node, { task: 'start', intervalMs: 0 });
+  return all === entry.get('op-digest') ? 'start' : task;
 }
 
 /** If `entry` is a demotion, gives it the digests of the entry that it replaces. */

@@ -1,7 +1,7 @@
 /** Masks the secrets in a CIB so that the scheduler decides as it did before. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { digestTask } from '../../../cib/cluster/history/kept-digests.js';
+import { comparedTask, digestTask } from '../../../cib/cluster/history/kept-digests.js';
 import { intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -76,7 +76,10 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
   };
   for (const element of state.walk()) {
     if (element.name === 'lrm_rsc_op') {
-      const query = { task: digestTask(element), intervalMs: intervalOf(element), operation: element };
+      const [real] = sides;
+      const primitive = real?.primitives.get(withoutInstance(element.parent?.id ?? ''));
+      const task = primitive && real?.node ? comparedTask(primitive, real.node, element) : digestTask(element);
+      const query = { task, intervalMs: intervalOf(element), operation: element };
       for (const kind of ['all', 'restart', 'secure'] as const) {
         const name = kind === 'all' ? 'op-digest' : `op-${kind}-digest`;
         const recorded = element.get(name);

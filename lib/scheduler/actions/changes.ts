@@ -1,4 +1,4 @@
-import { DIGEST_TASKS, digestTask } from '../../../cib/cluster/history/kept-digests.js';
+import { comparedTask, DIGEST_TASKS } from '../../../cib/cluster/history/kept-digests.js';
 import { intervalOf } from '../../../cib/cluster/history/operation.js';
 import { activeSpan, byAge } from '../../../cib/cluster/history/order.js';
 import { note, remark } from '../../../cib/cluster/log.js';
@@ -91,7 +91,7 @@ function agentChanged(resource: Resource, node: Node, entry: Element, isActive: 
 
 function handleOperation(resource: Resource, node: Node, entry: Element): void {
   const recorded = entry.get('operation') ?? '';
-  const task = resource.cluster.safeguards ? digestTask(entry) : recorded;
+  const task = resource.cluster.safeguards ? comparedTask(resource, node, entry) : recorded;
   // A demotion is compared as the operation whose digests it has kept.
   const operation = task === recorded ? entry : entry.cloneShallow().set('operation', task);
   const intervalMs = intervalOf(operation);

@@ -9,8 +9,8 @@ const DEMOTE = `<operations><op id="o" name="demote" interval="0">${pairs('insta
 const KEPT = 'digests-from="promote;4:2:0:a"';
 
 /** The actions for a demoted instance that is configured with port=2. */
-function tasks(recordedPort: string, more: string, safeguards = true): string[] | undefined {
-  const db = primitive('db', pairs('instance_attributes', 'p', { port: 2 }) + DEMOTE);
+function tasks(recordedPort: string, more: string, safeguards = true, operations = DEMOTE): string[] | undefined {
+  const db = primitive('db', pairs('instance_attributes', 'p', { port: 2 }) + operations);
   const agent = /class=.*?type="\w+"/.exec(db)?.[0];
   const cib = parseXml(
     onlineCib({ resources: `<clone id="c">${meta('c', { promotable: 'true', 'clone-max': 1 })}${db}</clone>` }),
@@ -31,4 +31,10 @@ t.test('a demoted instance gets new parameters if its entry has kept the earlier
   t.same(tasks('1', ''), [], 'an entry of an earlier release restarts nothing');
   t.same(tasks('1', 'digests-from="promote;3:1:0:a"'), [], 'nor does one that has overwritten ours');
   t.same(tasks('1', KEPT, false), [], 'Pacemaker ignores every demotion');
+});
+
+t.test('a new parameter of the promote operation does not restart a demoted instance', async (t) => {
+  const promote = DEMOTE.replace('demote', 'promote');
+  t.same(tasks('2', KEPT, true, promote), []);
+  t.same(tasks('1', KEPT, true, promote), ['start', 'stop']);
 });
