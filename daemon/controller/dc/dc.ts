@@ -316,6 +316,7 @@ export class Dc {
     if (!this.execution)
       host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
     this.rechecks.cancel('time');
+    this.fencing.transitionBegan(graph);
     this.execution = new TransitionExecution(graph, host.options.limits);
     host.emit(this.transitionLog.begin(this.execution, inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');

@@ -5,7 +5,7 @@ import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../../l
 import { isSameName } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { CompletionAction } from '../transition/execution.js';
-import type { GraphAction } from '../transition/graph.js';
+import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import type { Delay } from './delays.js';
 import type { DcHost } from './host.js';
 
@@ -23,6 +23,8 @@ export class FencingRequests {
   private lastId = 0;
   /** Consecutive failures, by target. */
   private readonly failures = new Map<string, { readonly count: number; readonly request: FencingRequest }>();
+  /** The nodes that the latest transition is to fence or unfence. */
+  private plannedTargets: readonly string[] = [];
   /** Remote nodes that were not connected because they are being fenced. */
   private readonly blockedRemotes = new Set<string>();
 
@@ -33,6 +35,12 @@ export class FencingRequests {
     private readonly ended: (action: GraphAction, completion: CompletionAction) => void,
     private readonly recalculate: (reason: string) => void,
   ) {}
+
+  transitionBegan({ synapses }: TransitionGraph): void {
+    this.plannedTargets = synapses
+      .filter(({ action }) => action.kind === 'fencing')
+      .flatMap(({ action }) => action.node?.name ?? []);
+  }
 
   /** @param timeout milliseconds */
   begin(action: GraphAction, timeout: number): void {
@@ -75,10 +83,11 @@ export class FencingRequests {
     this.host.emit({ kind: 'fence', term: this.term, id, request });
   }
 
-  /** Fencing that is pending, whichever client requested it, or whose last attempt has failed. */
+  /** Fencing that is pending, whichever client requested it, or that has failed and is still needed. */
   get delays(): Delay[] {
     const { ledger, options } = this.host;
-    const own = [...this.failures.values(), ...this.attempts.values()].map(({ request }) => request);
+    const failed = this.plannedTargets.flatMap((target) => this.failures.get(target) ?? []);
+    const own = [...failed, ...this.attempts.values()].map(({ request }) => request);
     const actions = new Map([...own, ...ledger.allPending].map(({ target, action }) => [target, action]));
     return [...actions].map(([target, action]) => ({
       kind: action === 'on' ? 'unfencing' : 'fencing',

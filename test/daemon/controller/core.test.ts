@@ -366,6 +366,22 @@ t.test('the DC publishes fencing that lasts, with its failures', async (t) => {
   t.equal(awaiting(node), '');
 });
 
+t.test('the DC withdraws failed fencing that is no longer needed, but keeps its count', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const ticket = node.fenceThenStart(3);
+  node.wait();
+  node.step({ kind: 'fenced', ...ticket, result: { ...reboot('node3'), state: 'failed' } });
+  const graph = readGraph(parseXml('<transition_graph transition_id="2"/>'));
+  node.step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined });
+  t.equal(awaiting(node), '');
+  node.step({ kind: 'cib', patch: parseXml('<diff><change operation="modify" path="/cib/configuration"/></diff>') });
+  node.fenceThenStart(3);
+  t.equal(awaiting(node), '', 'the next wait is timed from its own start');
+  node.wait();
+  t.match(awaiting(node), /^fencing \d+ 1 10 node3$/);
+});
+
 t.test('the DC publishes throttling only while it holds up an action', async (t) => {
   const node = new Bench();
   const report = (strain: 'high' | 'none') => {
