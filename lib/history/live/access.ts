@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { ControllerClient } from '../../clients/controller/controller.js';
 import { EVENTS_DENIED, type EventSource, type RequestEvents } from '../../clients/controller/events.js';
+import type { Fencer } from '../../clients/fencer/fencer.js';
 import type { Environment } from '../../os/environment.js';
 
 /** The context of a tool fits, and so does a session of crm. */
@@ -13,6 +14,8 @@ export interface EventContext {
   cib(): Promise<CibClient>;
   /** Opens a connection, which is closed after use. Default: to the controller that `env` locates. */
   controller?(): Promise<ControllerClient>;
+  /** Likewise, to the fencer. */
+  fencer?(): Promise<Fencer>;
 }
 
 export interface EventAccess {

@@ -114,7 +114,7 @@ async function outputsOfFailures(
   const recorded = failuresInCib(cluster, ids, explanation);
   const [outputs, stops] = await Promise.all([
     failureOutputs(context, recorded, QUOTED_LINES),
-    failedStops(access, cluster, ids),
+    failedStops(context, access, cluster, ids),
   ]);
   const erased = stops
     .flatMap(({ trigger, stop }) => (trigger ? [trigger, stop] : [stop]))

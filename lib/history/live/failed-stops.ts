@@ -1,8 +1,17 @@
 /** Fencing erases a node's failures from the CIB, including the failed stop that led to it. Controllers remember them. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
+import { findConfig } from '../../../cib/cluster/operations/config.js';
+import { metaOf } from '../../../cib/cluster/operations/shared-meta.js';
+import { BOOT, isInFencedBoot } from '../../../cib/document/boots.js';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import type { FencingAction } from '../../clients/fencer/fencer.js';
+import { withClient } from '../../clients/with-client.js';
 import type { ActionRecord } from '../../os/logging/event-search.js';
-import type { EventAccess } from './access.js';
+import type { EventAccess, EventContext } from './access.js';
 import { inTime } from './search.js';
 
 export interface FailedStop {
@@ -15,22 +24,76 @@ export interface FailedStop {
 const MAX_AGE_MS = 3_600_000;
 /** An earlier failure is unlikely to have caused the stop. */
 const MAX_RECOVERY_DELAY_MS = 120_000;
+/** How long after a stop the fencing for it may end. The two times are by the clocks of different nodes. */
+const FENCING_DELAY_MS = { min: -60_000, max: 3_600_000 } as const;
 const MAX_FAILURES = 16;
 /** The status and the explanation matter more than a quote from a node that hangs. */
 export const QUOTE_TIMEOUT_MS = 2000;
 
-/** The last recent failed stop of each resource, newest first. @throws CibError */
-export async function failedStops(access: EventAccess, cluster: Cluster, ids: Iterable<string>): Promise<FailedStop[]> {
+/**
+ * The last recent failed stop of each resource that is still in the CIB or got its node fenced, newest first.
+ * @throws CibError
+ */
+export async function failedStops(
+  context: EventContext,
+  access: EventAccess,
+  cluster: Cluster,
+  ids: Iterable<string>,
+): Promise<FailedStop[]> {
   const search = { of: 'action', count: MAX_FAILURES, selectors: [...ids].map((resource) => ({ resource })) } as const;
   const recent = await inTime(access.request({ kind: 'events-recent', search }), QUOTE_TIMEOUT_MS);
   const failures = recent.filter((event) => event.kind === 'action');
-  const stops = failures.filter(({ action, target, time }) => {
-    const isCurrent = cluster.run.now - Date.parse(time) < MAX_AGE_MS || findNode(cluster, target)?.online === false;
-    return action === 'stop' && isCurrent;
-  });
+  const current = failures.filter((each) => each.action === 'stop' && isCurrent(cluster, each));
+  if (current.length === 0) return [];
+  const history = (await fencingHistory(context).catch(ignoreCibError)) ?? [];
+  const stops = current.filter((stop) => isInCib(cluster, stop) || causedFencing(cluster, stop, history));
   return stops
     .filter((stop) => stops.find(({ resource }) => resource === stop.resource) === stop)
     .map((stop) => ({ stop, trigger: failures.slice(failures.indexOf(stop)).find((each) => leadsTo(each, stop)) }));
+}
+
+async function fencingHistory(context: EventContext): Promise<readonly FencingAction[]> {
+  const opening =
+    context.fencer?.() ?? (await import('../../clients/fencer/live.js')).connectFencer(context.env, 'events');
+  return inTime(
+    withClient(opening, (fencer) => inTime(fencer.history(), QUOTE_TIMEOUT_MS)),
+    QUOTE_TIMEOUT_MS,
+  );
+}
+
+function isCurrent(cluster: Cluster, { target, time }: ActionRecord): boolean {
+  if (cluster.run.now - Date.parse(time) < MAX_AGE_MS) return true;
+  const node = findNode(cluster, target);
+  if (!node || node.online) return false;
+  const state = cluster.cib.child('status')?.child('node_state', node.id);
+  // Another boot id shows that the node has been back since.
+  return !state?.get(BOOT) || isInFencedBoot(state);
+}
+
+const isInCib = ({ failedOperations }: Cluster, { resource, target }: ActionRecord): boolean =>
+  failedOperations.some(
+    (entry) =>
+      entry.get('operation') === 'stop' &&
+      entry.get('uname') === target &&
+      withoutInstance(entry.get('rsc-id') ?? '') === withoutInstance(resource),
+  );
+
+function causedFencing(cluster: Cluster, stop: ActionRecord, history: readonly FencingAction[]): boolean {
+  const node = findNode(cluster, stop.target);
+  if (!node || blocksOnFailedStop(cluster, stop.resource, node)) return false;
+  // A guest node is fenced by stopping its container, which the fencer does not record.
+  if (isGuest(node)) return true;
+  return history.some(({ target, action, state, completedAt = 0 }) => {
+    const delay = completedAt - Date.parse(stop.time);
+    const follows = delay > FENCING_DELAY_MS.min && delay < FENCING_DELAY_MS.max;
+    return follows && state === 'success' && action !== 'on' && findNode(cluster, target) === node;
+  });
+}
+
+function blocksOnFailedStop(cluster: Cluster, resource: string, node: Node): boolean {
+  const primitive = primitivesOf(cluster).find(({ id }) => withoutInstance(id) === withoutInstance(resource));
+  const meta = primitive && metaOf(primitive, node, 'stop', 0, findConfig(primitive, 'stop', 0));
+  return meta?.get('on-fail')?.toLowerCase() === 'block';
 }
 
 const leadsTo = ({ resource, target, action, time }: ActionRecord, stop: ActionRecord): boolean =>

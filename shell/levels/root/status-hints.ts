@@ -26,7 +26,7 @@ export async function failureHints(context: EventContext, waits: readonly Wait[]
     return isMaskedProbe(entry) && active.has(id) ? [] : [id];
   });
   const stops = await withClient(openEventAccess(context), (access) =>
-    failedStops(access, cluster, idsOf(primitives)),
+    failedStops(context, access, cluster, idsOf(primitives)),
   ).catch(ignoreCibError);
   const erased = (stops ?? [])
     .map(({ stop }) => stop)

@@ -3,6 +3,7 @@ import t from 'tap';
 import type { CibClient } from '../../../../lib/clients/cib/client.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
 import type { EventRequest } from '../../../../lib/clients/controller/events.js';
+import type { Fencer } from '../../../../lib/clients/fencer/fencer.js';
 import type { EventContext } from '../../../../lib/history/live/access.js';
 import { withOutputs } from '../../../../lib/history/live/explanation-outputs.js';
 import { selectFailures } from '../../../../lib/os/logging/event-search.js';
@@ -26,11 +27,21 @@ const failure = (action: string, target: string, output: string, age = 400): Eve
   ...{ kind: 'action', resource: 'db', action, interval: 0, target, result: 'Error', failed: true, took: 0, output },
 });
 
+const fenced = (target: string, age: number): EventRecord => ({
+  ...origin('n1', age),
+  ...{ kind: 'fenced', id: '1', target, action: 'reboot', succeeded: true, client: 'test', origin: 'n1' },
+});
+
 function contextOf(incident: Incident, log: readonly EventRecord[], user?: string): EventContext {
   const events = async (request: EventRequest): Promise<unknown> =>
     'search' in request ? selectFailures(log, request.search) : { sources: [{ node: 'n1', state: 'unsupported' }] };
   const call = async () => ({ output: incidentCib(incident) });
+  const history = async () =>
+    log.flatMap((each) =>
+      each.kind === 'fenced' ? { ...each, state: 'success', completedAt: Date.parse(each.time) } : [],
+    );
   return {
+    fencer: async () => ({ history, close() {} }) as unknown as Fencer,
     env: { CIB_user: user },
     cib: async () => ({ backend: 'live', call }) as unknown as CibClient,
     controller: async () => ({ events, close() {} }) as unknown as ControllerClient,
@@ -69,7 +80,11 @@ t.test('a hanging start has the output of this attempt', async (t) => {
 });
 
 t.test('a failed stop and its trigger outlast the fencing', async (t) => {
-  const log = (age: number) => [failure('start', 'n3', 'typo', age + 1), failure('stop', 'n3', 'busy', age)];
+  const log = (age: number) => [
+    failure('start', 'n3', 'typo', age + 1),
+    failure('stop', 'n3', 'busy', age),
+    fenced('n3', age - 5),
+  ];
   t.same(await quoted('db', BASE, log(60)), [
     ...['Output of the failed start of db on n3 (2025-12-31T23:58:59Z, Error):', '  | typo'],
     ...['Output of the failed stop of db on n3 (2025-12-31T23:59:00Z, Error):', '  | busy', MORE],
@@ -78,4 +93,17 @@ t.test('a failed stop and its trigger outlast the fencing', async (t) => {
   t.same(await hints(BASE, log(60), 'alice'), []);
   t.same(await quoted('db', BASE, log(7200)), [], 'for an hour');
   t.equal((await quoted('db', { ...BASE, nodes: ['n1', 'n2', '!n3'] }, log(7200))).length, 5, 'or while it is offline');
+});
+
+t.test('a failed stop that is gone from the CIB is reported only if the node was fenced for it', async (t) => {
+  const stop = (age: number): EventRecord => failure('stop', 'n3', 'busy', age);
+  const offline: Incident = { ...BASE, nodes: ['n1', 'n2', '!n3'] };
+  const operations = '><operations><op id="s" name="stop" interval="0" on-fail="block"/></operations></primitive>';
+  const blocking: Incident = { resources: primitive('db').replace('/>', operations) };
+  t.same(await quoted('db', BASE, [stop(60)]), []);
+  t.same(await hints(BASE, [fenced('n3', 600), stop(60), fenced('n2', 50)]), []);
+  t.same(await hints(blocking, [stop(60), fenced('n3', 50)]), []);
+  t.same(await hints(offline, [stop(7200), fenced('n3', 50)]), []);
+  const rebooted: Incident = { ...offline, states: { n3: { 'boot-id': 'later' } } };
+  t.same(await hints(rebooted, [stop(7200), fenced('n3', 7190)]), [], 'a later outage has another cause');
 });
