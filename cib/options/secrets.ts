@@ -46,18 +46,24 @@ const EXTENTS: Readonly<Record<string, RegExp>> = {
   "'": /[^'\n]*/y,
 };
 const WORD = /(?:\\.|[^\s,;&]|[,;&](?![\w.-]+=))*/y;
+/** In a message, these look like labels: `/etc/htpasswd: No such file`, and MySQL's `(using password: YES)`. */
+const FALSE_LABEL = /(?<=\/)[\w.-]+["']?: (?![\s"'])|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;
   return pattern.exec(text);
 }
 
-function labelledParts(value: string, labels: RegExp, isSecret: (label: string) => boolean): SecretPart[] {
+function labelledParts(
+  value: string,
+  labels: RegExp,
+  isSecret: (label: string, index: number) => boolean,
+): SecretPart[] {
   const parts: SecretPart[] = [];
   let end = 0;
   for (const { 0: head, 1: name, 2: option = '', index } of value.matchAll(labels)) {
     const [label, start] = [name ?? option, index + head.length];
-    if (index < end || !isSecret(label)) continue;
+    if (index < end || !isSecret(label, index)) continue;
     const quoted = matchAt(QUOTED, value, start);
     const separator = value.endsWith('; ', index) ? ';' : value.charAt(index - 1);
     const extent = (!label.startsWith('-') && EXTENTS[separator]) || WORD;
@@ -69,14 +75,18 @@ function labelledParts(value: string, labels: RegExp, isSecret: (label: string) 
 }
 
 /** The secrets in a URL, connection string, option list or command line, in order. */
-export function secretParts(name: string, value: string): SecretPart[] {
+export function secretParts(name: string, value: string, isMessage = false): SecretPart[] {
   if (!MAY_HAVE_PARTS.test(value)) return [];
   const credentials = [...value.matchAll(CREDENTIALS)].map((match) => {
     const [label = '', text = ''] = match.slice(1).filter(Boolean);
     return { label, start: match.index + label.length, text };
   });
   const found = [
-    ...labelledParts(value, LABEL, (label) => SECRET_NAMES.test(label)),
+    ...labelledParts(
+      value,
+      LABEL,
+      (label, index) => SECRET_NAMES.test(label) && !(isMessage && matchAt(FALSE_LABEL, value, index)),
+    ),
     ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
     ...credentials,
   ];
@@ -91,9 +101,14 @@ export function secretParts(name: string, value: string): SecretPart[] {
 
 const endOf = ({ start, text }: SecretPart): number => start + text.length;
 
-export function replaceSecretParts(name: string, value: string, replace: (part: SecretPart) => string): string {
+export function replaceSecretParts(
+  name: string,
+  value: string,
+  replace: (part: SecretPart) => string,
+  isMessage = false,
+): string {
   let [result, end] = ['', 0];
-  for (const part of secretParts(name, value)) {
+  for (const part of secretParts(name, value, isMessage)) {
     result += value.slice(end, part.start) + replace(part);
     end = endOf(part);
   }

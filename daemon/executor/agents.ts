@@ -55,7 +55,7 @@ export function hostAgents(
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
       if (kind === 'systemd') {
-        const messages = new UnitMessages(action, watch.clock, journalctl(env));
+        const messages = new UnitMessages(action, watch.clock, journalctl(env), () => actionSecrets(action, env));
         const running = journal.track(action, () => withDiagnostics(action, units.start(action), messages, watch));
         return nodes.watchContainer(action, running);
       }

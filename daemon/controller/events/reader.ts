@@ -8,6 +8,7 @@ import {
   FailureCollector,
   type FailureRecord,
   type FailureSearch,
+  MAX_FOUND_LENGTH,
 } from '../../../lib/os/logging/event-search.js';
 import { type EventRecord, readEvents } from '../../../lib/os/logging/events.js';
 import { ROTATION_CHECK_MS } from '../../../lib/os/logging/log-file.js';
@@ -59,7 +60,7 @@ async function* piecesBackwards({ handle, status }: OpenLog): AsyncGenerator<{ o
 
 /** @returns newest first */
 export async function searchLog(path: string, search: FailureSearch): Promise<FailureRecord[]> {
-  const collector = new FailureCollector(search, 2 * PIECE_BYTES);
+  const collector = new FailureCollector(search, MAX_FOUND_LENGTH);
   const marker = FAILURE_MARKERS[search.of];
   const scan = async (log: OpenLog): Promise<void> => {
     for await (const { bytes } of piecesBackwards(log)) {

@@ -13,7 +13,7 @@ const READ = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 /** The libraries for Perl and Python put the time between the tag and the level. */
 const LEVEL_AND_TEXT = /(CRIT|CRITICAL|ERROR|WARNING|INFO|NOTICE|DEBUG): (.*)/;
 
-/** An agent's output, followed by the errors and warnings that `ocf_log` and `ocf_run` wrote to the detail log. */
+/** An agent's output, between the warnings and the errors that `ocf_log` and `ocf_run` wrote to the detail log. */
 export class AgentMessages implements MessageSource {
   /** Lines by their text without the level. */
   private logged: ReadonlyMap<string, string> | undefined;
@@ -44,7 +44,10 @@ export class AgentMessages implements MessageSource {
     const { stdout = '', stderr = '' } = result ?? this.agent.printed?.() ?? {};
     const printed = `${stdout}\n${stderr}`.slice(-MAX_PRINTED_LENGTH);
     const logged = [...(this.logged ?? [])].flatMap(([text, line]) => (printed.includes(text) ? [] : [line]));
-    return textMask(this.secrets())([printed, ...logged].join('\n')).split('\n');
+    // Only the last lines are quoted, and the warnings of a retry loop would displace a printed error.
+    const warnings = logged.filter((line) => line.startsWith('WARNING'));
+    const errors = logged.filter((line) => !line.startsWith('WARNING'));
+    return textMask(this.secrets())([...warnings, printed, ...errors].join('\n')).split('\n');
   }
 }
 

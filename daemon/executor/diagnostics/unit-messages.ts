@@ -1,3 +1,4 @@
+import { textMask } from '../../../cib/options/secret-text.js';
 import { unitName } from '../../../lib/agents/list.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Environment } from '../../../lib/os/environment.js';
@@ -30,10 +31,12 @@ export class UnitMessages implements MessageSource {
   private entries: readonly Entry[] = [];
   private readonly begunAt: number;
 
+  /** @param secrets the values to mask */
   constructor(
     private readonly request: Pick<ResourceAction, 'action' | 'agent'>,
     private readonly clock: Clock,
     private readonly run: Journalctl,
+    private readonly secrets: () => readonly string[],
   ) {
     this.begunAt = clock.now();
   }
@@ -54,7 +57,7 @@ export class UnitMessages implements MessageSource {
     const systemd = this.entries.filter(isOfSystemd).flatMap(linesOf);
     const relevant = systemd.filter((line) => !BOILERPLATE.test(line));
     // The first one says why the unit ended. The rest, such as a line for each killed process, would displace its own.
-    return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)];
+    return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)].map(textMask(this.secrets()));
   }
 
   private async read(unit: string): Promise<void> {

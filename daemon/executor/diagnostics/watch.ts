@@ -3,6 +3,7 @@ import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Execution, RunningOperation } from '../../../lib/agents/execute.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Log } from '../../../lib/os/logging/log.js';
+import { abridged } from '../../../lib/os/logging/printable.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 export interface MessageSource {
@@ -93,8 +94,8 @@ function watchWhileRunning(
 function condense(lines: readonly string[], maxLength: number): string {
   const kept = new Set<string>();
   let length = 0;
-  for (const whole of lines.toReversed()) {
-    const line = whole.slice(0, MAX_LINE_LENGTH).trimEnd();
+  for (const whole of lines.flatMap((line) => line.split('\r')).reverse()) {
+    const line = abridged(whole.trimEnd(), MAX_LINE_LENGTH);
     if (line === '' || kept.has(line)) continue;
     length += line.length + 1;
     if (length > maxLength) break;

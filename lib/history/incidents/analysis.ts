@@ -1,9 +1,10 @@
 /** Derives interruptions and incidents from evidence. Scheduler inputs are read and replayed on demand. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { maskedValue } from '../../../cib/options/secrets.js';
+import type { TextMask } from '../../../cib/options/secret-text.js';
+import { maskedValue, withMaskedParts } from '../../../cib/options/secrets.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { type Quote, quoting } from '../live/quote.js';
+import { configurationMask, type Quote, quoting } from '../live/quote.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
@@ -35,10 +36,9 @@ const isMigration = ({ onset, end }: Outage): boolean =>
   onset.kind === 'action' && onset.action === 'migrate_to' && end?.action === 'migrate_from';
 
 /** Agents and users write free text, which may quote a secret. */
-function maskedFact(fact: Fact, secrets: RegExp | undefined): Fact {
-  if (fact.kind === 'action' && fact.reason) return { ...fact, reason: maskedValue('', fact.reason, secrets) };
-  if (fact.kind === 'configuration' && fact.comment)
-    return { ...fact, comment: maskedValue('', fact.comment, secrets) };
+function maskedFact(fact: Fact, mask: TextMask): Fact {
+  if (fact.kind === 'action' && fact.reason) return { ...fact, reason: mask(fact.reason) };
+  if (fact.kind === 'configuration' && fact.comment) return { ...fact, comment: withMaskedParts('', fact.comment) };
   return fact;
 }
 
@@ -66,7 +66,11 @@ export class Analysis {
 
   /** @param secrets the names of the attributes whose values are masked */
   constructor(unmasked: Evidence, secrets?: RegExp) {
-    const evidence: Evidence = { ...unmasked, facts: unmasked.facts.map((fact) => maskedFact(fact, secrets)) };
+    const mask = secrets && configurationMask(unmasked.configuration, secrets);
+    const evidence: Evidence = {
+      ...unmasked,
+      facts: unmasked.facts.map((fact) => (mask ? maskedFact(fact, mask) : fact)),
+    };
     this.evidence = evidence;
     this.quote = quoting(evidence.configuration, secrets);
     const restarts = restartsIn(evidence);

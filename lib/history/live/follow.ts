@@ -2,23 +2,26 @@
  * Follows the event logs of all nodes. Each node has at most one open request, which it answers when its log has grown.
  * The positions are kept here, so a slow reader costs the daemons nothing, and their restart loses nothing.
  */
-import { SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { type TextMask, textMask } from '../../../cib/options/secret-text.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { EventCursor, EventPage, EventSource } from '../../clients/controller/events.js';
 import { type Clock, systemClock } from '../../os/time/clock.js';
 import { Wakeup } from '../../os/time/wakeup.js';
 import type { LoggedEvent } from '../timeline/clocks.js';
-import { type DescribedEvent, describeEvent } from '../timeline/describe.js';
+import { type DescribedEvent, describeEvent, maskedEvent } from '../timeline/describe.js';
 import { isNoteworthy } from '../timeline/event-text.js';
 import { type EventAccess, type EventContext, openEventAccess, reasonOf, SOURCE_PROBLEMS } from './access.js';
 import { printableEvent } from './quote.js';
 import { Repeats } from './repeats.js';
+import { inTime } from './search.js';
 
 export interface FollowOptions {
   /** Ends the iteration, without an error. */
   readonly signal?: AbortSignal | undefined;
   /** Includes routine events, as `crm history detail 1` does. */
   readonly isDetailed?: boolean | undefined;
+  /** Masks the secrets of the present configuration. After a CibError, the previous mask stays in use. */
+  readonly currentMask?: () => Promise<TextMask>;
   readonly clock?: Clock;
 }
 
@@ -66,6 +69,7 @@ class Follower {
   private access: EventAccess | undefined;
   private repeats: Repeats | undefined;
   private revision: number | undefined;
+  private mask: TextMask = textMask([]);
   private isListing = false;
   private isStopped = false;
   private readonly stopping: Wakeup;
@@ -93,11 +97,12 @@ class Follower {
     if (this.finished.length === 0) await this.arrivals.after(this.arrivals.revision);
     await this.pause(BATCH_MS);
     for (const handle of this.finished.splice(0)) handle();
+    if (this.logged.some(({ event }) => 'output' in event || 'reason' in event)) await this.refreshMask();
     const events = this.logged
       .splice(0)
       .sort((a, b) => a.at - b.at)
       .filter((each) => (this.options.isDetailed || isNoteworthy(each.event)) && this.repeats?.isNew(each))
-      .map(({ node, event }) => describeEvent([node], printableEvent(event), SECRET_NAMES));
+      .map(({ node, event }) => describeEvent([node], printableEvent(maskedEvent(event, this.mask))));
     return [...this.notices.splice(0), ...events];
   }
 
@@ -106,6 +111,11 @@ class Follower {
     this.disconnect();
     this.stopping.notify();
     this.arrivals.notify();
+  }
+
+  private async refreshMask(): Promise<void> {
+    const { currentMask } = this.options;
+    if (currentMask) this.mask = (await inTime(currentMask()).catch(ignoreCibError)) ?? this.mask;
   }
 
   private pause(milliseconds: number): Promise<void> {
@@ -119,6 +129,7 @@ class Follower {
 
   private async connect(): Promise<void> {
     if (this.hasStarted) await this.pause(RETRY_MS);
+    else await this.refreshMask();
     if (this.isStopped) return;
     const opening = openEventAccess(this.context);
     this.access = await (this.hasStarted ? opening.catch(ignoreCibError) : opening);

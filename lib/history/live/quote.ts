@@ -1,10 +1,10 @@
 /** Makes an agent's output fit to be shown. */
 import { stripVTControlCharacters } from 'node:util';
-import { textMask } from '../../../cib/options/secret-text.js';
+import { type TextMask, textMask } from '../../../cib/options/secret-text.js';
 import { SECRET_NAMES, secretFields, secretsOf } from '../../../cib/options/secrets.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { EventRecord } from '../../os/logging/events.js';
-import { printable } from '../../os/logging/printable.js';
+import { abridged, printable } from '../../os/logging/printable.js';
 
 const MAX_LINE_LENGTH = 300;
 export const MAX_LINES = 50;
@@ -14,12 +14,17 @@ export const QUOTED_LINES = 5;
 export type Quote = (output: string | undefined, maxLines: number) => string[];
 
 /**
- * Quotes the last non-empty lines. The executor has masked the secrets that the operation had, unless it is of an older
- * release; this masks those of the present configuration too.
+ * Masks the secrets of the present configuration. The executor knows only the built-in names, and masks nothing in
+ * older releases.
  */
-export function quoting(configuration: Element | undefined, names: RegExp = SECRET_NAMES): Quote {
+export function configurationMask(configuration: Element | undefined, names: RegExp = SECRET_NAMES): TextMask {
   const fields = configuration ? secretFields(configuration, names) : [];
-  const mask = textMask(fields.flatMap(({ name, value }) => secretsOf(name, value, names).map(({ text }) => text)));
+  return textMask(fields.flatMap(({ name, value }) => secretsOf(name, value, names).map(({ text }) => text)));
+}
+
+/** Quotes the last non-empty lines, masked. */
+export function quoting(configuration: Element | undefined, names?: RegExp): Quote {
+  const mask = configurationMask(configuration, names);
   return (output = '', maxLines) => {
     const lines = mask(stripVTControlCharacters(output))
       .split(/[\r\n]/)
@@ -27,7 +32,7 @@ export function quoting(configuration: Element | undefined, names: RegExp = SECR
       .filter((line) => line.trim() !== '');
     return lines
       .slice(Math.max(0, lines.length - maxLines))
-      .map((line) => printable(line, MAX_LINE_LENGTH).trim() + (line.length > MAX_LINE_LENGTH ? '...' : ''));
+      .map((line) => printable(abridged(line, MAX_LINE_LENGTH)).trim());
   };
 }
 

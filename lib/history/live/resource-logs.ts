@@ -7,13 +7,13 @@ import { CibError } from '../../../cib/result/error.js';
 import { unitName } from '../../agents/list.js';
 import { withClient } from '../../clients/with-client.js';
 import type { SetupContext } from '../../hosts/context.js';
-import { type ActionRecord, type FailureSearch, isSelected } from '../../os/logging/event-search.js';
+import { type ActionRecord, type FailureSearch, isSelected, MAX_FOUND_LENGTH } from '../../os/logging/event-search.js';
 import { shellLine } from '../../os/processes/shell-line.js';
 import { subjectNamed } from '../../scheduler/explain/subject.js';
 import { failureRows } from '../../status/rows/rows.js';
 import { type EventContext, openEventAccess, reasonOf, requireLive } from './access.js';
 import { MAX_LINES, type Quote, quoting } from './quote.js';
-import { inTime, problemText, searchByLogin, searchNode } from './search.js';
+import { inTime, type NodeFailures, problemText, searchByLogin, searchNode } from './search.js';
 
 export interface LoggedFailure {
   readonly resource: string;
@@ -87,19 +87,32 @@ async function searchCluster(
         sources.map((source) =>
           source.state === 'unsupported'
             ? searchByLogin(context, source.node, search)
-            : searchNode(access, source, search),
+            : searchNode(access, source, search).then((found) => ({ ...found, isCut: isCut(found, search) })),
         ),
       );
     });
     const events = results.flatMap((result) => result.events).filter((event) => event.kind === 'action');
     return {
       events: distinct(events),
-      unavailable: results.filter(({ problem }) => problem !== undefined).map(problemText),
+      unavailable: results.flatMap((result) => {
+        if (result.problem !== undefined) return problemText(result);
+        return 'isCut' in result && result.isCut ? cutText(result) : [];
+      }),
     };
   } catch (error) {
     return { events: [], unavailable: [reasonOf(error)] };
   }
 }
+
+/** Whether the node's size limit may have left out requested failures. Those from its own log come first. */
+function isCut({ events }: NodeFailures, { count }: FailureSearch): boolean {
+  let length = 0;
+  for (const event of events.slice(0, count - 1)) length += JSON.stringify(event).length;
+  return length >= MAX_FOUND_LENGTH;
+}
+
+const cutText = ({ node }: NodeFailures): string =>
+  `older failures in the event log of ${node} may be missing: a search returns about ${MAX_FOUND_LENGTH / 1024} KiB; see \`crm history resource\``;
 
 /** Every controller has a copy of a recent failure, with less output and a slightly different time. */
 function distinct(events: ActionRecord[]): ActionRecord[] {

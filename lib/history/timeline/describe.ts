@@ -1,5 +1,8 @@
-import { maskedValue } from '../../../cib/options/secrets.js';
+import type { TextMask } from '../../../cib/options/secret-text.js';
+import { withMaskedParts } from '../../../cib/options/secrets.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { ClusterEvent, EventRecord } from '../../os/logging/events.js';
+import { configurationMask } from '../live/quote.js';
 import { lineTime } from '../report/logs.js';
 import { eventText, isNoteworthy, subjectsOf } from './event-text.js';
 import { namePattern } from './patterns.js';
@@ -42,24 +45,21 @@ interface Filter {
   readonly to: number | undefined;
   /** The names of secrets; undefined turns masking off. */
   readonly secrets?: RegExp | undefined;
+  /** Its secrets are masked wherever they occur. */
+  readonly configuration?: Element | undefined;
 }
 
 /** An agent's exit reason and output may quote a secret. */
-function maskedEvent<Event extends ClusterEvent>(event: Event, secrets: RegExp | undefined): Event {
+export function maskedEvent<Event extends ClusterEvent>(event: Event, mask: TextMask): Event {
   const texts = Object.entries(event).flatMap(([key, value]) =>
     ['reason', 'output', 'comment'].includes(key) && typeof value === 'string'
-      ? [[key, maskedValue('', value, secrets)]]
+      ? [[key, key === 'comment' ? withMaskedParts('', value) : mask(value)]]
       : [],
   );
   return { ...event, ...Object.fromEntries(texts) };
 }
 
-export function describeEvent(
-  nodes: readonly string[],
-  unmasked: EventRecord,
-  secrets: RegExp | undefined,
-): DescribedEvent {
-  const event = maskedEvent(unmasked, secrets);
+export function describeEvent(nodes: readonly string[], event: EventRecord): DescribedEvent {
   const { time, node: _, program, kind, ...data } = event;
   return { time, nodes, text: eventText(event), kind, event: { program, ...data } };
 }
@@ -68,7 +68,7 @@ export function describeEvent(
 export function describeTimeline(
   logs: ReadonlyMap<string, readonly EventRecord[]>,
   lines: readonly string[],
-  { kind, names, isDetailed, collected, secrets, from = 0, to = Number.POSITIVE_INFINITY }: Filter,
+  { kind, names, isDetailed, collected, secrets, configuration, from = 0, to = Number.POSITIVE_INFINITY }: Filter,
 ): DescribedTimeline {
   const { entries, clocks } = timelineOf(logs);
   const patterns = names.map(namePattern);
@@ -80,7 +80,8 @@ export function describeTimeline(
     const second = Math.floor(at / 1000);
     return second >= Math.floor(from) && second <= to && (isDetailed || isNoteworthy(event)) && isSelected(event, node);
   });
-  const described = chosen.map(({ nodes, event }) => describeEvent(nodes, event, secrets));
+  const mask = secrets && configurationMask(configuration, secrets);
+  const described = chosen.map(({ nodes, event }) => describeEvent(nodes, mask ? maskedEvent(event, mask) : event));
   const older = olderLines(logs, lines, collected);
   return { events: older.length === 0 ? described : merge(older, described), clocks };
 }

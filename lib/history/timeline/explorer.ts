@@ -98,6 +98,7 @@ export class Explorer {
       from: this.from,
       to: this.to,
       secrets,
+      configuration: report.configuration,
     });
     return { ...timeline, events: timeline.events.filter(({ text }) => this.isShown(text)) };
   }

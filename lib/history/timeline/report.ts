@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync,
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { statUnlessPlanted } from '../../os/fs/link.js';
 import { EVENTS_FILE, type EventRecord, readEvents } from '../../os/logging/events.js';
@@ -23,6 +24,7 @@ export interface Report {
   readonly creator: string;
   /** When the report was collected. It supplies the year of timestamps that lack one. */
   readonly collected: Date;
+  readonly configuration?: Element | undefined;
   readonly primitives: readonly string[];
   readonly groups: ReadonlyMap<string, readonly string[]>;
   readonly clones: ReadonlyMap<string, readonly string[]>;
@@ -168,19 +170,22 @@ function linesOf(file: string): string[] {
   return text.replace(/\n$/, '').split('\n');
 }
 
-function resourcesOf(file: string | undefined): Pick<Report, 'primitives' | 'groups' | 'clones' | 'bundles'> {
+function resourcesOf(
+  file: string | undefined,
+): Pick<Report, 'configuration' | 'primitives' | 'groups' | 'clones' | 'bundles'> {
   const [groups, clones] = [new Map<string, string[]>(), new Map<string, string[]>()];
   const bundles = new Map<string, string[]>();
   const primitives: string[] = [];
   const root = file === undefined ? undefined : decodeFile(file, (bytes) => parseDocument(bytes.toString('utf8')));
-  for (const element of root?.child('configuration')?.child('resources')?.walk() ?? []) {
+  const configuration = root?.child('configuration');
+  for (const element of configuration?.child('resources')?.walk() ?? []) {
     const inside = () => [...element.walk()].flatMap(({ name, id }) => (name === 'primitive' && id ? [id] : []));
     if (element.name === 'primitive') primitives.push(element.id ?? '');
     else if (element.name === 'group') groups.set(element.id ?? '', inside());
     else if (element.name === 'clone' || element.name === 'master') clones.set(element.id ?? '', inside());
     else if (element.name === 'bundle') bundles.set(element.id ?? '', inside());
   }
-  return { primitives, groups, clones, bundles };
+  return { configuration, primitives, groups, clones, bundles };
 }
 
 /** A regular expression for the ids of a bundle's container resources, whose number may have changed over time. */

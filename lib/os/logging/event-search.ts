@@ -28,6 +28,9 @@ export interface FailureSearch {
 /** Every line of such a failure has this text, so other lines need not be parsed. */
 export const FAILURE_MARKERS = { action: '"failed":true', ignored: '"kind":"ignored"', slow: '"kind":"slow"' } as const;
 
+/** A node ends the search of its log once the events found have this many characters as JSON. */
+export const MAX_FOUND_LENGTH = 256 * 1024;
+
 /** The CIB postdates results of a recurring operation that come within one second. */
 const MAX_POSTDATING_MS = 2000;
 

@@ -18,3 +18,7 @@ const CONTROL_SEQUENCE = /(\x1b\[[\d;]*m)|[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202
 export function replaceControlCharacters(text: string): string {
   return text.replace(CONTROL_SEQUENCE, (_, color: string | undefined) => color ?? '?');
 }
+
+/** Keeps both ends of a long line, because an error often follows a command or a progress bar. */
+export const abridged = (line: string, maxLength: number): string =>
+  line.length <= maxLength ? line : `${line.slice(0, maxLength / 2)}...${line.slice(-maxLength / 2)}`;

@@ -1,11 +1,24 @@
 /** `history events --follow`. */
+
+import type { TextMask } from '../../../cib/options/secret-text.js';
 import { CibError } from '../../../cib/result/error.js';
+import { withClient } from '../../../lib/clients/with-client.js';
 import { requireLive } from '../../../lib/history/live/access.js';
 import { followEvents } from '../../../lib/history/live/follow.js';
+import { configurationMask } from '../../../lib/history/live/quote.js';
 import { eventLine } from '../../../lib/history/timeline/describe.js';
 import { onCancel } from '../../interruption.js';
 import type { Session } from '../../session.js';
+import { secretNames } from '../secrets.js';
 import { explorerOf, hasSource } from './state.js';
+
+/** Opens its own connection, because the stream outlasts a restart of the daemons. */
+async function currentMask(session: Session): Promise<TextMask> {
+  const { output } = await withClient(session.openCib(session.env), (cib) =>
+    cib.call({ operation: 'query', section: 'configuration' }),
+  );
+  return configurationMask(output, await secretNames(session));
+}
 
 /** Prints events until Ctrl-C, or until the reader of the output has gone. */
 export async function streamEvents(session: Session): Promise<void> {
@@ -25,7 +38,10 @@ export async function streamEvents(session: Session): Promise<void> {
   onCancel(async () => ending.abort());
   void console.untilClosed(signal).then(() => ending.abort());
   try {
-    const events = followEvents({ ...session.daemons('crm'), env }, { signal, isDetailed: Boolean(explorer?.detail) });
+    const events = followEvents(
+      { ...session.daemons('crm'), env },
+      { signal, isDetailed: Boolean(explorer?.detail), currentMask: () => currentMask(session) },
+    );
     for await (const event of events)
       console.out(`${options.format === 'json' ? JSON.stringify(event) : eventLine(event)}\n`);
   } finally {

@@ -40,9 +40,12 @@ function failureLines({
   ];
 }
 
-const logsText = ({ resource, failures, journals }: ResourceLogs): string =>
+const noFailuresText = (resource: string, unavailable: readonly string[]): string =>
+  `No failed operations of ${resource} found in the CIB${unavailable.length === 0 ? ' or the event logs' : '; the event logs that could not be read may have some'}`;
+
+const logsText = ({ resource, failures, journals, unavailable }: ResourceLogs): string =>
   linesText([
-    ...(failures.length === 0 ? [`No failed operations of ${resource} found`] : failures.flatMap(failureLines)),
+    ...(failures.length === 0 ? [noFailuresText(resource, unavailable)] : failures.flatMap(failureLines)),
     ...journals.map(({ node, command }) => `Journal on ${node}: ${command}`),
   ]);
 

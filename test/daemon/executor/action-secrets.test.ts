@@ -12,3 +12,20 @@ t.test('output is masked with the secrets that the agent got', async (t) => {
   const mask = textMask(actionSecrets({ resource: 'db', parameters }, env));
   t.equal(mask('> first-line\n> second-line\nadmin pw pwd s3cret'), '> ******\n> ******\nadmin ****** pwd ******');
 });
+
+t.test('a secret is masked as shells quote it', async (t) => {
+  for (const quote of ["'\\''", `'"'"'`, "\\'"])
+    t.equal(textMask(["Hunter'2xyz"])(`+ login 'Hunter${quote}2xyz'`), "+ login '******'");
+});
+
+t.test('ordinary messages are not masked', async (t) => {
+  const mask = textMask([]);
+  for (const text of [
+    'cannot read /etc/app/secrets.yml: Permission denied',
+    "cannot open '/etc/nginx/htpasswd': No such file or directory",
+    'Access denied (using password: YES)',
+  ])
+    t.equal(mask(text), text);
+  for (const text of ['/etc/htpasswd: password=xyz', 'password: NO-xyz', 'app /password=xyz', '"db/password": "xyz"'])
+    t.notMatch(mask(text), 'xyz');
+});

@@ -71,7 +71,7 @@ t.test('endless output is bounded', async (t) => {
   t.equal(result.diagnostics?.split('\n').length, 16);
 });
 
-t.test("an agent's logged errors follow its output, and outlast the log", async (t) => {
+t.test("an agent's output is between its logged warnings and errors, which outlast the log", async (t) => {
   const log = `Jan 01 10:00:00 apache(web)[41]:    ERROR: of another run
 Jan 01 10:00:01 apache(web)[42]:    ERROR: Address in use
 Jan 01 10:00:01 apache(web)[42]:    INFO: no ERROR: waiting
@@ -84,7 +84,7 @@ Jan 01 10:00:03 apache(web)[42]:    ERROR: Could not start
   await messages.refresh();
   writeFileSync(file, '');
   await messages.refresh();
-  t.same(messages.lines(), [...Object.values(printed()), 'ERROR: Address in use', 'WARNING: rejected ******']);
+  t.same(messages.lines(), ['WARNING: rejected ******', ...Object.values(printed()), 'ERROR: Address in use']);
 });
 
 t.test("a unit's messages are those of this attempt, its own first", async (t) => {
@@ -104,7 +104,12 @@ t.test("a unit's messages are those of this attempt, its own first", async (t) =
     '{"truncated',
   ].join('\n');
   for (const [action, ...earlier] of [['stop'], ['monitor', 'listening']] as const) {
-    const messages = new UnitMessages(actionOf(action), new Host(new Timeline()).clock, async () => journal);
+    const messages = new UnitMessages(
+      actionOf(action),
+      new Host(new Timeline()).clock,
+      async () => journal,
+      () => [],
+    );
     await messages.refresh(false);
     t.same(messages.lines(), [...earlier, 'disk full', exited]);
   }
@@ -120,7 +125,21 @@ t.test('a unit whose dependency has failed gets the messages of that unit', asyn
   };
   const line = (entry: object): string => JSON.stringify({ ...entry, __REALTIME_TIMESTAMP: 1000 * EPOCH_MS });
   const run = async (args: readonly string[]) => (replies[args.at(-1) ?? ''] ?? []).map(line).join('\n');
-  const messages = new UnitMessages(actionOf('start'), new Host(new Timeline()).clock, run);
+  const messages = new UnitMessages(actionOf('start'), new Host(new Timeline()).clock, run, () => []);
   await messages.refresh(true);
   t.same(messages.lines(), ['no key']);
+});
+
+t.test("a unit's messages are masked", async (t) => {
+  const run = async () => JSON.stringify({ MESSAGE: 'postgres://app:s3cret@db/x password=abc123 hunter2' });
+  const messages = new UnitMessages(actionOf('monitor'), new Host(new Timeline()).clock, run, () => ['hunter2']);
+  await messages.refresh(false);
+  t.same(messages.lines(), ['postgres://app:******@db/x password=****** ******']);
+});
+
+t.test('an error after progress updates is kept', async (t) => {
+  const recorded = async (line: string) =>
+    (await play(actionOf('start'), FAILED, { lines: () => [line] })).result.diagnostics;
+  t.equal(await recorded(`${'copying\r'.repeat(200)}disk full`), 'copying\ndisk full');
+  t.match(await recorded(`copying${'#'.repeat(2000)}disk full`), /^copying#+\.\.\.#+disk full$/);
 });

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
+import { textMask } from '../../../../cib/options/secret-text.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
@@ -36,7 +37,7 @@ t.test('a failure gets its own output, from whichever node', async (t) => {
   ];
   t.same(await failureOutputs(contextOf(), failures, 3), [
     { lines: ['first'] },
-    { lines: ['login ******?', 'token=******', `${'x'.repeat(300)}...`] },
+    { lines: ['login ******?', 'token=******', `${'x'.repeat(150)}...${'x'.repeat(150)}`] },
     { lines: [], unavailable: 'the failure is not in the event log' },
     { lines: ['far'] },
     { lines: ['last words'] },
@@ -129,13 +130,19 @@ t.test("a group's logs list each failure once, with the unit's journal", async (
     journals: [{ node: 'c', command: 'journalctl -e -u nginx.service' }],
     unavailable: ['cannot read the event log of old: no SSH'],
   });
+  for (let at = 10; at < 40; at++) b.log(failedStart('b', at, `${'long '.repeat(60)}\n`.repeat(50)));
+  const warnings = async (count: number) =>
+    (await resourceLogs(context, cluster, { resource: 'web', count })).unavailable;
+  t.match(await warnings(100), [/^older failures in the event log of b may be missing/, /of old/]);
+  t.match(await warnings(16), [/of old/]);
 });
 
 t.test('a follower gets shared events once, catches up, and reports gaps', async (t) => {
   const { a, b, c, clock, sent, setOnline, contextOf } = startRelays(t);
   b.log({ kind: 'started' }, NOW - 1);
   const ending = new AbortController();
-  const events = followEvents(contextOf(), { clock, signal: ending.signal });
+  const currentMask = async () => textMask(['AB-12']);
+  const events = followEvents(contextOf(), { clock, signal: ending.signal, currentMask });
   const next = async (): Promise<string> => {
     const { value } = await events.next();
     return value ? `${value.nodes}: ${value.text}` : 'end';
@@ -146,11 +153,11 @@ t.test('a follower gets shared events once, catches up, and reports gaps', async
   for (const node of [a, b]) node.log({ kind: 'lost', target: 'c' });
   t.match(await next(), /^[ab]: c is lost$/);
   c.log({ kind: 'member', target: 'a' });
-  c.log(failedStart('c', 1, 'password=x \x1b[2Jrefused'));
+  c.log(failedStart('c', 1, 'password=x \x1b[2Jrefused AB-12'));
   setOnline(c, true);
   t.same(
     [await next(), await next()],
-    ['c: events resume', 'c: start of web on c FAILED after 5 ms: error (password=****** refused)'],
+    ['c: events resume', 'c: start of web on c FAILED after 5 ms: error (password=****** refused ******)'],
   );
 
   sent.length = 0;

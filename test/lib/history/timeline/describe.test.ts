@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { SECRET_NAMES } from '../../../../cib/options/secrets.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
 import { describeTimeline } from '../../../../lib/history/timeline/describe.js';
 import type { EventRecord } from '../../../../lib/os/logging/events.js';
 import { readEvents } from '../../../../lib/os/logging/events.js';
@@ -81,5 +82,15 @@ t.test("a slow operation's output is a detail", async (t) => {
   t.same(describeTimeline(log, [], all).events, []);
   t.match(describeTimeline(log, [], { ...all, isDetailed: true, kind: 'resource', names: ['web'] }).events, [
     { text: 'start of web is still running after 3.0 s (ERROR: Address already in use)' },
+  ]);
+});
+
+t.test("the configuration's secrets are masked without a label", async (t) => {
+  const [slow] = readEvents(readFileSync(join(directory, 'slow.jsonl'), 'utf8'));
+  const log = new Map([['node3', [{ ...slow, output: '/etc/secrets: invalid AB-12' } as EventRecord]]]);
+  const configuration = parseXml('<configuration><nvpair name="lic" value="AB-12"/></configuration>');
+  const output = '/etc/secrets: invalid ******';
+  t.match(describeTimeline(log, [], { ...all, isDetailed: true, secrets: /^lic$/, configuration }).events, [
+    { text: output, event: { output } },
   ]);
 });

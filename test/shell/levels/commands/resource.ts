@@ -233,7 +233,7 @@ export const RESOURCE_ROWS: LevelRows = {
       { run: 'resource locate a', prints: 'resource a is NOT running\n' },
     ],
     logs: [
-      { run: 'resource logs b 3', prints: /has no event log[\s\S]*No failed operations of b found/ },
+      { run: 'resource logs b 3', prints: /has no event log[\s\S]*No failed operations of b found in the CIB/ },
       { run: 'resource logs b 0', fails: true, prints: /Invalid count '0': expected 1 to 100/ },
       { run: 'resource logs b nowhere', fails: true, prints: /node nowhere not found/ },
       { run: 'resource logs nothing', fails: true, prints: /resource nothing not found/ },

@@ -10,9 +10,10 @@ const agent = (directory: string): string => `#!/bin/sh
 state='${directory}'/running-$OCF_RESKEY_CRM_meta_on_node
 case $1 in
 meta-data) echo '<resource-agent name="Stuck"><version>1.0</version><parameters>
-  <parameter name="password"><content type="string"/></parameter></parameters><actions/></resource-agent>' ;;
+  <parameter name="password"><content type="string"/></parameter>
+  <parameter name="lic"><content type="string"/></parameter></parameters><actions/></resource-agent>' ;;
 start) touch "$state" ;;
-stop) rm "$state"; echo "login with $OCF_RESKEY_password refused" >&2; exit 1 ;;
+stop) rm "$state"; echo "login with $OCF_RESKEY_password refused" >&2; echo "for $OCF_RESKEY_lic" >&2; exit 1 ;;
 monitor) [ -e "$state" ] || exit 7 ;;
 esac
 `;
@@ -34,12 +35,12 @@ t.test('events and output outlast a fenced DC and a restart of the local daemons
   await run(`touch events; crm -w configure <<END
 property stonith-action=off
 primitive power stonith:fence_lab
-primitive db ocf:test:Stuck params password=hunter22 op monitor interval=60s
+primitive db ocf:test:Stuck params password=hunter22 lic=AB-12 op monitor interval=60s
 location home db 100: ${dc}
 commit
 END`);
   const following = sh(
-    `cd $T; { timeout 300 crm -o json history events --follow; echo ended >&2; } | sed -u '/last-one/q' > events`,
+    `cd $T; { timeout 300 crm -o json -o core.obscure_pattern=lic history events --follow; echo ended >&2; } | sed -u '/last-one/q' > events`,
     local,
   );
   await seen('first-one', 'attrd_updater -n first-one -U $(date +%N)');
@@ -59,6 +60,8 @@ END`);
 
   await lab('start', dc);
   await seen(`${dc} has joined`);
+  t.match(await run('crm resource why db'), `Output of the failed stop of db on ${dc} (`);
+  t.match(await run('crm -o core.obscure_pattern=lic history events'), 'refused | for ******');
   await lab('stop', local);
   await seen('no connection to the local controller');
   await run('attrd_updater -n meanwhile -U 1');
@@ -81,5 +84,5 @@ END`);
     `stop of db on ${dc} FAILED`,
   ])
     t.equal(events.filter(({ text }) => text.startsWith(once)).length, 1, once);
-  t.notMatch(JSON.stringify(events), /hunter22|"lost":true/);
+  t.notMatch(JSON.stringify(events), /hunter22|for AB-12|"lost":true/);
 });
