@@ -5,13 +5,16 @@ import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Goal } from '../editing/live.js';
 import { instancesNamed, operationsInFlight, pendingActions } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
+import { isStoppedOnPurpose } from './placement.js';
 import type { OperationRecord } from './records.js';
+import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
 
 /** What a command has done. All is absent for a request to a daemon that cannot be previewed. */
@@ -54,33 +57,48 @@ export const busyIn = (cluster: Cluster): Set<string> =>
   ]);
 
 export async function expectationOf(log: ResultLog, written: Written, now: number): Promise<Expectation> {
-  const { edits, rehearsal, goals = [] } = written;
+  const { edits, rehearsal } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
   const change = rehearsal ?? (edits && { ...edits, base: whole(edits.base), cib: whole(edits.cib) });
   const { epoch } = (await log.client.call({ operation: 'query', options: { noChildren: true } })).version;
   const before = await scheduleConfigured(log.before, now);
   const after = change ? await scheduleConfigured(change.cib, now) : before;
   const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
+  const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
+  const unstarted = created(before, after, edits).filter((id) => !planned.has(id) && !isStoppedOnPurpose(after, id));
+  const goals = [...(written.goals ?? []), ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
-  const scope = [
-    ...(impact?.effects ?? []).map(({ subject }) => subject),
-    ...named.flatMap((resource) => [...within(resource)].map(({ id }) => id)),
-    ...withNewActions(before, after),
-  ];
-  return {
-    ...{ before, impact, goals, epoch, cib: after.cib, busy: busyIn(before), earlierRequests: log.earlierRequests },
-    scope: new Set(scope.map(withoutInstance)),
-  };
+  const busy = busyIn(before);
+  // These were being restarted again and again, and would be without the change.
+  const failing = new Set(
+    recordedFailures(after).flatMap(({ resource, interval }) => (interval > 0 && busy.has(resource) ? resource : [])),
+  );
+  const scope = new Set([
+    ...[...planned, ...withNewActions(before, after)].filter((name) => !failing.has(name)),
+    ...named.flatMap((resource) => [...within(resource)].map(({ id }) => withoutInstance(id))),
+    ...redefined(before, after),
+  ]);
+  return { before, impact, goals, epoch, scope, busy, cib: after.cib, earlierRequests: log.earlierRequests };
 }
 
-/** An action that was due already is the change's too, if it now runs with another definition. */
 function withNewActions(before: Cluster, after: Cluster): string[] {
   const keyOf = ({ key, node }: Action): string => `${key.replace(/:\d+/, '')} ${node?.name}`;
   const due = new Set(pendingActions(before).map(keyOf));
+  return pendingActions(after).flatMap((action) => (due.has(keyOf(action)) ? [] : nameOf(action)));
+}
+
+/** An action that was due already is the change's too, if it now runs with another definition. */
+function redefined(before: Cluster, after: Cluster): string[] {
   const definitions = new Map(primitivesOf(before).map(({ id, xml }) => [id, xml]));
-  const isRedefined = ({ resource }: Action): boolean =>
-    resource !== undefined && !equal(definitions.get(resource.id) ?? resource.xml, resource.xml);
   return pendingActions(after)
-    .filter((action) => !due.has(keyOf(action)) || isRedefined(action))
+    .filter(({ resource }) => resource && !equal(definitions.get(resource.id) ?? resource.xml, resource.xml))
     .map(nameOf);
+}
+
+/** The managed primitives that a change adds. */
+function created(before: Cluster, after: Cluster, edits: Edits | undefined): string[] {
+  const renamed = edits?.renames?.flatMap(([from, to]) => (from && to) || []) ?? [];
+  const known = new Set([...configuredPrimitives(before.cib).map(({ id }) => id), ...renamed]);
+  const managed = new Set(primitivesOf(after).flatMap(({ managed, xml }) => (managed && xml.id) || []));
+  return configuredPrimitives(after.cib).flatMap(({ id }) => (managed.has(id) && !known.has(id) ? id : []));
 }

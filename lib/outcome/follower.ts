@@ -7,9 +7,10 @@ import type { Daemons } from '../command/daemons.js';
 import { revisionOf } from '../editing/journal.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../editing/live.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
-import { attribute, type Judgement, judge, recordedFailures } from './judge.js';
+import { attribute, type Judgement, judge } from './judge.js';
 import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
-import { type OperationRecord, resultOf } from './records.js';
+import { outageLines, unmet } from './placement.js';
+import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
@@ -119,15 +120,24 @@ export class Follower {
     const hasFailed = failures.length > 0 || (!isTimeout && problems.length > 0);
     const verdict = hasFailed ? 'failed' : isTimeout ? 'timed-out' : deviations.length > 0 ? 'elsewhere' : 'as-planned';
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
+    const earlierFailures = recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : []));
+    const stillDown = unmet(
+      hasFailed ? [] : earlierFailures.map(({ resource }) => ({ name: resource, asPrimary: false })),
+      cluster,
+    );
     return {
       ...this.summary(verdict),
       failures: await this.quoted(failures),
-      problems: [...problems, ...(isTimeout ? awaitedLines(cluster) : [])],
+      problems: [
+        ...problems,
+        ...outageLines(stillDown).map((line) => `still ${line}`),
+        ...(isTimeout ? awaitedLines(cluster) : []),
+      ],
       deviations:
         verdict === 'as-planned'
           ? []
           : [...disturbances, ...(isUnfinished && verdict !== 'elsewhere' ? [] : deviations)],
-      earlierFailures: recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : [])),
+      earlierFailures,
       unrelatedFailures: unrelated.map(resultOf),
     };
   }

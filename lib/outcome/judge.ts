@@ -1,4 +1,5 @@
 /** Decides from the results so far and the cluster's state whether a change has worked. No I/O. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
@@ -6,8 +7,9 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { equal } from '../../cib/xml/element.js';
 import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
 import { type Expectation, isSpontaneous } from './expectation.js';
+import { MAX_NAMED } from './outcome.js';
 import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
-import { type OperationRecord, recordOf } from './records.js';
+import { type OperationRecord, recordedFailures } from './records.js';
 
 export interface Attribution {
   /** Whether the change is responsible for what happens to a primitive. */
@@ -24,11 +26,6 @@ export interface Judgement extends Attribution {
   readonly deviations: readonly string[];
 }
 
-export const recordedFailures = ({ failedOperations }: Cluster): OperationRecord[] =>
-  failedOperations
-    .map((entry) => recordOf(entry, entry.get('rsc-id') ?? '', entry.get('uname') ?? ''))
-    .filter(({ isMasked }) => !isMasked);
-
 const RECONFIGURED = 'the configuration was changed again meanwhile (see `crm cib log`)';
 
 function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): string[] {
@@ -37,8 +34,10 @@ function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): 
   ) as [string[], string[]];
   const [written, current] = [cib.child('configuration'), cluster.cib.child('configuration')];
   const isAsWritten = Number(cluster.cib.get('epoch')) <= epoch && written && current && equal(written, current);
+  // On Pacemaker, a cleanup sets this property.
+  const isCleanup = new Set([before, cluster].map(({ options }) => options.text.get('last-lrm-refresh'))).size > 1;
   return [
-    ...(isAsWritten ? [] : [RECONFIGURED]),
+    ...(isAsWritten || isCleanup ? [] : [RECONFIGURED]),
     ...then.filter((name) => !now.includes(name)).map((name) => `${name} left the cluster meanwhile`),
     ...now.filter((name) => !then.includes(name)).map((name) => `${name} joined the cluster meanwhile`),
   ];
@@ -67,7 +66,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
   const isUnplanned = (name: string): boolean => isOwn(name) && !planned.has(name) && !busy.has(name);
   const kept = needsOfState(placesIn(before)).filter(({ name }) => isUnplanned(name));
-  const outages = unmet([...(impact ? needsOfPlan(impact) : []), ...kept], cluster);
+  const outages = unmet([...(impact ? needsOfPlan(impact).filter(({ name }) => isOwn(name)) : []), ...kept], cluster);
   const down = new Set(outages.map(({ name }) => name));
   const counted = new Set(attribution.failures);
   for (const each of results) if (each.isMasked && down.has(each.resource)) counted.add(each);
@@ -77,13 +76,13 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => missOf(goal, cluster, disturbances) ?? []);
   const texts = (isFailure: boolean): string[] =>
     missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
-  const deviations = impact ? deviationsFrom(impact, placesIn(cluster), down) : [];
+  const deviations = impact ? deviationsFrom(impact, placesIn(cluster), (name) => isOwn(name) && !down.has(name)) : [];
   return {
     ...attribution,
     failures: [...counted],
     unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
     outages,
-    problems: [...outageLines(outages), ...texts(true)],
+    problems: [...outageLines(outages), ...texts(true).slice(0, MAX_NAMED)],
     deviations: [
       ...(deviations.length > 0 ? deviations : texts(false)),
       ...surprises.map(({ name }) => `${name} was interrupted, which the plan did not foresee`),

@@ -50,6 +50,8 @@ export interface TrialEnd {
   readonly state: (typeof TRIAL_STATES)[number];
   /** After a rollback: all that ran before the change runs again. */
   readonly recovered?: boolean;
+  /** The parts of the change that later changes have kept in place. */
+  readonly kept?: readonly string[];
   /** The actions of the recovery. */
   readonly actions?: readonly ActionResult[];
   readonly cleaned?: readonly ActionResult[];
@@ -113,17 +115,23 @@ export function verdictLines(outcome: Outcome): string[] {
     ...named('failed meanwhile', unrelatedFailures),
     ...(undo ? [`to undo the change: ${undo}`] : []),
   ];
-  return [`${revision ? `Change ${revision}` : 'The change'} ${HEADINGS[verdict]}.`, ...details.map(indented)];
+  const isEmpty = verdict === 'as-planned' && !revision && outcome.actions.length === 0;
+  const subject = revision ? `Change ${revision}` : 'The change';
+  return [isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`, ...details.map(indented)];
 }
 
 const indented = (line: string): string => `  ${line}`;
 
-export function trialLines({ state, recovered, cleaned = [], problems }: TrialEnd): string[] {
+export function trialLines({ state, recovered, kept = [], cleaned = [], problems }: TrialEnd): string[] {
   const heading = {
     confirmed: 'The change is confirmed.',
     pending: "The change is still in effect; the cluster's timer will roll it back.",
-    'rolled-back': `The change was rolled back, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered.`,
+    'rolled-back': `The change was ${kept.length > 0 ? 'partly ' : ''}rolled back, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered.`,
   }[state];
-  const details = [...(cleaned.length > 0 ? [`cleaned up: ${operationsText(cleaned)}`] : []), ...problems];
+  const details = [
+    ...kept.map((part) => `kept because of a later change: ${part}`),
+    ...(cleaned.length > 0 ? [`cleaned up: ${operationsText(cleaned)}`] : []),
+    ...problems,
+  ];
   return [heading, ...details.map(indented)];
 }

@@ -36,7 +36,7 @@ export const needsOfPlan = ({ effects }: Impact): Need[] =>
 export const needsOfState = (places: Places): Need[] =>
   [...places].map(([name, instances]) => ({ name, asPrimary: instances.some(({ isPromoted }) => isPromoted) }));
 
-function isStoppedOnPurpose(cluster: Cluster, name: string): boolean {
+export function isStoppedOnPurpose(cluster: Cluster, name: string): boolean {
   const [resource] = instancesNamed(cluster, name);
   return !resource || resource.removed || isDisabled(resource) || startDeferredBy(cluster, name).length > 0;
 }
@@ -56,8 +56,12 @@ export const outageLines = (needs: readonly Need[]): string[] =>
     return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
   });
 
-/** A line for each planned action that has ended differently. @param skipped resources that are reported otherwise */
-export function deviationsFrom({ effects, unknown }: Impact, places: Places, skipped: ReadonlySet<string>): string[] {
+/** A line for each planned action that has ended differently. */
+export function deviationsFrom(
+  { effects, unknown }: Impact,
+  places: Places,
+  isCompared: (name: string) => boolean,
+): string[] {
   const planned = groupBy(effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
   const deviationOf = (name: string, effect: Effect, siblings: readonly Effect[]): string | undefined => {
     const { what, from, to, alternatives = [] } = effect;
@@ -75,7 +79,7 @@ export function deviationsFrom({ effects, unknown }: Impact, places: Places, ski
     return nodes.length > 0 ? `${name} is ${state} on ${nodes.join(', ')}, not on ${to}` : `${name} is not ${state}`;
   };
   const lines = [...planned].flatMap(([name, own]) =>
-    skipped.has(name) ? [] : own.flatMap((effect) => deviationOf(name, effect, own) ?? []),
+    isCompared(name) ? own.flatMap((effect) => deviationOf(name, effect, own) ?? []) : [],
   );
   return [...new Set(lines)];
 }

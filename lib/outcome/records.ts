@@ -1,4 +1,5 @@
 /** Reads the operations that a CIB or a patchset records. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import {
   Execution,
@@ -10,6 +11,7 @@ import {
   isMaskedProbe,
 } from '../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../cib/cluster/history/text.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
 import { printable } from '../os/logging/printable.js';
@@ -79,3 +81,8 @@ export function recordsInPatch(patch: Element, nameOf: (id: string) => string): 
     return recordsIn(change, nameOf(idOf('node_state')), idOf('lrm_resource'));
   });
 }
+
+export const recordedFailures = ({ failedOperations }: Cluster): OperationRecord[] =>
+  failedOperations
+    .map((entry) => recordOf(entry, entry.get('rsc-id') ?? '', entry.get('uname') ?? ''))
+    .filter(({ isMasked }) => !isMasked);

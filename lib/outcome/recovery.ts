@@ -10,20 +10,15 @@ import { withClient } from '../clients/with-client.js';
 import { awaitedLines, WaitTimeout } from '../editing/live.js';
 import { isSpontaneous } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
-import { recordedFailures } from './judge.js';
 import { type Outcome, operationsText, type TrialEnd } from './outcome.js';
 import { type Need, needsOfState, outageLines, placesIn, unmet } from './placement.js';
-import { type OperationRecord, resultOf } from './records.js';
+import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
 const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);
 
-/** @param notes on the rollback itself */
-export async function followRecovery(
-  follower: Follower,
-  outcome: Outcome,
-  notes: readonly string[],
-): Promise<TrialEnd> {
+/** @param kept the parts of the change that are still in place */
+export async function followRecovery(follower: Follower, outcome: Outcome, kept: readonly string[]): Promise<TrialEnd> {
   const { log, expected } = follower;
   const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
   // A failure also moves the resources that depend on it.
@@ -39,13 +34,14 @@ export async function followRecovery(
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
   const needs = needsOfState(placesIn(expected.before));
+  if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => ({ name: resource, asPrimary: false })));
   const outagesIn = (cluster: Cluster, isAffected = affected()): Need[] =>
     unmet(needs, cluster).filter(({ name }) => isAffected(name));
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
     follower.wait({ givesUp: () => repeats(failures(false)), awaits: affected, graceMs });
   const cleaned: OperationRecord[] = [];
   const problems: string[] = [];
-  const remarks = [...notes];
+  const remarks: string[] = [];
   try {
     // A failure's record makes the cluster stop what is left of the service, so it stays until then.
     const idle = await wait(() => 0);
@@ -73,6 +69,7 @@ export async function followRecovery(
   if (again.length > 0) remarks.push(`failed after the rollback: ${operationsText(again)}`);
   return {
     state: 'rolled-back',
+    ...(kept.length > 0 && { kept }),
     recovered: problems.length === 0 && !repeats(again),
     actions: follower.actions.slice(outcome.actions.length),
     cleaned: cleaned.map(resultOf),

@@ -1,10 +1,13 @@
 /** Ends a trial commit by its outcome: confirms it, or rolls it back. */
+
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
 import type { Version } from '../../cib/operations/request.js';
+import { isTrue } from '../../cib/options/boolean.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
-import { withStatus } from '../editing/impact.js';
+import { type Impact, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
 import { wasRolledBack } from '../editing/shadow.js';
 import { Transaction } from '../editing/transaction.js';
@@ -15,6 +18,29 @@ import { followRecovery } from './recovery.js';
 
 /** The share of a trial's time that is left for the client's rollback, which precedes the cluster's. */
 const ROLLBACK_SHARE = 0.1;
+
+/** @returns why a change's outcome cannot decide its trial, if so */
+export function whyNoTrial({ base, cib }: Edits, impact: Impact | undefined): string | undefined {
+  if (impact?.deferred) return 'its actions wait until the resources are managed again, so a trial would not test it';
+  const [earlier, later] = [suspensionsIn(base), suspensionsIn(cib)];
+  const isResumed = earlier.some(({ id, name }) => {
+    const isOwner = (element: Element): boolean => element.name === name && element.id === id;
+    return !later.some(isOwner) && cib.some(isOwner);
+  });
+  return isResumed ? 'it lets the cluster manage resources again, so its rollback could leave them stopped' : undefined;
+}
+
+const SUSPENDING: ReadonlyMap<string | undefined, boolean> = new Map([
+  ['maintenance-mode', true],
+  ['maintenance', true],
+  ['is-managed', false],
+]);
+
+/** The resources, nodes and sections that have a setting which keeps the cluster from acting. */
+const suspensionsIn = (cib: Element): Element[] =>
+  [...(cib.child('configuration')?.walk() ?? [])]
+    .filter((pair) => pair.name === 'nvpair' && SUSPENDING.get(pair.get('name')) === isTrue(pair.get('value')))
+    .flatMap(({ parent }) => parent?.parent ?? []);
 
 /** @param onVerdict gets the outcome before the trial ends */
 export async function followTrial(follower: Follower, onVerdict?: (outcome: Outcome) => void): Promise<Outcome> {
@@ -38,7 +64,7 @@ async function endTrial(follower: Follower, edits: Edits, version: Version, outc
   const [{ client }, revision] = [follower.log, revisionOf(version)];
   if ((await pendingTrial(client))?.revision !== revision) {
     if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
-      return followRecovery(follower, outcome, ["the cluster's timer ended the trial"]);
+      return followRecovery(follower, outcome, []);
     const remedy = isSuccess(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
     return { state: 'confirmed', problems: [`another command has confirmed it${remedy}`] };
   }
@@ -67,7 +93,7 @@ async function revert({ log, context }: Follower, edits: Edits, version: Version
     removal: { waiter: context },
   }).commit({
     merged(_, discarded) {
-      for (const { subject } of discarded) kept.add(`kept because of a later change: ${subject}`);
+      for (const { subject } of discarded) kept.add(subject);
     },
   });
   return [...kept];

@@ -57,6 +57,8 @@ export async function transactionSettings(
   line?: string,
 ): Promise<TransactionSettings> {
   const force = options.force || session.options.force;
+  const trial = trialTime(session, options.isShadow === true);
+  const confirmWithin = options.confirmWithin ?? trial;
   return {
     ...(line === undefined
       ? { secret: await secretNames(session) }
@@ -65,8 +67,8 @@ export async function transactionSettings(
     checks: { ...(await checkSettings(session)), statedClusterName: options.statedClusterName },
     acceptsErrors: force,
     withoutQuorum: force,
-    removal: { waiter: await waiterOf(session), force },
-    confirmWithin: options.confirmWithin ?? trialTime(session, options.isShadow === true),
+    removal: { waiter: await waiterOf(session), force, confirmWithin: trial && confirmWithin },
+    confirmWithin,
     note: options.note,
     test: await testGateFor(session, options.test),
     findExposures: isInteractive(session, options) ? exposureFinder(session) : undefined,

@@ -4,12 +4,15 @@ import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import type { Reviewer } from '../../lib/editing/transaction.js';
+import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
+import { whyNoTrial } from '../../lib/outcome/trial.js';
 import { connect } from '../connection.js';
 import { planOfCopy } from '../dry-run/report.js';
 import { statusChanges } from '../dry-run/status-changes.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
 import { describeEdits } from '../levels/plans.js';
+import type { Preview } from '../plan/preview.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
 import { isGuarded, type LineChange, reportingOf } from './change.js';
@@ -38,13 +41,11 @@ export async function closeLog({ log }: LineChange): Promise<void> {
 
 /** The part of a commit's reviewer that serves the safeguards and the verdict. */
 export function observer(session: Session, { backend }: CibClient): Reviewer {
-  const { change, options } = session;
-  const checksPlan = isGuarded(session, backend === 'shadow') && (options.ifPlan !== undefined || options.noInterrupt);
+  const { change } = session;
+  const admits: Reviewer['admits'] = async (edits, impact) =>
+    admitChange(session, edits, { ...(await describeEdits(session, edits)), impact });
   return {
-    admits:
-      checksPlan && !change.written?.rehearsal
-        ? async (edits, impact) => admitPlan(session, { ...(await describeEdits(session, edits)), impact })
-        : undefined,
+    admits: isGuarded(session, backend === 'shadow') && !change.written?.rehearsal ? admits : undefined,
     async approved(edits, impact) {
       if (backend === 'live') await openLog(session);
       change.written = { ...change.written, edits, impact: change.written?.impact ?? impact };
@@ -91,11 +92,21 @@ async function rehearse(
 
 async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {
   const { options, change, env } = session;
-  if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0)) {
-    const problem = '--rollback-on-failure needs a single change of the configuration, and this command makes others';
-    throw new CibError('ENOTSUP', `${problem}; nothing was changed (--follow reports the outcome)`);
-  }
+  if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0))
+    throw noTrial('it is not a single change of the configuration');
   const { diff, impact } = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
-  await admitPlan(session, { changes: [], ...diff, impact });
+  await admitChange(session, copy, { changes: [], ...diff, impact });
   change.written = { ...change.written, impact };
 }
+
+async function admitChange(session: Session, edits: Edits, preview: Preview): Promise<void> {
+  const reason = session.options.rollbackOnFailure && whyNoTrial(edits, preview.impact);
+  if (reason) throw noTrial(reason);
+  await admitPlan(session, preview);
+}
+
+const noTrial = (reason: string): CibError =>
+  new CibError(
+    'ENOTSUP',
+    `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`,
+  );

@@ -23,7 +23,7 @@ export async function followerContext(session: Session, { client }: ResultLog): 
 
 /** Says what the change moves, unless its review has done so. */
 export function showPlan(session: Session, { isPlanShown }: LineChange, { expected: { impact } }: Follower): void {
-  if (!isPlanShown && impact?.effects.length) session.narrate(impactText(impact));
+  if (!isPlanShown && (impact?.effects.length || impact?.deferred)) session.narrate(impactText(impact));
 }
 
 /** Colours the heading. */

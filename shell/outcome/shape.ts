@@ -33,6 +33,7 @@ export const OUTCOME_OUTPUT: Shape = object(
         state: oneOf(TRIAL_STATES, "A pending trial is left to the cluster's timer"),
         recovered: maybe(flag('After a rollback: what ran before the change runs again')),
         actions: maybe(actions('Those of the recovery')),
+        kept: maybe(list('part', text(), 'What later changes have kept in place')),
         cleaned: maybe(actions('The failures that were cleaned up')),
         problems: list('problem', text()),
       }),

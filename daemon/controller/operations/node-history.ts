@@ -180,6 +180,15 @@ export class NodeHistory {
     return this.stateOf(resources);
   }
 
+  /** A monitor whose first result was a failure is still pending in the CIB, even after a stop has ended it. */
+  eraseFailedMonitor(resource: string): void {
+    const entries = this.resources.get(resource)?.entries;
+    const failure = entries?.get(`${resource}_last_failure_0`);
+    const id = failure?.get('operation_key') ?? '';
+    if (!failure || failure.get('interval') === '0' || entries?.has(id)) return;
+    this.emit({ kind: 'erase', xpath: `${historyPath(this.node.name, resource, id)}[@op-status='-1']` });
+  }
+
   /**
    * Drop the last failure, and the entry of the monitor that reported it. The executor reports only changes, so a
    * monitor that still fails would otherwise look healthy. Without the entry, the scheduler restarts the monitor, which

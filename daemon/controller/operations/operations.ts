@@ -93,6 +93,7 @@ export class NodeOperations {
         history.forget(event.resource, { key: event.key, exitStatus: Exit.ok });
         break;
       case 'clear-failure':
+        history.eraseFailedMonitor(event.resource);
         history.clearFailure(event.resource);
         history.erase(event.resource, `${event.resource}_last_failure_0`, { key: event.key, exitStatus: Exit.ok });
         break;

@@ -1,11 +1,14 @@
 /** Stops resources for a while, and then restores their configuration unless a later command has changed it. */
+
 import { tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
+import { confirmTrial } from '../../clients/cib/trial.js';
 import { beforeSignal } from '../../os/before-signal.js';
+import { revisionOf } from '../journal/past.js';
 import { readCurrent } from '../workspace/current.js';
 import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';
@@ -31,6 +34,8 @@ export class Hold {
   readonly resources: string[] = [];
   /** One token for each write that may have taken effect. */
   private readonly tokens = new Set<string>();
+  /** The revision of a write that awaits confirmation. */
+  private trial: string | undefined;
   private applying: Promise<unknown> | undefined;
   private releasing: Promise<void> | undefined;
   private stopListening: (() => void) | undefined;
@@ -57,9 +62,10 @@ export class Hold {
 
   /**
    * Stop resources by one change. A signal that ends the process releases them first.
+   * @param confirmWithin makes that change a trial
    * @returns the epoch of the configuration before that change
    */
-  async apply(ids: readonly string[]): Promise<number> {
+  async apply(ids: readonly string[], confirmWithin?: number): Promise<number> {
     const { client, method, tokens } = this;
     if (this.isReleased) throw new CibError('ECANCELED');
     this.stopListening ??= beforeSignal(() => this.release());
@@ -72,7 +78,9 @@ export class Hold {
         tokens.add(token);
         try {
           const cib = method.add(current.cib, ids, token);
-          if (!(await writeOver(client, current, { cib, renames: [] }, {}))) tokens.delete(token);
+          const version = await writeOver(client, current, { cib, renames: [] }, { confirmWithin });
+          if (!version) tokens.delete(token);
+          else if (confirmWithin !== undefined) this.trial = revisionOf(version);
         } catch (error) {
           if (mayBeOutdated(error)) tokens.delete(token);
           throw error;
@@ -82,6 +90,13 @@ export class Hold {
     );
     this.applying = applying;
     return applying;
+  }
+
+  /** Makes way for the next trial. If the timer has ended this one, the hold is no longer in force. */
+  async endTrial(): Promise<void> {
+    const { trial } = this;
+    this.trial = undefined;
+    if (trial !== undefined) await confirmTrial(this.client, trial).catch(ignoreCibError);
   }
 
   /** False once another command has let one of the resources start. */
@@ -115,6 +130,7 @@ export class Hold {
   private async revert(): Promise<void> {
     // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
+    await this.endTrial();
     if (this.tokens.size === 0) return;
     const client = forced(this.client);
     const write = (keepsSets: boolean): Promise<unknown> =>

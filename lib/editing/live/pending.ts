@@ -30,18 +30,26 @@ export const pendingActions = ({ actions }: Cluster): Action[] => actions.filter
 
 export const hasActionInFlight = (cluster: Cluster): boolean => operationsInFlight(cluster).length > 0;
 
-/** A failed recurring monitor can stay pending in the history, so it is ignored. */
 export function operationsInFlight({ cib, actions }: Cluster): Element[] {
   // History names the instances of anonymous clones without their numbers.
   const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
-  const entries = operationsIn(cib);
-  const failed = new Set(entries.filter(({ id }) => id?.endsWith('_last_failure_0')).map(keyOf));
-  return entries.filter((entry) => {
+  return operationsIn(cib).filter((entry) => {
     if (entry.get('rc-code') !== '193') return false;
     if (entry.get('operation') !== 'monitor' || (entry.get('interval') ?? '0') === '0') return true;
     const key = keyOf(entry);
-    return key === undefined || !(failed.has(key) || postponed.has(key));
+    return key === undefined || !(hasEnded(entry) || postponed.has(key));
   });
+}
+
+/** A recurring monitor stays pending in the history if its first result is a failure, or if another action ends it. */
+function hasEnded(monitor: Element): boolean {
+  const timeOf = (entry: Element): number => Number(entry.get('last-rc-change'));
+  const ends = (entry: Element): boolean => {
+    if (entry.id?.endsWith('_last_0')) return entry.get('operation') === 'stop' || timeOf(entry) > timeOf(monitor);
+    if (!entry.id?.endsWith('_last_failure_0')) return false;
+    return entry.get('transition-key') === monitor.get('transition-key') || timeOf(entry) > timeOf(monitor);
+  };
+  return monitor.parent?.elements().some(ends) === true;
 }
 
 const operationsIn = (cib: Element): Element[] =>

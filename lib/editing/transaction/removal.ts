@@ -20,6 +20,8 @@ export interface RemovalPolicy {
   readonly force?: boolean;
   /** Stop the removed resources even with `stop-removed-resources=false`. */
   readonly leavesNoOrphan?: boolean;
+  /** Milliseconds after which the cluster takes the stop back, in case this process dies before the write. */
+  readonly confirmWithin?: number | undefined;
   stopping?(ids: readonly string[]): void;
 }
 
@@ -131,13 +133,14 @@ export class OrderedRemoval {
     if (isPlan || client.backend === 'preview') return false;
     policy.stopping?.(ids);
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
-    const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;
+    const wasSteady = (await hold.apply(ids, policy.confirmWithin)) === found.epoch && !found.isBusy;
     const orUntil = (now: Cluster): boolean =>
       hold.isReleased || !hold.isInForce(now.cib) || (wasSteady && notStoppedIn(now).length === 0);
     const cluster = await waitForIdle(client, policy.waiter, { needsDc: true, orUntil }).catch((error: unknown) => {
       if (!(error instanceof CibError)) throw error;
       this.throwUnlessForced(ids, `did not stop (${error.message})`);
     });
+    await hold.endTrial();
     this.checkHold(cluster?.cib);
     const left = cluster ? notStoppedIn(cluster) : ids;
     this.throwUnlessForced(left, 'did not stop');

@@ -161,7 +161,7 @@ t.test('the safeguards cover every command, and a healthy cluster does as planne
     if (wrong.status !== 1) found.push(`${line}: exit ${wrong.status} for another plan`);
     const right = await run(`--if-plan ${id} --follow`);
     const isGoalOutOfReach = /did not|was not|is running on/.test(right.output) && /^crm (resource|node) /.test(line);
-    if (!(/went as planned/.test(right.output) || isGoalOutOfReach) || !cluster.isIdle)
+    if (!(/went as planned|Nothing was left/.test(right.output) || isGoalOutOfReach) || !cluster.isIdle)
       found.push(`${line}: ${right.output}`);
     const interrupts = cluster.actions.some((action) => /^(?:stop|demote) /.test(action));
     cluster = new SteppedCluster(top, cib);

@@ -21,7 +21,7 @@ for (const [option, status] of [
         /Change (\S+) was written, but failed.\n {2}start of db on n1, n2.*not running: db, web.*crm cib undo \1/s,
     });
     const next = await cluster.run(`crm ${option} configure set other.params.fake 1`);
-    t.match(next, { status: 0, output: option === '-w' ? /^$/ : /as planned.\n.*before the change.*start of db/ });
+    t.match(next, { status: 0, output: option === '-w' ? /^$/ : /as planned.*before the change.*start of db/s });
   });
 }
 
@@ -59,4 +59,36 @@ t.test('a start that an earlier failure prevents has failed', async (t) => {
   cluster.failing.add('start web');
   await cluster.run('crm -w configure set web.params.fake 1');
   t.match(await cluster.run('crm --follow resource start web'), { status: 3, output: /web did not start/ });
+});
+
+t.test('a new resource that can run nowhere has failed, unless it is disabled', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm -w configure property symmetric-cluster=false');
+  const create = (words: string) => cluster.run(`crm --follow configure primitive ${words}`);
+  t.match(await create('new ocf:pacemaker:Dummy'), { status: 3, output: /new did not start/ });
+  t.match(await create('off ocf:pacemaker:Dummy meta target-role=Stopped'), { status: 0, output: /as planned/ });
+  t.match(await cluster.run('crm --follow configure rename new named'), { status: 0 });
+});
+
+t.test('the repetition of a failed change says that nothing changed, and what is down', async (t) => {
+  const cluster = shop(t);
+  cluster.failing.add('start web');
+  await cluster.run('crm -w configure set web.params.fake 1');
+  t.match(await cluster.run('crm --follow configure set web.params.fake 1'), {
+    status: 0,
+    output: /^Nothing was left to do.\n {2}still not running: web/,
+  });
+});
+
+t.test('maintenance mode allows no trial, and --follow names what it defers', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm -w maintenance on');
+  const before = cluster.configuration;
+  for (const line of ['configure set db.params.fake 1', 'maintenance off'])
+    t.match(await cluster.run(`crm --rollback-on-failure ${line}`), { status: 1, output: /nothing was changed/ }, line);
+  t.equal(cluster.configuration, before);
+  t.match(await cluster.run('crm --follow configure set db.params.fake 1'), {
+    status: 0,
+    output: /Deferred.*Restart +db/s,
+  });
 });

@@ -163,7 +163,7 @@ class OutcomeRun {
     const configuration = cib.slice(0, cib.indexOf('<status'));
     assert(edits.length === 0 || configuration.includes('"colleague'), "the colleague's change is lost");
     assert.equal(trial?.state, verdict === 'failed' ? 'rolled-back' : 'confirmed');
-    const isKept = trial?.problems.some((line) => line.startsWith('kept because')) === true;
+    const isKept = trial?.kept !== undefined;
     assert(!isKept || edits.some((xml) => xml.includes('"extra"')), 'a part was kept needlessly');
     assert.equal(configuration.includes(story.mark), verdict !== 'failed' || isKept);
     if (this.failed.some((key) => key.includes(' other ')) && !this.lost && edits.length === 0)

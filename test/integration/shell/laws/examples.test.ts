@@ -210,7 +210,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     has: /type="y".*"container" value="z"/,
   },
   'untrace returns to the template': {
-    given: ['rsc_template t lsb:x op start timeout=600', 'primitive p @t'],
+    given: ['rsc_template t ocf:x:y op start timeout=600', 'primitive p @t'],
     run: ['commit', 'up', 'resource trace p', 'resource untrace p'],
     has: /template="t"\/>/,
   },

@@ -18,6 +18,8 @@ case $1/$OCF_RESKEY_config in
   start/bad) echo 'line 12: unknown directive' >&2; exit 1;;
   start/slow*) cat ${gate}; touch "$state";;
   start/*) touch "$state";;
+  monitor/sick) [ -e "$state" ] && [ $OCF_RESKEY_CRM_meta_on_node = node1 ] || exit 7;;
+  stop/lazy) cat ${gate}; rm -f "$state";;
   stop/*) rm -f "$state";;
   monitor/*) [ -e "$state" ] || exit 7;;
 esac
@@ -52,6 +54,31 @@ t.test('a resource that is installed on no node has failed', async (t) => {
     status: 3,
     output: /probe of new on node., node.: Not installed: no such program.*rolled back/s,
   });
+});
+
+t.test('a rollback leaves no monitor pending on the node where it failed', async (t) => {
+  const { output } = await sh(`crm -w configure <<END
+primitive m ocf:own:Server params config=sick op monitor interval=10s
+location m-home m 100: node1
+END
+    crm --rollback-on-failure -o core.idle_timeout=60 resource move m node2 || crm status`);
+  t.match(output, /monitor of m on node2.*the cluster has recovered/s);
+  t.notMatch(output, 'Monitoring');
+});
+
+t.test('a resource that was failing all along does not count against a change', async (t) => {
+  const script = `crm configure clone ms m; crm expect ms started --timeout 60s
+    until crm get failures | grep -q node2; do :; done
+    crm --follow node standby node1; crm node online node1; crm -w configure delete ms m`;
+  t.match(await sh(script), { status: 0, output: /\(not counted\): monitor of m on node2/ });
+});
+
+t.test('the stop before a deletion is on trial too', async (t) => {
+  const { output } = await sh(`crm -w configure primitive old ocf:own:Server params config=lazy
+    crm --rollback-on-failure configure delete old &
+    exec 3>${gate}; kill -9 $!; exec 3>&-
+    crm configure confirm; crm -w configure delete old`);
+  t.match(output, /commit \S+ by \w+ confirmed/);
 });
 
 t.test('apply takes a timer and a comment, and the trial outlives a client that dies', async (t) => {
