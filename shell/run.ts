@@ -139,6 +139,8 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   session.mayBeStale = false;
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);
+  if (result?.failed && /\s--follow$/.test(text) && (command?.previews ?? session.level.previews))
+    session.say('error', misplacedText('--follow'));
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
   const staged = session.openWorkspace?.checkpoint(text);
@@ -215,6 +217,10 @@ function argumentsOf(command: Command, words: readonly Word[], line: string): Wo
   return rest.length === 1 && /^['"]/.test(raw) ? [...rest] : [{ text: raw, start, end: line.length }];
 }
 
+const SAFEGUARD = /^--(?:if-plan(?:=.*)?|no-interrupt|rollback-on-failure)$/;
+
+const misplacedText = (option: string): string => `${option} is an option of crm itself: write it before the command`;
+
 async function runCommand(session: Session, command: Command, words: readonly Word[]): Promise<CommandResult> {
   const last = words.at(-1)?.text;
   if (session.answer) session.answer.ran = true;
@@ -222,6 +228,11 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     await help(session, command, words.slice(1, -1));
     return {};
   }
+  const changesCib = command.previews ?? session.level.previews;
+  // As an argument, it could be taken for a name, and the command would run without its protection.
+  const misplaced =
+    changesCib && words.find(({ text, start, end }) => SAFEGUARD.test(text) && end - start === text.length);
+  if (misplaced) throw new CibError('EINVAL', misplacedText(misplaced.text));
   if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
   else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
   await noteEditAttempt(session, command, words);
@@ -253,7 +264,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
-  if (command.previews ?? session.level.previews) change.rerun = (other) => command.run(input, other);
+  if (changesCib) change.rerun = (other) => command.run(input, other);
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
   await show(session, command, result);

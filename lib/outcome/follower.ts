@@ -119,6 +119,8 @@ export class Follower {
     const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
     const hasFailed = failures.length > 0 || (!isTimeout && problems.length > 0);
     const verdict = hasFailed ? 'failed' : isTimeout ? 'timed-out' : deviations.length > 0 ? 'elsewhere' : 'as-planned';
+    // The cluster is still recovering from the failure, so its state would be outdated at once.
+    const isCutShort = isUnfinished && !isTimeout && failures.length > 0;
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
     const earlierFailures = recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : []));
     const stillDown = unmet(
@@ -129,7 +131,7 @@ export class Follower {
       ...this.summary(verdict),
       failures: await this.quoted(failures),
       problems: [
-        ...problems,
+        ...(isCutShort ? ['the cluster is still reacting to this failure'] : problems),
         ...outageLines(stillDown).map((line) => `still ${line}`),
         ...(isTimeout ? awaitedLines(cluster) : []),
       ],

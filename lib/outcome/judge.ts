@@ -7,7 +7,7 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { equal } from '../../cib/xml/element.js';
 import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
 import { type Expectation, isSpontaneous } from './expectation.js';
-import { MAX_NAMED } from './outcome.js';
+import { shortened } from './outcome.js';
 import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
 import { type OperationRecord, recordedFailures } from './records.js';
 
@@ -36,9 +36,18 @@ function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): 
   const isAsWritten = Number(cluster.cib.get('epoch')) <= epoch && written && current && equal(written, current);
   // On Pacemaker, a cleanup sets this property.
   const isCleanup = new Set([before, cluster].map(({ options }) => options.text.get('last-lrm-refresh'))).size > 1;
+  const bootOf = ({ cib }: Cluster, name: string): string | undefined =>
+    cib
+      .child('status')
+      ?.elements('node_state')
+      .find((state) => state.get('uname') === name)
+      ?.get('boot-id');
+  const hasLeft = (name: string): boolean => !now.includes(name) || bootOf(before, name) !== bootOf(cluster, name);
   return [
     ...(isAsWritten || isCleanup ? [] : [RECONFIGURED]),
-    ...then.filter((name) => !now.includes(name)).map((name) => `${name} left the cluster meanwhile`),
+    ...then
+      .filter(hasLeft)
+      .map((name) => `${name} was fenced or left the cluster meanwhile (see \`crm history node ${name}\`)`),
     ...now.filter((name) => !then.includes(name)).map((name) => `${name} joined the cluster meanwhile`),
   ];
 }
@@ -82,7 +91,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     failures: [...counted],
     unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
     outages,
-    problems: [...outageLines(outages), ...texts(true).slice(0, MAX_NAMED)],
+    problems: [...outageLines(outages), ...shortened(texts(true))],
     deviations: [
       ...(deviations.length > 0 ? deviations : texts(false)),
       ...surprises.map(({ name }) => `${name} was interrupted, which the plan did not foresee`),

@@ -63,6 +63,9 @@ export const isSuccess = ({ verdict, trial }: Outcome): boolean =>
 
 export const MAX_NAMED = 8;
 
+export const shortened = (lines: readonly string[]): readonly string[] =>
+  lines.length > MAX_NAMED ? [...lines.slice(0, MAX_NAMED), `and ${lines.length - MAX_NAMED} more`] : lines;
+
 export function actionText({ action, resource, node, failed, result, took }: ActionResult): string {
   const end = failed ? `FAILED: ${result}` : 'ok';
   return `  ${action.padEnd(8)} ${resource} on ${node}: ${end} (${(took / 1000).toFixed(1)} s)`;
@@ -109,8 +112,7 @@ export function verdictLines(outcome: Outcome): string[] {
   const details = [
     ...failureLines(failures),
     ...problems,
-    ...deviations.slice(0, MAX_NAMED),
-    ...(deviations.length > MAX_NAMED ? [`and ${deviations.length - MAX_NAMED} more differences`] : []),
+    ...shortened(deviations),
     ...named('failed before the change', earlierFailures),
     ...named('failed meanwhile', unrelatedFailures),
     ...(undo ? [`to undo the change: ${undo}`] : []),

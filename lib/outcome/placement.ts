@@ -83,3 +83,11 @@ export function deviationsFrom(
   );
   return [...new Set(lines)];
 }
+
+/** A line for each resource that runs, or has its primary, on other nodes than before. */
+export const relocations = (before: Places, now: Places, isCompared: (name: string) => boolean): string[] =>
+  needsOfState(before).flatMap(({ name, asPrimary }) => {
+    const [earlier, later] = [before, now].map((places) => nodesOf(places, name, asPrimary).sort().join(', '));
+    const hasMoved = isCompared(name) && later !== '' && later !== earlier;
+    return hasMoved ? `${name} is now ${asPrimary ? 'promoted' : 'running'} on ${later} instead of ${earlier}` : [];
+  });

@@ -10,8 +10,8 @@ import { withClient } from '../clients/with-client.js';
 import { awaitedLines, WaitTimeout } from '../editing/live.js';
 import { isSpontaneous } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
-import { type Outcome, operationsText, type TrialEnd } from './outcome.js';
-import { type Need, needsOfState, outageLines, placesIn, unmet } from './placement.js';
+import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
+import { type Need, needsOfState, outageLines, placesIn, relocations, unmet } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
@@ -62,6 +62,7 @@ export async function followRecovery(follower: Follower, outcome: Outcome, kept:
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
     problems.push(...outageLines(outagesIn(cluster)));
+    remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
   }
@@ -75,6 +76,21 @@ export async function followRecovery(follower: Follower, outcome: Outcome, kept:
     cleaned: cleaned.map(resultOf),
     problems: [...remarks, ...problems],
   };
+}
+
+/** How a recovered cluster differs from the one before the change. */
+function remainsOf(
+  before: Cluster,
+  cluster: Cluster,
+  caused: OperationRecord[],
+  isAffected: (name: string) => boolean,
+): string[] {
+  const moves = relocations(placesIn(before), placesIn(cluster), isAffected);
+  const left = recordedFailures(cluster).filter(({ key }) => caused.some((each) => each.key === key));
+  return [
+    ...shortened(moves),
+    ...(left.length > 0 ? [`left for \`crm resource cleanup\`: ${operationsText(left)}`] : []),
+  ];
 }
 
 function linesOf(error: unknown): string[] {

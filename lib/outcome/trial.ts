@@ -3,8 +3,9 @@
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
 import type { Version } from '../../cib/operations/request.js';
-import { isTrue } from '../../cib/options/boolean.js';
+import { booleanValue, isTrue } from '../../cib/options/boolean.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { clusterOptions, configuredPrimitives, nodeAttributes, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
 import { type Impact, withStatus } from '../editing/impact.js';
@@ -22,25 +23,23 @@ const ROLLBACK_SHARE = 0.1;
 /** @returns why a change's outcome cannot decide its trial, if so */
 export function whyNoTrial({ base, cib }: Edits, impact: Impact | undefined): string | undefined {
   if (impact?.deferred) return 'its actions wait until the resources are managed again, so a trial would not test it';
-  const [earlier, later] = [suspensionsIn(base), suspensionsIn(cib)];
-  const isResumed = earlier.some(({ id, name }) => {
-    const isOwner = (element: Element): boolean => element.name === name && element.id === id;
-    return !later.some(isOwner) && cib.some(isOwner);
-  });
+  const earlier = suspensionsIn(base);
+  const isResumed = [...suspensionsIn(cib)].some(([subject, isSuspended]) => !isSuspended && earlier.get(subject));
   return isResumed ? 'it lets the cluster manage resources again, so its rollback could leave them stopped' : undefined;
 }
 
-const SUSPENDING: ReadonlyMap<string | undefined, boolean> = new Map([
-  ['maintenance-mode', true],
-  ['maintenance', true],
-  ['is-managed', false],
-]);
-
-/** The resources, nodes and sections that have a setting which keeps the cluster from acting. */
-const suspensionsIn = (cib: Element): Element[] =>
-  [...(cib.child('configuration')?.walk() ?? [])]
-    .filter((pair) => pair.name === 'nvpair' && SUSPENDING.get(pair.get('name')) === isTrue(pair.get('value')))
-    .flatMap(({ parent }) => parent?.parent ?? []);
+/** For the cluster, each node and each primitive, whether a setting keeps the cluster from acting. */
+function suspensionsIn(cib: Element): Map<string, boolean> {
+  const suspended = new Map([['cluster', isTrue(clusterOptions(cib).usual('maintenance-mode'))]]);
+  for (const node of sectionEntries(cib, 'nodes', 'node'))
+    suspended.set(`node ${node.id}`, isTrue(nodeAttributes(node).usual('maintenance')));
+  for (const { id, meta } of configuredPrimitives(cib))
+    suspended.set(
+      `primitive ${id}`,
+      isTrue(meta.usual('maintenance')) || booleanValue(meta.usual('is-managed')) === false,
+    );
+  return suspended;
+}
 
 /** @param onVerdict gets the outcome before the trial ends */
 export async function followTrial(follower: Follower, onVerdict?: (outcome: Outcome) => void): Promise<Outcome> {

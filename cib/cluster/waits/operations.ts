@@ -3,6 +3,7 @@ import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import { intervalOf } from '../history/operation.js';
 import { isNewerFailure } from '../history/operation-result.js';
+import { isEndedMonitor, timeOf } from '../history/running.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { primitivesOf } from '../model/relations.js';
@@ -29,17 +30,14 @@ export function operationWaits(cluster: Cluster): Wait[] {
   return waits.sort((a, b) => (b.elapsedSeconds ?? 0) - (a.elapsedSeconds ?? 0));
 }
 
-/** An operation that has failed can stay pending in the history, and so can a monitor that a later one cancelled. */
+/** An operation that has failed can stay pending in the history. */
 function runningIn(history: Element): Element[] {
   const entries = history.elements('lrm_rsc_op');
-  const supersedes = (other: Element, entry: Element): boolean =>
-    other.id?.endsWith('_last_failure_0')
-      ? isNewerFailure(entry, other)
-      : other.get('operation') === 'stop' && intervalOf(entry) > 0 && timeOf(other) >= timeOf(entry);
-  return entries.filter((entry) => isPendingEntry(entry) && !entries.some((other) => supersedes(other, entry)));
+  const failure = entries.find(({ id }) => id?.endsWith('_last_failure_0'));
+  return entries.filter(
+    (entry) => isPendingEntry(entry) && !isEndedMonitor(entry) && !(failure && isNewerFailure(entry, failure)),
+  );
 }
-
-const timeOf = (entry: Element): number => int(entry.get('last-rc-change'), 0);
 
 const ON_FAILURE: Readonly<Record<string, string>> = {
   fence: ', and the node is fenced',

@@ -1,6 +1,7 @@
 /** Pending and in-flight actions. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
@@ -37,19 +38,8 @@ export function operationsInFlight({ cib, actions }: Cluster): Element[] {
     if (entry.get('rc-code') !== '193') return false;
     if (entry.get('operation') !== 'monitor' || (entry.get('interval') ?? '0') === '0') return true;
     const key = keyOf(entry);
-    return key === undefined || !(hasEnded(entry) || postponed.has(key));
+    return key === undefined || !(isEndedMonitor(entry) || postponed.has(key));
   });
-}
-
-/** A recurring monitor stays pending in the history if its first result is a failure, or if another action ends it. */
-function hasEnded(monitor: Element): boolean {
-  const timeOf = (entry: Element): number => Number(entry.get('last-rc-change'));
-  const ends = (entry: Element): boolean => {
-    if (entry.id?.endsWith('_last_0')) return entry.get('operation') === 'stop' || timeOf(entry) > timeOf(monitor);
-    if (!entry.id?.endsWith('_last_failure_0')) return false;
-    return entry.get('transition-key') === monitor.get('transition-key') || timeOf(entry) > timeOf(monitor);
-  };
-  return monitor.parent?.elements().some(ends) === true;
 }
 
 const operationsIn = (cib: Element): Element[] =>

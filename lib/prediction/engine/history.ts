@@ -6,6 +6,7 @@ import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { digestTask, keepDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit, expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
@@ -112,7 +113,8 @@ export function clearFailures(world: World, primitive: Primitive, node: Node): v
 
 /** Records the pending operations as successful. @returns whether there were any */
 export function completePending({ cib, simulated, assumptions }: World): boolean {
-  const isPending = (entry: Element): boolean => entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1';
+  const isPending = (entry: Element): boolean =>
+    entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1' && !isEndedMonitor(entry);
   const status = cib.child('status');
   if (!status?.some(isPending)) return false;
   for (const entry of [...status.walk()].filter(isPending)) {

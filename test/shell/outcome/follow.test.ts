@@ -1,4 +1,5 @@
 import t from 'tap';
+import type { Element } from '../../../cib/xml/element.js';
 import { shop } from './cluster.js';
 
 t.test('--follow prints the plan, each action and the verdict', async (t) => {
@@ -91,4 +92,26 @@ t.test('maintenance mode allows no trial, and --follow names what it defers', as
     status: 0,
     output: /Deferred.*Restart +db/s,
   });
+});
+
+t.test('a monitor that was left pending on a former node affects neither plans nor waits', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm -w resource move other n2');
+  const stop = [...cluster.root.walk()].find((each) => each.get('operation_key') === 'other_stop_0') as Element;
+  const pending = { id: 'other_monitor_10', operation_key: 'other_monitor_10', operation: 'monitor', interval: '10' };
+  const entry = stop.clone().set('op-status', '-1').set('rc-code', '193').set('call-id', '-1');
+  for (const [name, value] of Object.entries(pending)) entry.set(name, value);
+  stop.parent?.append(entry);
+  const { status, output } = await cluster.run('crm --follow configure delete db');
+  t.equal(status, 0);
+  t.notMatch(output, 'other');
+});
+
+t.test('a node that has rebooted meanwhile is named', async (t) => {
+  const cluster = shop(t);
+  const boot = (id: string) => void cluster.root.child('status')?.child('node_state', 'n1')?.set('boot-id', id);
+  boot('first');
+  cluster.failing.add('start web');
+  const step = async (kind: string) => (kind === 'sleep' ? boot('second') : undefined);
+  t.match(await cluster.run('crm --follow configure set web.params.fake 1', { step }), { output: /n1 was fenced or/ });
 });

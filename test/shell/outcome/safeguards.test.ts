@@ -64,3 +64,23 @@ t.test('--rollback-on-failure refuses a change of the status', async (t) => {
   t.match(refused, { status: 1, output: /nothing was changed/ });
   t.ok(cluster.isIdle);
 });
+
+t.test('an option after the command changes nothing, and gets a hint', async (t) => {
+  const cluster = shop(t);
+  const before = cluster.configuration;
+  for (const line of ['resource stop web --no-interrupt', 'configure delete web --if-plan 1', 'cib commit a --follow'])
+    t.match(await cluster.run(`crm ${line}`), { status: 1, output: /before the command/ }, line);
+  t.equal(cluster.configuration, before);
+});
+
+t.test('--rollback-on-failure refuses to manage resources again', async (t) => {
+  for (const [suspend, resume] of [
+    ['resource unmanage web', 'resource manage web'],
+    ['node maintenance n1', 'node ready n1'],
+    ['configure rsc_defaults is-managed=false', 'configure rsc_defaults is-managed=true'],
+  ]) {
+    const cluster = shop(t);
+    await cluster.run(`crm -w ${suspend}`);
+    t.match(await cluster.run(`crm --rollback-on-failure ${resume}`), { status: 1, output: /manage resources again/ });
+  }
+});
