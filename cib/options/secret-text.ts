@@ -35,7 +35,7 @@ export function patternOf(secrets: readonly string[]): RegExp {
 }
 
 /** Hides the secrets wherever they occur. */
-export function valueMask(secrets: readonly string[]): TextMask {
+function valueMask(secrets: readonly string[]): TextMask {
   // Agents add a prefix to each line of a key that they print.
   const lines = secrets.flatMap((text) => text.split('\n')).filter((line) => line.trim().length >= MIN_DISTINCT_LENGTH);
   const known = [...secrets, ...lines].filter((text) => text.trim() !== '');

@@ -1,4 +1,4 @@
-import { textMask, valueMask } from '../../cib/options/secret-text.js';
+import { textMask } from '../../cib/options/secret-text.js';
 import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
@@ -293,11 +293,11 @@ export class ExecutorDriver implements Service {
     }
   }
 
-  private outputOf(action: ResourceAction, printed: string, maskOf: typeof textMask): string {
+  private outputOf(action: ResourceAction, printed: string): string {
     const secrets =
       printed === '' || action.action === 'meta-data' ? [] : (this.options.agents.secretsOf?.(action) ?? []);
     // Masking comes before the final cut, which could leave half of a secret.
-    return (secrets.length > 0 ? maskOf(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
+    return (secrets.length > 0 ? textMask(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
   }
 
   private run({ run, call, action }: CoreEffect & { readonly kind: 'run' }): void {
@@ -311,7 +311,7 @@ export class ExecutorDriver implements Service {
     this.runs.set(run, operation);
     void operation.ended.catch(failureOf).then(({ status, exit, reason: given, stdout, stderr, diagnostics }) => {
       this.runs.delete(run);
-      const reason = this.outputOf(action, given?.slice(0, OUTPUT_LIMIT / 2) ?? '', valueMask);
+      const reason = this.outputOf(action, given?.slice(0, OUTPUT_LIMIT / 2) ?? '');
       const how = status === 'done' ? `exited with status ${exit}` : `could not be executed: ${status}`;
       const pid = operation.pid === undefined ? '' : `, PID ${operation.pid}`;
       const why = reason === '' ? '' : ` (${reason})`;
@@ -320,7 +320,7 @@ export class ExecutorDriver implements Service {
       for (const line of (stderr ?? '').slice(-OUTPUT_LIMIT).trimEnd().split('\n'))
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
-      const output = this.outputOf(action, stderr ?? stdout ?? '', textMask);
+      const output = this.outputOf(action, stderr ?? stdout ?? '');
       const exitReason = printable(reason, MAX_REASON_LENGTH);
       const outcome = { status, exitStatus: exit, exitReason, output, ...(diagnostics && { diagnostics }) };
       this.checkSurvivors();

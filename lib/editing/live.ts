@@ -4,7 +4,14 @@ export { foresee } from './live/foresee.js';
 export * from './live/goals.js';
 export { heldCopy } from './live/held.js';
 export type { HoldMethod } from './live/hold.js';
-export { awaitedLines, busyAmong, isSettled, operationsInFlight, pendingActions } from './live/pending.js';
+export {
+  awaitedLines,
+  busyAmong,
+  isSettled,
+  operationsInFlight,
+  pendingActions,
+  transitionOf,
+} from './live/pending.js';
 export { resourcesToStop } from './live/removed.js';
 export { lookup, type Match } from './live/resource-lookup.js';
 export { type Phase, type RestartRequest, restartResources } from './live/restart.js';

@@ -5,6 +5,7 @@ import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
+import { repeated } from '../../cib/order/lists.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
@@ -40,12 +41,23 @@ export interface Expectation {
   readonly scope: ReadonlySet<string>;
   /** Those that had an action due before the change. */
   readonly busy: ReadonlySet<string>;
+  /** The monitors of busy resources that had failed, and that the change does not affect; by `operationOf`. */
+  readonly failing: ReadonlySet<string>;
   readonly earlierRequests: ReadonlySet<string>;
 }
 
-/** Whether no transition since the change asked for a result: that of an older monitor, or of `crm_resource --fail`. */
-export const isSpontaneous = ({ earlierRequests }: Expectation, { request, action }: OperationRecord): boolean =>
-  earlierRequests.has(request) || action === 'asyncmon';
+const operationOf = ({ resource, node, action }: OperationRecord): string => `${resource} ${node} ${action}`;
+
+/** Whether a failure is that of an older monitor, of one that keeps failing, or of `crm_resource --fail`. */
+export const isSpontaneous = ({ earlierRequests, failing }: Expectation, record: OperationRecord): boolean =>
+  earlierRequests.has(record.request) || failing.has(operationOf(record)) || record.action === 'asyncmon';
+
+/** The primitives that are restarted again and again, as they would be without the change. */
+export function loopingIn(expected: Expectation, results: readonly OperationRecord[]): Set<string> {
+  const failures = results.filter((each) => each.failed && expected.failing.has(operationOf(each)));
+  const again = new Set(repeated(failures.map(operationOf)));
+  return new Set(failures.filter((each) => again.has(operationOf(each))).map(({ resource }) => resource));
+}
 
 const nameOf = ({ resource }: Action): string => withoutInstance(resource?.id ?? '');
 
@@ -69,16 +81,18 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
   const goals = [...(written.goals ?? []), ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
-  // These were being restarted again and again, and would be without the change.
-  const failing = new Set(
-    recordedFailures(after).flatMap(({ resource, interval }) => (interval > 0 && busy.has(resource) ? resource : [])),
+  const changed = new Set(redefined(before, after));
+  const relapses = recordedFailures(after).filter(
+    ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
+  const failing = new Set(relapses.map(operationOf));
   const scope = new Set([
-    ...[...planned, ...withNewActions(before, after)].filter((name) => !failing.has(name)),
+    ...planned,
+    ...withNewActions(before, after),
     ...named.flatMap((resource) => [...within(resource)].map(({ id }) => withoutInstance(id))),
-    ...redefined(before, after),
+    ...changed,
   ]);
-  return { before, impact, goals, epoch, scope, busy, cib: after.cib, earlierRequests: log.earlierRequests };
+  return { before, impact, goals, epoch, scope, busy, failing, cib: after.cib, earlierRequests: log.earlierRequests };
 }
 
 function withNewActions(before: Cluster, after: Cluster): string[] {

@@ -6,7 +6,7 @@ import { isRemote } from '../../cib/cluster/model/node.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { equal } from '../../cib/xml/element.js';
 import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
-import { type Expectation, isSpontaneous } from './expectation.js';
+import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
 import { shortened } from './outcome.js';
 import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
 import { type OperationRecord, recordedFailures } from './records.js';
@@ -64,8 +64,13 @@ export function attribute(expected: Expectation, results: readonly OperationReco
   const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && (disturbances.length === 0 || !impact);
   // A cleanup or a failure-timeout can start these at any time.
   const broken = new Set(impact ? recordedFailures(before).map(({ resource }) => resource) : []);
-  const isOwn = (name: string): boolean => scope.has(name) || (isOnlyCause && !broken.has(name));
-  return { isOwn, disturbances, failures: failed.filter((each) => isOwn(each.resource) && !isEarlier(each)) };
+  const isCaused = (name: string): boolean => scope.has(name) || (isOnlyCause && !broken.has(name));
+  const looping = loopingIn(expected, results);
+  return {
+    isOwn: (name) => isCaused(name) && !looping.has(name),
+    disturbances,
+    failures: failed.filter((each) => isCaused(each.resource) && !isEarlier(each)),
+  };
 }
 
 export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {

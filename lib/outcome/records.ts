@@ -14,6 +14,7 @@ import { executionText, exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
+import { transitionOf } from '../editing/live.js';
 import { printable } from '../os/logging/printable.js';
 import type { ActionResult } from './outcome.js';
 
@@ -42,7 +43,6 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
   const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
   const isExpected = isProbe ? PROBE_RESULTS.includes(exit) : exit === expectedExit(entry);
   const transitionKey = entry.get('transition-key') ?? '';
-  const [, number, , dc] = transitionKey.split(':');
   const request = `${node} ${historyKey(entry)} ${transitionKey}`;
   const result = [status === Execution.done ? exitText(exit) : executionText(status), entry.get('exit-reason')];
   return {
@@ -52,7 +52,7 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
     failed: hasEnded && (status !== Execution.done || !isExpected),
     result: printable(result.filter(Boolean).join(': ')),
     key: `${request} ${status} ${exit}`,
-    transition: `${number}:${dc}`,
+    transition: transitionOf(entry),
     isMasked: isMaskedProbe(entry),
     time: Number(entry.get('last-rc-change')) * 1000,
   };

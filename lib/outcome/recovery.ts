@@ -8,7 +8,7 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { withClient } from '../clients/with-client.js';
 import { awaitedLines, WaitTimeout } from '../editing/live.js';
-import { isSpontaneous } from './expectation.js';
+import { isSpontaneous, loopingIn } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { type Need, needsOfState, outageLines, placesIn, relocations, unmet } from './placement.js';
@@ -25,7 +25,8 @@ export async function followRecovery(follower: Follower, outcome: Outcome, kept:
   const affected = (): ((name: string) => boolean) => {
     const moved = new Set(follower.actions.map(({ resource }) => resource));
     for (const { resource, failed, isMasked } of log.results) if (failed && !isMasked) moved.delete(resource);
-    return (name) => own.has(name) || moved.has(name);
+    const looping = loopingIn(expected, log.results);
+    return (name) => (own.has(name) || moved.has(name)) && !looping.has(name);
   };
   // Their actions have the failed configuration, also those that end after the rollback.
   const transitions = new Set(log.transitions);

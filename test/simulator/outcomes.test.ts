@@ -14,3 +14,7 @@ t.test("a verdict agrees with what the agents did, and a rollback loses nobody e
   for (const fact of ['as-planned', 'failed', 'confirmed', 'rolled-back', 'lost DC', 'colleague'])
     t.ok(seen.has(fact), `some run has: ${fact}`);
 });
+
+t.test('a rollback removes a resource while another keeps failing', async (t) => {
+  t.ok((await judgeOutcome(910093, t.testdir())).includes('rolled-back'));
+});

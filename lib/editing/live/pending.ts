@@ -45,6 +45,28 @@ export function operationsInFlight({ cib, actions }: Cluster): Element[] {
 const operationsIn = (cib: Element): Element[] =>
   [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
 
+/** The number and the DC of an operation's transition. */
+export function transitionOf(entry: Element): string {
+  const [, number, , dc] = entry.get('transition-key')?.split(':') ?? [];
+  return `${number}:${dc}`;
+}
+
+/**
+ * For a cluster that never becomes idle, such as one with a resource that keeps failing. Transitions run one at a time,
+ * and only the first one that the status does not show yet can be older than the first call.
+ * @returns a function that tells whether the transition that was running at its first call has ended
+ */
+export function transitionWatch(): (cluster: Cluster) => boolean {
+  const seen = new Set<string>();
+  let known: number | undefined;
+  return ({ cib }) => {
+    // A result that no transition asked for has the number -1.
+    for (const transition of operationsIn(cib).map(transitionOf)) if (!transition.startsWith('-')) seen.add(transition);
+    known ??= seen.size;
+    return seen.size >= known + 2;
+  };
+}
+
 const resourceOf = (entry: Element): string => withoutInstance(entry.parent?.id ?? '');
 
 const partNames = (resource: Resource): string[] => [...within(resource)].map(({ id }) => withoutInstance(id));

@@ -112,7 +112,7 @@ export class OrderedRemoval {
     this.checkHold(found.cib);
     const ids = found.ids.filter((id) => !this.abandoned.has(id));
     if (ids.length === 0) return false;
-    const [{ busyAmong }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
+    const [{ busyAmong, transitionWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
       import('../live/pending.js'),
       import('../live/foresee.js'),
       import('../live/wait.js'),
@@ -134,8 +134,11 @@ export class OrderedRemoval {
     policy.stopping?.(ids);
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
     const wasSteady = (await hold.apply(ids, policy.confirmWithin)) === found.epoch && !found.isBusy;
+    const hasTransitionEnded = transitionWatch();
     const orUntil = (now: Cluster): boolean =>
-      hold.isReleased || !hold.isInForce(now.cib) || (wasSteady && notStoppedIn(now).length === 0);
+      hold.isReleased ||
+      !hold.isInForce(now.cib) ||
+      ((wasSteady || hasTransitionEnded(now)) && notStoppedIn(now).length === 0);
     const cluster = await waitForIdle(client, policy.waiter, { needsDc: true, orUntil }).catch((error: unknown) => {
       if (!(error instanceof CibError)) throw error;
       this.throwUnlessForced(ids, `did not stop (${error.message})`);
@@ -152,7 +155,8 @@ export class OrderedRemoval {
     const { hold } = this;
     if (hold.isReleased) throw new CibError('ECANCELED', 'interrupted; the configuration is unchanged');
     if (!cib || hold.isInForce(cib)) return;
-    const problem = `another command cancelled the stop of ${hold.resources.join(', ')}`;
+    const cause = this.policy.confirmWithin === undefined ? 'another command' : "the trial's timer or another command";
+    const problem = `${cause} cancelled the stop of ${hold.resources.join(', ')}`;
     throw new CibError('ECANCELED', `${problem}; nothing was deleted or renamed`);
   }
 

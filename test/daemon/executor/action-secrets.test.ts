@@ -26,6 +26,12 @@ t.test('ordinary messages are not masked', async (t) => {
     'Access denied (using password: YES)',
   ])
     t.equal(mask(text), text);
-  for (const text of ['/etc/htpasswd: password=xyz', 'password: NO-xyz', 'app /password=xyz', '"db/password": "xyz"'])
+  for (const text of [
+    '/etc/htpasswd: password=xyz',
+    'password: NO-xyz',
+    'secret/db/password: xyz',
+    'app /password=xyz',
+    '"db/password": "xyz"',
+  ])
     t.notMatch(mask(text), 'xyz');
 });

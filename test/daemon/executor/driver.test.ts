@@ -247,8 +247,8 @@ t.test('a full run directory fails no action, and is logged once', async (t) => 
 t.test('an exit reason, which the CIB stores, has no secret', async (t) => {
   const node = new Node();
   node.secrets = ['hunter2'];
-  node.run = () => ({ status: 'done', exit: 1, reason: 'Login with hunter2 was refused, bad password: too old' });
+  node.run = () => ({ status: 'done', exit: 1, reason: 'Login with hunter2 was refused at pg://app:other@db' });
   node.request({ kind: 'execute', action: actionOf('start'), options: {} });
   await node.timeline.play(1000);
-  t.match(node.events, [{ result: { exitReason: 'Login with ****** was refused, bad password: too old' } }]);
+  t.match(node.events, [{ result: { exitReason: 'Login with ****** was refused at pg://app:******@db' } }]);
 });

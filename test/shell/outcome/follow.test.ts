@@ -115,3 +115,20 @@ t.test('a node that has rebooted meanwhile is named', async (t) => {
   const step = async (kind: string) => (kind === 'sleep' ? boot('second') : undefined);
   t.match(await cluster.run('crm --follow configure set web.params.fake 1', { step }), { output: /n1 was fenced or/ });
 });
+
+t.test('a failure that a busy resource once had does not excuse another', async (t) => {
+  const cluster = shop(t);
+  const start = [...cluster.root.walk()].find((each) => each.get('operation_key') === 'other_start_0') as Element;
+  const failure = {
+    id: 'other_last_failure_0',
+    operation_key: 'other_monitor_10',
+    operation: 'monitor',
+    interval: '10',
+  };
+  const entry = start.clone().set('rc-code', '7').set('call-id', '0');
+  for (const [name, value] of Object.entries(failure)) entry.set(name, value);
+  start.parent?.append(entry);
+  await cluster.run('crm configure set other.params.fake 1');
+  cluster.failing.add('start other');
+  t.match(await cluster.run('crm --follow node standby n1'), { status: 3, output: /\n {2}start of other on n2/ });
+});

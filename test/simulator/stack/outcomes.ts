@@ -35,6 +35,7 @@ class OutcomeRun {
   private readonly ran: string[] = [];
   private readonly failed: string[] = [];
   private readonly events: string[] = [];
+  private hasColleague = false;
   private lost: string | undefined;
 
   constructor(
@@ -43,6 +44,10 @@ class OutcomeRun {
   ) {
     this.site = new Site(random, { ...PLAIN, resourceDefaults: { 'resource-stickiness': 100 } });
     this.site.onFenced = (name) => this.site.powerOff(name);
+    this.site.reality.onEnd((node, { resource, action }, { exit }) => {
+      this.ran.push(`${action} ${resource} ${node}`);
+      if (exit === 1) this.failed.push(`${action} ${resource} ${node}`);
+    });
   }
 
   private async until(holds: () => boolean): Promise<void> {
@@ -104,10 +109,6 @@ class OutcomeRun {
       const isTask = action.action === task && (task !== 'monitor' || action.interval > 0);
       return action.resource === id && isTask && isNew(node, action) && left-- > 0;
     };
-    site.reality.onEnd((node, { resource, action }, { exit }) => {
-      this.ran.push(`${action} ${resource} ${node}`);
-      if (exit === 1) this.failed.push(`${action} ${resource} ${node}`);
-    });
   }
 
   /** Soon after the change's first start. @returns the ids of the colleague's acknowledged edits */
@@ -124,6 +125,7 @@ class OutcomeRun {
       ['constraints', 'create', `<rsc_location id="colleague" rsc="${id}" node="node1" score="1"/>`],
     ] as const);
     const edit = async (): Promise<void> => {
+      this.hasColleague = true;
       if (await site.change(client, { operation, section, input: parseXml(xml) })) acknowledged.push(xml);
     };
     const loseDc = (): void => {
@@ -138,7 +140,11 @@ class OutcomeRun {
     return acknowledged;
   }
 
-  private checkVerdict({ verdict, failures, actions, trial }: Outcome, status: number, { id }: Story): void {
+  private checkVerdict(
+    { verdict, failures, actions, deviations, trial }: Outcome,
+    status: number,
+    { id }: Story,
+  ): void {
     const keyOf = ({ action, resource, node }: Outcome['actions'][number]): string => `${action} ${resource} ${node}`;
     // A node that loses its power may not have reported its last result.
     const reported = this.failed.filter((key) => key.includes(` ${id} `) && !key.endsWith(` ${this.lost}`));
@@ -150,7 +156,11 @@ class OutcomeRun {
     assert.equal(status, verdict === 'failed' ? 3 : 0);
     assert.equal(verdict === 'failed', failures.length > 0);
     if (verdict === 'failed') return;
-    assert(verdict === 'as-planned' || this.lost, 'it ended elsewhere for no reason');
+    // After an abort, a stopped resource has no stickiness.
+    const places = deviations.flatMap((line) => [...line.matchAll(/^(\w+) is running on (\w+), not on/g)]);
+    assert(verdict === 'as-planned' || this.lost || places.length > 0, 'it ended elsewhere for no reason');
+    for (const [, name = '', node] of places) assert.deepEqual(this.site.reality.places(name), [node]);
+    assert(verdict === 'as-planned' || this.lost || this.hasColleague || this.failed.length > 0, 'the plan was wrong');
     const monitors = this.ran.slice(this.ran.findLastIndex((key) => key.startsWith(`start ${id} `)));
     assert(
       monitors.some((key) => key.startsWith(`monitor ${id} `)),
@@ -183,6 +193,8 @@ class OutcomeRun {
   async play(): Promise<string[]> {
     const { site, random, events } = this;
     await this.setUp();
+    // The last result of the set-up may not have reached every node yet.
+    this.ran.splice(0, this.ran.length - 1);
     const client = random.pick([...site.machines.values()].filter((each) => each !== site.dc));
     const [story, rollbackOnFailure] = [this.drawStory(), random.chance(0.6)];
     this.breakAgents(story);
