@@ -1,0 +1,48 @@
+/** The dependencies of one resource, including those of its containers and members. */
+import { groupBy } from '../../../cib/order/lists.js';
+import type { Dependency, DependencyGraph } from './dependencies.js';
+
+export interface Relations {
+  readonly needs: readonly Dependency[];
+  readonly neededBy: readonly Dependency[];
+  /** The primitives outside it that may stop with it, through any number of mandatory dependencies. */
+  readonly stopsWith: readonly string[];
+}
+
+/** Indexes the graph once, for any number of resources. */
+export function relationsIn({ resources, dependencies }: DependencyGraph): (id: string) => Relations {
+  const byId = new Map(resources.map((each) => [each.id, each]));
+  const members = groupBy(resources, ({ parent }) => parent);
+  const byDependent = groupBy(dependencies, ({ dependent }) => dependent);
+  const byNeeded = groupBy(dependencies, ({ needs, kind }) => (kind === 'ticket' ? undefined : needs));
+  const down = (id: string): string[] => [id, ...(members.get(id) ?? []).flatMap((member) => down(member.id))];
+  const up = (id: string | undefined): string[] => (id === undefined ? [] : [id, ...up(byId.get(id)?.parent)]);
+
+  function stoppedWith(start: string): Set<string> {
+    const stopped = new Set(down(start));
+    // A container is incomplete without one member, but its other members keep running.
+    const incomplete = new Set([...stopped, ...up(start)]);
+    for (const id of incomplete)
+      for (const { dependent, mandatory, kind } of byNeeded.get(id) ?? []) {
+        if (!mandatory || kind === 'anti-colocation' || stopped.has(dependent)) continue;
+        for (const each of down(dependent)) stopped.add(each);
+        for (const each of [...down(dependent), ...up(dependent)]) incomplete.add(each);
+      }
+    return stopped;
+  }
+
+  return (id) => {
+    const inside = new Set(down(id));
+    const family = [...new Set([...inside, ...up(id)])];
+    const stopped = stoppedWith(id);
+    return {
+      needs: family
+        .flatMap((each) => byDependent.get(each) ?? [])
+        .filter(({ needs, kind }) => kind === 'ticket' || !inside.has(needs)),
+      neededBy: family.flatMap((each) => byNeeded.get(each) ?? []).filter(({ dependent }) => !inside.has(dependent)),
+      stopsWith: resources
+        .filter((each) => stopped.has(each.id) && !inside.has(each.id) && !members.has(each.id))
+        .map((each) => each.id),
+    };
+  };
+}
