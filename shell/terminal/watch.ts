@@ -6,15 +6,15 @@ import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { openCib } from '../../lib/clients/cib/open.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
-import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
+import { printable } from '../../lib/os/logging/printable.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { isReadOnly, targetOf } from '../target.js';
 import { Editor } from './editor/editor.js';
-import type { Size } from './editor/menu.js';
-import { clipped, folded } from './editor/width.js';
+import { clipped } from './editor/width.js';
 import { outputFor, type Pipeline, pipelineOf } from './pipeline.js';
 import { clockText } from './prompt.js';
 import { runRouted } from './route.js';
+import { Viewport } from './viewport.js';
 
 /** The minimum interval between runs, which coalesces bursts of changes. */
 const MIN_PAUSE_MS = 250;
@@ -22,6 +22,8 @@ const MIN_PAUSE_MS = 250;
 const POLL_MS = 2000;
 /** The refresh interval when subscribed to changes, which keeps time-dependent output current. */
 const IDLE_MS = 30_000;
+
+const inverse = (text: string): string => `\u001b[7m${text}\u001b[0m`;
 
 /** @throws CibError unless the line is a read-only command */
 export async function watch(session: Session, line: string): Promise<void> {
@@ -37,11 +39,18 @@ export async function watch(session: Session, line: string): Promise<void> {
   const events = new Events(session);
   try {
     await events.connect();
-    let [text, time] = [await outputOf(session, pipeline), session.now()];
-    const stopped = editor.display(() => screenOf(line, text, time, editor.size)).then(() => events.stop());
+    const viewport = new Viewport(() => editor.size, session.console.color ? inverse : (text) => text);
+    let heading = '';
+    const update = async (): Promise<void> => {
+      viewport.update(await outputOf(session, pipeline));
+      heading = `${clockText(session.now())}  q quits  watch ${printable(line)}`;
+    };
+    await update();
+    const rows = (): string[] => [clipped(heading, editor.size.columns - 1), ...viewport.frame()];
+    const stopped = editor.display(rows, (key) => viewport.press(key)).then(() => events.stop());
     try {
       while (await events.next()) {
-        [text, time] = [await outputOf(session, pipeline), session.now()];
+        await update();
         editor.refresh();
       }
     } finally {
@@ -69,15 +78,6 @@ async function outputOf(session: Session, { route, program }: Pipeline): Promise
     append(`${stdout}${stderr}`);
   }
   return text;
-}
-
-/** A heading and as much of a text as fits, with a row to spare. */
-export function screenOf(line: string, text: string, time: Date, { columns, rows }: Size): string[] {
-  const lines = replaceControlCharacters(text).trimEnd().split('\n');
-  const body = lines.slice(0, rows).flatMap((each) => folded(each, columns - 1));
-  const heading = clipped(`${clockText(time)}  q quits  watch ${printable(line)}`, columns - 1);
-  if (body.length < rows - 1) return [heading, ...body];
-  return [heading, ...body.slice(0, Math.max(0, rows - 3)), clipped(`… ${lines.length} lines in all`, columns - 1)];
 }
 
 /** CIB change notifications, on a separate connection that reconnects. */

@@ -8,7 +8,8 @@ export const WATCH = command({
   summary: 'Redraw the output of a command when the cluster changes',
   help:
     'Runs at any level, until q or Ctrl-C is pressed. The command must be one that only reports, and may be followed ' +
-    'by `| PROGRAM`. On a file or shadow copy it runs every two seconds.',
+    'by `| PROGRAM`. On a file or shadow copy it runs every two seconds.\n\n' +
+    'The arrows, Page Up, Page Down, Home and End scroll. `/` searches, and n and N go to the next and previous match.',
   examples: ['watch status', 'watch resource why vip', 'watch status | grep Stopped'],
   grammar: word(free('<command>')),
   raw: true,

@@ -51,6 +51,7 @@ export class Editor {
   private decoration: Decoration | undefined;
   /** Shown instead of the line being edited. */
   private overlay: (() => Frame) | undefined;
+  private isDisplaying = false;
   /** The next SIGCONT follows our own Ctrl-Z, after which the line has been drawn already. */
   private wasSuspended = false;
   private drawn: Frame = ['', EMPTY];
@@ -147,8 +148,12 @@ export class Editor {
     }
   }
 
-  /** Show rows until q or Ctrl-C is pressed, then leave the last frame on screen. The rows must fit the screen. */
-  async display(rows: () => readonly string[]): Promise<void> {
+  /**
+   * Show rows until q or Ctrl-C is pressed, then leave the last frame on screen. The rows must fit the screen.
+   * @param press returns whether it has used the key, which may be q
+   */
+  async display(rows: () => readonly string[], press: (key: Key) => boolean): Promise<void> {
+    this.isDisplaying = true;
     this.overlay = () => {
       const [first = '', ...below] = rows();
       return [first, EMPTY, below];
@@ -157,10 +162,13 @@ export class Editor {
     this.begin();
     try {
       for (let key = await this.keyboard.next(); key; key = await this.keyboard.next()) {
-        if (key.text === 'q' || key.name === 'ctrl-c' || key.name === 'ctrl-d') break;
+        if (key.name === 'ctrl-c' || key.name === 'ctrl-d') break;
+        if (press(key)) this.draw();
+        else if (key.text === 'q') break;
       }
       this.view.insertAbove(rows());
     } finally {
+      this.isDisplaying = false;
       this.overlay = undefined;
       this.keyboard.release();
     }
@@ -286,7 +294,7 @@ export class Editor {
 
   private draw(): void {
     if (this.announcements.length > 0) this.view.insertAbove(this.announcements.splice(0));
-    this.keyboard.wantsEscape = this.menu !== undefined;
+    this.keyboard.wantsEscape = this.menu !== undefined || this.isDisplaying;
     this.drawn = this.overlay?.() ?? this.frame();
     this.view.draw(...this.drawn);
   }

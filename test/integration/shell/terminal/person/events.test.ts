@@ -64,7 +64,12 @@ for (const size of SIZES) {
     await terminal.shows(/q quits.*ip=7$/s);
     await terminal.dialogue(['q', /ip=7\ncrm.*# $/]);
     t.equal(terminal.everything.match(/q quits/g)?.length, 1, 'it is redrawn in place');
-    await terminal.dialogue([`watch show | seq 99${ENTER}`, /\n… 99 lines in all$/]);
+    await terminal.dialogue(
+      [`watch show | seq 99${ENTER}`, /\nlines 1-\d+ of 99 .*$/],
+      ['G', /\n99\nlines/],
+      [`/q${ENTER}`, 'not found'],
+      [`/42${ENTER}`, /seq 99\n42\n/],
+    );
     t.match(terminal.drawn.slice(0, 2).join('\n'), 'q quits', 'long output is cut to the screen');
     await terminal.dialogue([ctrl('c'), CONFIGURE], [`cib new s${ENTER}`, /\n\[shadow\] crm\(s\/.*# $/]);
 
