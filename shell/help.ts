@@ -1,11 +1,14 @@
 import type { Option } from '../cib/options/option.js';
 import type { Environment } from '../lib/os/environment.js';
+import { groupedByTask, HELP_LAYOUTS, type HelpLayout } from './help-groups.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
 import { allEntries, entryOf, isNamed, visibleIn } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
 import { TOPICS, type Topic } from './topics.js';
 
 const WIDTH = 78;
+const SCREEN_WIDTH = 80;
+const NAME_COLUMN = 18;
 /** In search results, a longer name gets a line of its own. */
 const MAX_NAME_COLUMN = 42;
 
@@ -148,12 +151,14 @@ function levelHelp(level: Level): LevelHelp {
 }
 
 /** Help as text, ending in a newline. */
-export function helpText(help: Help, paint: Paint): string {
+export function helpText(help: Help, paint: Paint, isOnTerminal = false): string {
   switch (help.kind) {
     case 'command':
       return commandText(help, paint);
-    case 'level':
-      return levelText(help, paint);
+    case 'level': {
+      const layout = isOnTerminal ? HELP_LAYOUTS[help.name] : undefined;
+      return layout ? tasksText(help, layout, paint) : levelText(help, paint);
+    }
     case 'topic':
       return `${paint.help.topic(help.summary)}\n\n${wrap(help.text)}\n`;
     case 'topics':
@@ -183,6 +188,20 @@ function levelText({ summary, help, levels, commands }: LevelHelp, paint: Paint)
   return `${parts.join('\n\n')}\n`;
 }
 
+function tasksText({ summary, help, levels, commands }: LevelHelp, layout: HelpLayout, paint: Paint): string {
+  const { topic, header, block } = paint.help;
+  const entryText = (entry: Named): string => {
+    const name = levels.includes(entry) ? `${entry.name}/` : entry.name;
+    const column = 2 + Math.max(NAME_COLUMN, name.length + 1);
+    return row(name, fold(entry.summary, SCREEN_WIDTH - column).replaceAll('\n', `\n${' '.repeat(column)}`), paint);
+  };
+  const [everyday, ...others] = groupedByTask(layout, [...levels, ...commands]).map(([heading, entries]) =>
+    [header(`${heading}:`), ...entries.map(entryText)].join('\n'),
+  );
+  const examples = [header('Examples:'), ...layout.examples.map((line) => `  ${block(line)}`)].join('\n');
+  return `${[topic(summary), wrap(help), everyday, examples, ...others].join('\n\n')}\n`;
+}
+
 function matchesText({ matches }: Matches, paint: Paint): string {
   const column = Math.min(MAX_NAME_COLUMN, Math.max(...matches.map(({ name }) => name.length)) + 2);
   const lines = matches.map(({ name, summary }) => {
@@ -197,7 +216,7 @@ const rows = (named: readonly Named[], mark: string, paint: Paint): string =>
   named.map(({ name, summary }) => row(`${name}${mark}`, summary, paint)).join('\n');
 
 const row = (name: string, summary: string, paint: Paint): string =>
-  `  ${paint.help.keyword(name)}${' '.repeat(Math.max(1, 18 - name.length))}${summary}`;
+  `  ${paint.help.keyword(name)}${' '.repeat(Math.max(1, NAME_COLUMN - name.length))}${summary}`;
 
 const indent = (text: string): string =>
   text

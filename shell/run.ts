@@ -304,7 +304,7 @@ async function recordedArguments(session: Session, [name, ...words]: readonly Wo
 async function help(session: Session, command: Command, words: readonly Word[]): Promise<void> {
   const { commandHelp, helpText } = await import('./help.js');
   const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
-  if (!session.answer) session.console.out(helpText(value, session.console.paint));
+  if (!session.answer) session.console.out(helpText(value, session.console.paint, session.isOnTerminal));
   else await storeResult(session, session.answer, { output: HELP_OUTPUT }, value);
 }
 

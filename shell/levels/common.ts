@@ -24,7 +24,9 @@ const HELP = command({
     const { helpAbout, helpText } = await import('../help.js');
     const found = await helpAbout(session.stack, subject, session.env);
     if (found === undefined) throw new CibError('EINVAL', `no help for '${subject.join(' ')}'`);
-    return { value: session.options.format === 'text' ? helpText(found, session.console.paint) : found };
+    return {
+      value: session.options.format === 'text' ? helpText(found, session.console.paint, session.isOnTerminal) : found,
+    };
   },
 });
 
