@@ -1,5 +1,6 @@
 /** The actions that a change would cause. */
 export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
+export { foldedImpactText, isLongPlan } from './impact/fold.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
 export { predict, predictTransition, scheduleConfigured } from './impact/predict.js';

@@ -5,10 +5,11 @@ import { CibError } from '../../cib/result/error.js';
 import { agentCatalog } from '../../lib/agents/catalog.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
-import { type Impact, impactText } from '../../lib/editing/impact.js';
+import { type Impact, isLongPlan } from '../../lib/editing/impact.js';
 import type { Committed, Reviewer, Transaction, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { CommitEdits, ConflictPolicy } from '../../lib/editing/workspace.js';
 import { isGuarded, isObserved, trialTime } from '../outcome/change.js';
+import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { type CommitWords, warnOfLostComment } from './commit-words.js';
@@ -82,9 +83,22 @@ export const impactInShadow =
     (await import('./cib/present.js')).impactOfCopy(session, edits);
 
 /** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
-export function commitReviewed(session: Session, transaction: Transaction, options: ReviewOptions): Promise<Committed> {
+export async function commitReviewed(
+  session: Session,
+  transaction: Transaction,
+  options: ReviewOptions,
+): Promise<Committed> {
   warnOfLostComment(session, transaction.client, options);
-  return commitObserved(session, transaction, reviewerFor(session, options));
+  const held: Verdict[] = [];
+  try {
+    return await commitObserved(session, transaction, reviewerFor(session, options, held));
+  } finally {
+    showHeld(session, held);
+  }
+}
+
+function showHeld(session: Session, held: Verdict[]): void {
+  for (const verdict of held.splice(0)) showVerdict(session, verdict);
 }
 
 /** Commit under the options that guard and follow a change. */
@@ -101,7 +115,15 @@ export async function commitObserved(
 export async function observing(session: Session, client: CibClient, reviewer: Reviewer): Promise<Reviewer> {
   session.change.hasCommitted ||= client.backend === 'live';
   if (!isObserved(session, client)) return reviewer;
-  return { ...reviewer, ...(await import('../outcome/observe.js')).observer(session, client) };
+  const observer = (await import('../outcome/observe.js')).observer(session, client);
+  return {
+    ...reviewer,
+    ...observer,
+    async approved(edits, impact) {
+      await reviewer.approved?.(edits, impact);
+      await observer.approved?.(edits, impact);
+    },
+  };
 }
 
 /** A commit that finds nothing to write is still awaited. @throws CibError if --if-plan names a change */
@@ -112,14 +134,16 @@ export async function commitNothing(session: Session, client: CibClient): Promis
   await (await import('../outcome/safeguards.js')).admitPlan(session, { changes: [] });
 }
 
-function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
+/** @param held collects the warnings that wait for the plan, which could push them off the screen */
+function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]): Reviewer {
   const isApproved = options.acceptsInterruption || session.options.ifPlan !== undefined;
   const shouldAsk = isInteractive(session, options) && !isApproved;
   const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
   return {
     merged: options.showsDiff && session.isOnTerminal && !session.previews ? diffPrinter(session) : undefined,
     verified(verdict) {
-      showVerdict(session, verdict);
+      if (shouldAsk && session.isOnTerminal && verdict.accepted) held.push(verdict);
+      else showVerdict(session, verdict);
       if (!verdict.accepted && (options.force || session.options.force)) session.say('info', 'commit forced');
     },
     async overrides() {
@@ -127,9 +151,10 @@ function reviewerFor(session: Session, options: ReviewOptions): Reviewer {
       if (await session.ask('Do you still want to commit?')) return true;
       throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
     },
+    approved: async () => showHeld(session, held),
     alwaysPlans: options.question !== undefined,
     planned: shouldAsk
-      ? (impact) => confirmImpact(session, impact, options)
+      ? (impact) => confirmImpact(session, impact, options, held)
       : shouldLog
         ? (impact) => log(session, impact)
         : undefined,
@@ -158,9 +183,11 @@ export function showVerdict(session: Session, { violations, findings }: Verdict)
 }
 
 /** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
-async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions): Promise<void> {
+async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions, held: Verdict[]): Promise<void> {
   session.change.isPlanShown = true;
-  session.narrate(impactText(impact, options.isShadow));
+  if (!isLongPlan(impact)) showHeld(session, held);
+  session.narrate(impactTextFor(session, impact, options.isShadow));
+  showHeld(session, held);
   const question = impact.interrupts
     ? 'Running resources will be interrupted. Do you want to commit?'
     : options.question;
@@ -169,8 +196,8 @@ async function confirmImpact(session: Session, impact: Impact, options: ReviewOp
 
 function log(session: Session, impact: Impact): void {
   session.change.isPlanShown = true;
-  if (session.answer) session.say('info', impactText(impact).trimEnd());
-  else session.console.err(impactText(impact));
+  if (session.answer) session.say('info', impactTextFor(session, impact).trimEnd());
+  else session.console.err(impactTextFor(session, impact));
 }
 
 /** @param line the command line to suggest, with `mine` or `theirs` appended */

@@ -2,10 +2,11 @@
 
 import { realSleep } from '../../lib/clients/cib/changes.js';
 import { Follower, type FollowerContext } from '../../lib/outcome/follower.js';
-import { actionText, type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
+import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
 import { clockText } from '../terminal/prompt.js';
+import { ActionLines } from './action-lines.js';
 import type { LineChange } from './change.js';
 import { closeLog } from './observe.js';
 import { followerContext, paintedLines, showPlan } from './reporting.js';
@@ -17,14 +18,17 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   if (!log || !editor) return;
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;
+  const actions = new ActionLines((line) => isInFront && console.out(`${session.mask.hide(line)}\n`));
   const follower = await Follower.of(log, written, {
     ...(await followerContext(session, log)),
     ...untilClosed(session, editor),
-    onAction: (action) => isInFront && console.out(`${session.mask.hide(actionText(action))}\n`),
+    onAction: (action) => actions.add(action),
   });
   if (follower.expected.impact && follower.expected.scope.size === 0) return;
   showPlan(session, change, follower);
+  actions.foldFor(follower.expected.impact);
   const show = (outcome: Outcome): void => {
+    actions.flush();
     if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && isInFront) return;
     const lines = verdictLines(outcome).map((line) => session.mask.hide(line));
     const [heading, ...details] = paintedLines(session, outcome, lines);
@@ -48,6 +52,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   );
   const end = await editor.unlessTyping(Promise.race([ended, timeout]));
   timer.abort();
+  actions.flush();
   isInFront = false;
   if (end === 'timeout') console.out('Still under way; the verdict will appear above the prompt.\n');
 }

@@ -1,9 +1,9 @@
 /** What --follow and the prompt share. */
 
-import { impactText } from '../../lib/editing/impact.js';
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
 import { isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
+import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { LineChange } from './change.js';
@@ -23,7 +23,7 @@ export async function followerContext(session: Session, { client }: ResultLog): 
 
 /** Says what the change moves, unless its review has done so. */
 export function showPlan(session: Session, { isPlanShown }: LineChange, { expected: { impact } }: Follower): void {
-  if (!isPlanShown && (impact?.effects.length || impact?.deferred)) session.narrate(impactText(impact));
+  if (!isPlanShown && (impact?.effects.length || impact?.deferred)) session.narrate(impactTextFor(session, impact));
 }
 
 /** Colours the heading. */

@@ -1,15 +1,17 @@
 /** --if-plan and --no-interrupt, and the commands that no safeguard can cover. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { restrictionWarning } from '../../lib/clients/cib/restricted.js';
-import { doubtOfInterruptions, impactText, possibleInterruptions } from '../../lib/editing/impact.js';
+import { doubtOfInterruptions, possibleInterruptions } from '../../lib/editing/impact.js';
 import { canPreview } from '../dry-run/admit.js';
 import type { Word } from '../grammar/words.js';
 import type { Command } from '../level.js';
 import { withCluster } from '../levels/cib/shadow.js';
 import { COMMON, UP } from '../levels/common.js';
 import { diffKey, identified, interruptionKeys, planId } from '../plan/identity.js';
+import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
 import type { Session } from '../session.js';
 import { isReadOnly } from '../target.js';
@@ -51,7 +53,7 @@ export async function admitPlan(session: Session, preview: Preview): Promise<voi
     return;
   }
   if (answer) answer.attach('plan', identified(preview), PREVIEW.output);
-  else if (change.isDiffShown && preview.impact) session.narrate(impactText(preview.impact));
+  else if (change.isDiffShown && preview.impact) session.narrate(impactTextFor(session, preview.impact));
   else session.narrate(PREVIEW.render.text(preview, session));
   throw new CibError('ECANCELED', `${objection}; nothing was changed`);
 }

@@ -1,9 +1,11 @@
 /** The output of a preview: the changes, then the actions. */
-import { type Impact, impactText } from '../../lib/editing/impact.js';
+
+import type { Impact } from '../../lib/editing/impact.js';
 import { list, maybe, object, text } from '../answer/shape.js';
 import type { Command } from '../level.js';
 import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
 import type { Session } from '../session.js';
+import { impactTextFor } from './impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
 
 export interface Preview {
@@ -19,14 +21,15 @@ export interface Preview {
   readonly plan_id?: string | undefined;
 }
 
-function previewText({ changes, status = [], schema, shadow, impact }: Preview, { console }: Session): string {
+function previewText({ changes, status = [], schema, shadow, impact }: Preview, session: Session): string {
+  const { console } = session;
   const { ok, error } = console.paint.state;
   const lines = [...(schema === undefined ? [] : [`+ schema ${schema}`]), ...status];
   const diff =
     planText(changes, console.paint) +
     lines.map((line) => `${line.startsWith('+') ? ok(line) : error(line)}\n`).join('');
   if (diff === '' && !impact?.effects.length) return 'Nothing to change.\n';
-  return diff + (impact ? impactText(impact, shadow !== undefined) : '');
+  return diff + (impact ? impactTextFor(session, impact, shadow !== undefined) : '');
 }
 
 export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the masked diff and the interruptions'));

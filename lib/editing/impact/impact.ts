@@ -1,7 +1,11 @@
 import { firstOf } from '../../../cib/order/lists.js';
 import { formatDate } from '../../../cib/time/format.js';
 import { localTime } from '../../../cib/time/local.js';
+import type { GroupIndex } from '../../../cib/view/view.js';
 import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
+
+/** A symbol, so that it stays out of JSON and XML. */
+export const GROUPS: unique symbol = Symbol('groups');
 
 /** The actions that a configuration change would cause. */
 export interface Impact {
@@ -19,6 +23,8 @@ export interface Impact {
   readonly deferred?: readonly Effect[];
   readonly timed?: readonly TimedImpact[];
   readonly exposures?: readonly Exposure[];
+  /** Only a long plan has them, to fold its text. */
+  readonly [GROUPS]?: GroupIndex;
 }
 
 /** The interruptions that time rules will cause within a day, as a result of the change. */
@@ -59,17 +65,22 @@ export interface Effect {
   readonly interrupts: boolean;
 }
 
+/** Merges effects that can share a line. */
+type Fold = (effects: readonly Effect[]) => readonly Effect[];
+
 /**
  * The impact as text, with one line for each action.
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
-export function impactText(impact: Impact, isShadow = false): string {
+export function impactText(impact: Impact, isShadow = false, fold: Fold = (effects) => effects): string {
   const { deferred = [], timed = [], exposures = [] } = impact;
-  const later = deferred.map((effect) => `  * ${effectText(effect)}\n`).join('');
+  const later = fold(deferred)
+    .map((effect) => `  * ${effectText(effect)}\n`)
+    .join('');
   return [
-    plannedText(impact, isShadow),
+    plannedText(impact, isShadow, fold),
     later && `Deferred until maintenance mode ends, or the resources are managed again:\n${later}`,
-    ...timed.map(timedText),
+    ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
     ...exposures.map(exposureText),
   ].join('');
 }
@@ -87,8 +98,8 @@ function exposureText({ node, resources, reason }: Exposure): string {
   return `WARNING: new single point of failure: if ${node} fails, ${[outage, reason].filter(Boolean).join('; ')}\n`;
 }
 
-function plannedText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow: boolean): string {
-  const lines = effects.map((effect) => `  * ${effectText(effect)}\n`);
+function plannedText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow: boolean, fold: Fold): string {
+  const lines = fold(effects).map((effect) => `  * ${effectText(effect)}\n`);
   if (unknown !== undefined) lines.push(`  * further impact is unknown: ${unknown}\n`);
   if (stalled !== undefined) lines.push(`  * ${stalled}\n`);
   if (lines.length === 0) return 'Nothing will be started, stopped or moved.\n';

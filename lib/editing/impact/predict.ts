@@ -14,6 +14,7 @@ import { schedule } from '../../scheduler/schedule.js';
 import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
 import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
+import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { timedImpacts } from './time-rules.js';
@@ -66,12 +67,13 @@ export async function predict(
       impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
     const deferred = await deferredEffects(base, after, runs.summary);
     const exposures = await findExposures?.({ base, before, after });
-    return {
+    const whole: Impact = {
       ...impact,
       ...(deferred.length > 0 && { deferred }),
       ...(timed?.length && { timed }),
       ...(exposures?.length && { exposures }),
     };
+    return withGroups(whole, base, after.cib);
   } catch (error) {
     return unknownImpact(error);
   }

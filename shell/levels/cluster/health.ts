@@ -1,10 +1,11 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { groupIndex } from '../../../cib/view/view.js';
 import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import type { Console } from '../../session.js';
+import type { Console, Session } from '../../session.js';
 import { DOWNTIME } from '../root/audit.js';
 
 const OPTIONS = {
@@ -22,7 +23,7 @@ export const HEALTH = command({
   name: 'health',
   actsLive: false,
   summary: 'Check that the cluster is ready to fail over',
-  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.\n\n${optionsHelp(OPTIONS)}`,
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, a long report folds members into their group; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
   async run({ options, words: [component] }, session): Promise<CommandResult<HealthFinding[]>> {
@@ -51,7 +52,7 @@ export const HEALTH = command({
         ? state !== 'ok' && !requested && check !== 'advice'
         : state === 'error' && (!code || sbd !== undefined),
     );
-    return { value, failed };
+    return { value: await fitted(session, value), failed };
   },
   output: list(
     'check',
@@ -73,6 +74,15 @@ export const HEALTH = command({
       findings.map((each) => findingText(each, console)).join(''),
   },
 });
+
+/** On a terminal, folds a report that may not fit. Most findings take two rows. */
+async function fitted(session: Session, findings: HealthFinding[]): Promise<HealthFinding[]> {
+  const isLong = session.isOnTerminal && 2 * findings.length > (session.console.rows ?? 0);
+  if (!isLong || !findings.some(({ resource }) => resource)) return findings;
+  const reply = await (await session.cib()).call({ operation: 'query' }).catch(ignoreCibError);
+  if (!reply?.output) return findings;
+  return (await import('../../../lib/health/fold.js')).foldFindings(findings, groupIndex(reply.output));
+}
 
 function findingText({ node, state, text, code, fix, inspect }: HealthFinding, { paint }: Console): string {
   const mark = paint.state[state === 'warning' ? 'warn' : state](state.toUpperCase().padEnd(7));

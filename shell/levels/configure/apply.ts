@@ -1,11 +1,12 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import { EXIT_CHANGES, impactText } from '../../../lib/editing/impact.js';
+import { EXIT_CHANGES } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
 import { identified } from '../../plan/identity.js';
+import { impactTextFor } from '../../plan/impact-text.js';
 import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
@@ -89,7 +90,7 @@ export const APPLY = command({
       const diff = changes.length === 0 ? 'Nothing to change.\n' : wasShown ? '' : planText(changes, console.paint);
       return [
         diff,
-        impact ? impactText(impact, env['CIB_shadow'] !== undefined) : '',
+        impact ? impactTextFor(session, impact, env['CIB_shadow'] !== undefined) : '',
         kept ? `Left in place: ${kept.join(', ')}.\n` : '',
         ended && !applied ? `This ${endingText(ended)}.\n` : '',
       ].join('');

@@ -1,10 +1,10 @@
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
-import { impactText } from '../../../lib/editing/impact.js';
 import type { Plan } from '../../../lib/editing/transaction.js';
 import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { impactTextFor } from '../../plan/impact-text.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
 
@@ -78,7 +78,7 @@ export const IMPACT = command({
     return { value };
   },
   output: IMPACT_OUTPUT,
-  render: { text: (impact, { env }) => impactText(impact, env['CIB_shadow'] !== undefined) },
+  render: { text: (impact, session) => impactTextFor(session, impact, session.env['CIB_shadow'] !== undefined) },
 });
 
 /** Unlike `plan`, this command succeeds even if the commit would not. */

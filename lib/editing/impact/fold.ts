@@ -1,0 +1,83 @@
+/** Shortens a long plan for a terminal. Effects share a line only if they are the same action, so none is hidden. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { groupBy } from '../../../cib/order/lists.js';
+import { type GroupIndex, groupIndex, wholeGroup } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { type Effect, GROUPS, type Impact, impactText } from './impact.js';
+
+/** With more, the lines often wrap beyond a screen of 80x24. */
+const MAX_UNFOLDED_EFFECTS = 10;
+
+export const isLongPlan = ({ effects, deferred = [], timed = [] }: Impact): boolean =>
+  [...effects, ...deferred, ...timed.flatMap((each) => each.effects)].length > MAX_UNFOLDED_EFFECTS;
+
+/** Gives a long plan the groups after the change, and those that the change deletes. */
+export function withGroups(impact: Impact, before: Element, after: Element): Impact {
+  if (!isLongPlan(impact)) return impact;
+  const groups = groupIndex(after);
+  const remaining = new Set([...groups.values()].map(({ id }) => id));
+  const deleted = [...groupIndex(before)].filter(([, { id }]) => !remaining.has(id));
+  return { ...impact, [GROUPS]: new Map([...deleted, ...groups]) };
+}
+
+export function foldedImpactText(impact: Impact, isShadow = false): string {
+  const groups = impact[GROUPS];
+  return impactText(impact, isShadow, groups && ((effects) => foldEffects(effects, groups)));
+}
+
+function foldEffects(effects: readonly Effect[], groups: GroupIndex): Effect[] {
+  const lines = foldInstances(foldMembers(effects, groups));
+  return lines.map((line, at) =>
+    line.cause && line.cause === lines[at - 1]?.cause ? { ...line, cause: 'same cause' } : line,
+  );
+}
+
+const actionOf = ({ what, blocked, interrupts, alternatives }: Effect): string =>
+  [what, blocked, interrupts, alternatives].join(' ');
+const instanceOf = ({ subject }: Effect): string => subject.slice(withoutInstance(subject).length);
+const distinct = (texts: readonly string[]): string => [...new Set(texts)].join('; ');
+
+/** @param keyOf undefined for an effect that keeps its own line */
+function merged(
+  effects: readonly Effect[],
+  keyOf: (effect: Effect) => string | undefined,
+  merge: (first: Effect, all: readonly Effect[]) => Effect,
+): Effect[] {
+  return [...groupBy(effects, (effect) => keyOf(effect) ?? effect).values()].flatMap((all) =>
+    all.length > 1 ? merge(all[0] as Effect, all) : all,
+  );
+}
+
+const causesOf = (effects: readonly Effect[]): string[] =>
+  effects.flatMap(({ cause, reason }) => cause ?? reason ?? []);
+
+function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
+  const keyOf = (effect: Effect): string | undefined => {
+    const group = groups.get(withoutInstance(effect.subject));
+    return group && [group.id, instanceOf(effect), actionOf(effect), effect.from, effect.to].join(' ');
+  };
+  return merged(effects, keyOf, (first, all) => {
+    const subjects = all.map(({ subject }) => subject);
+    const group = wholeGroup(groups, subjects.map(withoutInstance));
+    // That members follow each other needs no mention.
+    const causes = causesOf(all).filter(
+      (cause) =>
+        !subjects.includes(/^(?:required|unrunnable|it must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
+    );
+    const subject = group ? `group ${group.id}${instanceOf(first)}` : subjects.join(', ');
+    return { ...first, subject, cause: distinct(causes) };
+  });
+}
+
+function foldInstances(effects: readonly Effect[]): Effect[] {
+  const keyOf = (effect: Effect): string | undefined => {
+    const { subject, from, to } = effect;
+    const isMove = from !== undefined && to !== undefined && from !== to;
+    return !isMove && /^[^:]+:\d+$/.test(subject) ? `${withoutInstance(subject)} ${actionOf(effect)}` : undefined;
+  };
+  return merged(effects, keyOf, (first, all) => {
+    const nodes = [...new Set(all.map(({ from, to }) => to ?? from))].join(', ');
+    const subject = `${all.length} instances of ${withoutInstance(first.subject)}`;
+    return { ...first, subject, from: nodes, to: nodes, cause: distinct(causesOf(all).filter(Boolean)) };
+  });
+}
