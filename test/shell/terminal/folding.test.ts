@@ -92,7 +92,7 @@ const RUNNING = SMALL.replace('<cib ', '<cib have-quorum="1" ')
 const EDITS = ['configure', 'set shop.meta.target-role Stopped', 'location typo vip 5: gamma'];
 
 t.test('a terminal gets the folded plan, then the warnings, then the question', async (t) => {
-  const { run, output } = bench(t.testdir(), { cib: RUNNING, rows: 24, answers: [false] });
+  const { run, output } = bench(t.testdir(), { cib: RUNNING, now: 1e12, rows: 24, answers: [false] });
   await run(...EDITS, 'plan');
   t.match(output(), /actions:\n {2}\* Stop +group shop on alpha.*\nTotal: 0 started, 12 stopped/);
   await run('commit');
@@ -103,7 +103,7 @@ t.test('a terminal gets the folded plan, then the warnings, then the question', 
 });
 
 t.test('a pipe gets every action', async (t) => {
-  const { run, stdout } = bench(t.testdir(), { cib: RUNNING });
+  const { run, stdout } = bench(t.testdir(), { cib: RUNNING, now: 1e12 });
   await run(...EDITS, 'plan');
   t.equal(stdout().match(/\* Stop +m\d+ on alpha/g)?.length, 12);
 });

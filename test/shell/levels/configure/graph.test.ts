@@ -5,11 +5,7 @@ import { bench } from '../../harness.js';
 
 t.test('without Graphviz, graph prints a tree and writes SVG', async (t) => {
   const directory = t.testdir();
-  const settings = [
-    ['core.dot', `${directory}/none`],
-    ['core.ignore_missing_metadata', 'yes'],
-  ] as const;
-  const { run, stdout } = bench(directory, { options: { settings } });
+  const { run, stdout } = bench(directory, { env: { PATH: directory } });
   await run(
     'configure',
     ...['a', 'b', 'c'].map((id) => `primitive ${id} systemd:${id}`),
