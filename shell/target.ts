@@ -31,6 +31,7 @@ const READ_ONLY_COMMANDS = new Set([
   ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
   ...['diff', 'wdiff', 'impact', 'plan', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
   ...['test', 'log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs', 'expect'],
+  'describe',
 ]);
 
 /** Whether a line is known to change nothing. */

@@ -3,7 +3,7 @@ import { DAYS, MONTHS } from './ctime.js';
 import { calendarDate, type DateTime, hoursMinutesSeconds, weekDate } from './date.js';
 import { localAbbreviation } from './local.js';
 
-const DAY_NAMES = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
+export const DAY_NAMES = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const MONTH_NAMES = [
   ...['January', 'February', 'March', 'April', 'May', 'June'],
   ...['July', 'August', 'September', 'October', 'November', 'December'],

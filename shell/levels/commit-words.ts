@@ -9,6 +9,7 @@ import { FILE, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import { DEFAULT_TRIAL_MS } from '../outcome/change.js';
 import type { Session } from '../session.js';
+import { readRuleTime } from './rule-time.js';
 
 const MINUTE_MS = 60_000;
 
@@ -22,6 +23,8 @@ export interface CommitWords {
   note?: Note;
   /** A file of failover tests that the result must pass. */
   test?: string | undefined;
+  /** Only in a plan: the time for rules, in milliseconds since 1970-01-01 UTC. */
+  at?: number | undefined;
 }
 
 const OPPOSITES: Readonly<Record<string, string>> = {
@@ -41,6 +44,7 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
     if (word === 'force') words.force = true;
     else if (word === 'mine' || word === 'theirs') words.prefer = word;
     else if (word === 'merge' || word === 'replace') words.mode = word;
+    else if (word === '--at') words.at = readRuleTime(reader, session);
     else if (word === 'test') words.test = reader.any(FILE);
     else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
     else words.confirmWithin = readTimer(reader);

@@ -1,11 +1,12 @@
 /** The plans of staged edits and of shadow copies. All of crm's previews show one of these. */
 
-import { ignoreCibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { EXIT_CHANGES } from '../../lib/editing/impact.js';
 import { Branch, type Shadow } from '../../lib/editing/shadow.js';
 import { errorOf, type Plan, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
+import { momentText } from '../../lib/history/moment.js';
 import type { CommandResult } from '../level.js';
 import { objectionTo } from '../outcome/safeguards.js';
 import { identified } from '../plan/identity.js';
@@ -17,7 +18,7 @@ import { branchToMerge, transactionOn } from './cib/commit.js';
 import { withStaged } from './cib/present.js';
 import { openCluster, readShadow, withCluster } from './cib/shadow.js';
 import type { CommitWords } from './commit-words.js';
-import { type ReviewOptions, showVerdict, transactionSettings } from './review.js';
+import { impactInShadow, type ReviewOptions, showVerdict, transactionSettings } from './review.js';
 import { exposureFinder, warnIfRestricted } from './schedule.js';
 import { secretNames } from './secrets.js';
 
@@ -40,6 +41,8 @@ export const planSettings = async (
 ): Promise<TransactionSettings> => ({
   ...(await transactionSettings(session, options, line)),
   findExposures: exposureFinder(session),
+  rulesAt: options.at,
+  ...(options.at !== undefined && options.isShadow && { impactOf: impactInShadow(session, options.at) }),
 });
 
 type Describe<Diff> = (session: Session, edits: Edits) => Promise<Diff> | Diff;
@@ -91,11 +94,15 @@ export async function planOfStaged<Diff>(
 }
 
 /** Shows the findings and the refusal. The exit status is 0 without changes, 2 with changes, and 1 for a refusal. */
-export async function planResult(session: Session, plan: Plan<Preview>): Promise<CommandResult<Preview>> {
+export async function planResult(session: Session, plan: Plan<Preview>, at?: number): Promise<CommandResult<Preview>> {
+  if (at !== undefined && session.options.ifPlan !== undefined)
+    throw new CibError('EINVAL', '--if-plan cannot be combined with --at, since such a plan has no id');
   const { diff, verdict, warnings, impact, refusal } = plan;
   for (const text of warnings) session.say('warning', text);
   showVerdict(session, verdict);
-  const value = identified({ changes: [], ...diff, ...(impact && { impact }) });
+  if (at !== undefined) session.say('info', `the rules are evaluated at ${momentText(at)}; such a plan has no id`);
+  const preview = { changes: [], ...diff, ...(impact && { impact }) };
+  const value = at === undefined ? identified(preview) : preview;
   const hasChanges = value.changes.length > 0 || value.schema !== undefined || (impact?.effects.length ?? 0) > 0;
   const objection = refusal ? undefined : await objectionTo(session, value);
   if (objection) return { value, failed: true, messages: [{ level: 'error', text: objection }] };
@@ -108,5 +115,5 @@ export async function planResult(session: Session, plan: Plan<Preview>): Promise
 export async function planStaged(session: Session, words: CommitWords): Promise<CommandResult<Preview>> {
   const staged = await session.workspace({ showsConflicts: false });
   if (staged.isChanged) session.commitWithheld ??= 'did not follow `plan`';
-  return planResult(session, await planOfStaged(session, staged, words, describeEdits));
+  return planResult(session, await planOfStaged(session, staged, words, describeEdits), words.at);
 }

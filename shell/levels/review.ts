@@ -78,9 +78,9 @@ export async function transactionSettings(
 }
 
 export const impactInShadow =
-  (session: Session): TransactionSettings['impactOf'] =>
+  (session: Session, at?: number): TransactionSettings['impactOf'] =>
   async (edits) =>
-    (await import('./cib/present.js')).impactOfCopy(session, edits);
+    (await import('./cib/present.js')).impactOfCopy(session, edits, undefined, at);
 
 /** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
 export async function commitReviewed(

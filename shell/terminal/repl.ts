@@ -16,6 +16,7 @@ import { Observer } from './observer.js';
 import { outputFor, pipelineOf } from './pipeline.js';
 import { clockText, promptText } from './prompt.js';
 import { runRouted } from './route.js';
+import { withScriptLevel } from './script-alias.js';
 
 export interface Streams {
   readonly input: Input;
@@ -116,7 +117,12 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
 
 /** Run a line with the interactive extensions: commands of other levels, and pipes. */
 async function runTyped(session: Session, line: string): Promise<LineResult> {
-  const { route, program } = await pipelineOf(session.stack, line, (id) => isResource(session, id));
+  const namesResource = (id: string): Promise<boolean> => isResource(session, id);
+  const { route, program } = await pipelineOf(
+    session.stack,
+    await withScriptLevel(session, line, namesResource),
+    namesResource,
+  );
   if (route.inferred) session.say('info', `running "${route.inferred}"`);
   if (program === undefined) return runRouted(session, route);
   try {

@@ -80,7 +80,7 @@ export function existingOutages(cluster: Cluster, placement: Placement): Outages
   return { down: [...down], unpromoted: [...unpromoted] };
 }
 
-function wantedRole(primitive: Primitive): Role {
+export function wantedRole(primitive: Primitive): Role {
   const governors = governorsOf(primitive);
   const roles = governors.map(targetRole);
   const missing = governors.flatMap(({ tickets }) => tickets).filter(({ ticket }) => !ticket.granted || ticket.standby);

@@ -84,7 +84,13 @@ export class Review {
     const { client, settings, reviewer } = this;
     const impact =
       (await settings.impactOf?.(edits)) ??
-      (await impactOfEdits(edits, client, settings.now().getTime(), this.status, settings.findExposures));
+      (await impactOfEdits(
+        edits,
+        client,
+        settings.rulesAt ?? settings.now().getTime(),
+        this.status,
+        settings.findExposures,
+      ));
     await reviewer.admits?.(edits, impact);
     const hasImpact =
       impact.effects.length > 0 ||

@@ -10,6 +10,8 @@ import type { RemovalPolicy } from './removal.js';
 /** All that a transaction knows besides its CIB. Its plan and its commit share these. */
 export interface TransactionSettings extends ConflictPolicy {
   now(): Date;
+  /** For a plan: predict the actions at this time instead, in milliseconds since 1970-01-01 UTC. */
+  readonly rulesAt?: number | undefined;
   /** With `none`, only the CIB manager checks the change. `test/tidy.test.ts` lists who may choose that. */
   readonly checks: CheckSettings | 'none';
   /** Findings never refuse the change. */

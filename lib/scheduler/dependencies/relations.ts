@@ -13,7 +13,14 @@ export interface Relations {
 export function relationsIn({ resources, dependencies }: DependencyGraph): (id: string) => Relations {
   const byId = new Map(resources.map((each) => [each.id, each]));
   const members = groupBy(resources, ({ parent }) => parent);
-  const byDependent = groupBy(dependencies, ({ dependent }) => dependent);
+  // A group is placed as a whole, so a member's colocation with another service binds all members.
+  const boundBy = ({ dependent, needs, kind }: Dependency): string => {
+    const group = byId.get(byId.get(dependent)?.parent ?? '');
+    return kind === 'colocation' && group?.kind === 'group' && group.id !== byId.get(needs)?.parent
+      ? group.id
+      : dependent;
+  };
+  const byDependent = groupBy(dependencies, boundBy);
   const byNeeded = groupBy(dependencies, ({ needs, kind }) => (kind === 'ticket' ? undefined : needs));
   const down = (id: string): string[] => [id, ...(members.get(id) ?? []).flatMap((member) => down(member.id))];
   const up = (id: string | undefined): string[] => (id === undefined ? [] : [id, ...up(byId.get(id)?.parent)]);
@@ -23,7 +30,8 @@ export function relationsIn({ resources, dependencies }: DependencyGraph): (id: 
     // A container is incomplete without one member, but its other members keep running.
     const incomplete = new Set([...stopped, ...up(start)]);
     for (const id of incomplete)
-      for (const { dependent, mandatory, kind } of byNeeded.get(id) ?? []) {
+      for (const dependency of byNeeded.get(id) ?? []) {
+        const [{ mandatory, kind }, dependent] = [dependency, boundBy(dependency)];
         if (!mandatory || kind === 'anti-colocation' || stopped.has(dependent)) continue;
         for (const each of down(dependent)) stopped.add(each);
         for (const each of [...down(dependent), ...up(dependent)]) incomplete.add(each);

@@ -13,6 +13,9 @@ const flag = (about: string) => ({ type: 'flag', about }) as const;
 const oneOf = (values: readonly string[], about: string) => ({ type: 'text', values, about }) as const;
 const orNull = <Plain extends Column>(column: Plain) => ({ ...column, isNullable: true }) as const;
 
+/** Worst first. */
+export const SERVICE_STATES = ['failed', 'unreachable', 'down', 'degraded', 'changing', 'stopped', 'running'] as const;
+
 /** Scripts address columns by position, so add new ones only at the end. */
 export const COLUMNS = {
   resources: {
@@ -75,6 +78,21 @@ export const COLUMNS = {
     granted: flag('This site has it'),
     standby: flag('Its resources must stop, although it may be granted'),
     last_granted: orNull(text('ISO 8601, in UTC')),
+  },
+  services: {
+    id: text('The top-level resource'),
+    state: oneOf(
+      SERVICE_STATES,
+      'down: it should run, but does not; degraded: it lacks a member or a promoted instance; stopped: as configured',
+    ),
+    nodes: orNull(text('Where it is active, separated by commas')),
+    promoted: orNull(text('Where it is promoted')),
+    failures: number('The number of its rows in `get failures`'),
+    holds: orNull(
+      text(
+        'Separated by commas: stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
+      ),
+    ),
   },
 } satisfies Record<string, Record<string, Column>>;
 

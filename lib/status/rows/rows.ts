@@ -19,6 +19,7 @@ import { ALL } from '../view.js';
 import { type Row, type TableName, timeCell } from './columns.js';
 import { constraintRows } from './constraints.js';
 import { type IdKind, type RowSelection, selectionOf, selects } from './selection.js';
+import { serviceRows } from './services.js';
 
 function resourceRows(cluster: Cluster, selection: RowSelection): Row<'resources'>[] {
   const isOnNode = (instance: Instance | undefined): boolean =>
@@ -62,7 +63,7 @@ const nodeRows = ({ nodes, dc }: Cluster, selection: RowSelection): Row<'nodes'>
       id: node.id,
     }));
 
-function nodeState({ unclean, pending, online, maintenance, standby }: Node): string {
+export function nodeState({ unclean, pending, online, maintenance, standby }: Node): string {
   if (unclean) return 'unclean';
   if (pending) return 'pending';
   if (!online) return 'offline';
@@ -94,7 +95,7 @@ export function failureRows(cluster: Cluster, selection: RowSelection): Row<'fai
 }
 
 /** Attributes that the cluster keeps for itself. */
-const INTERNAL_ATTRIBUTE = /^(?:fail-count-|last-failure-|shutdown$|terminate$|#(?!health))/;
+export const INTERNAL_ATTRIBUTE = /^(?:fail-count-|last-failure-|shutdown$|terminate$|#(?!health))/;
 
 function attributeRows({ cib, nodes }: Cluster, selection: RowSelection, secret?: RegExp): Row<'attributes'>[] {
   return nodes
@@ -132,10 +133,14 @@ const TABLES: { readonly [Name in TableName]: Table<Name> } = {
   attributes: { kinds: ['node'], rows: attributeRows },
   constraints: { kinds: ['constraint', 'resource', 'node'], rows: constraintRows },
   tickets: { kinds: ['ticket'], rows: ticketRows },
+  services: {
+    kinds: ['resource', 'node'],
+    rows: (cluster, selection) => serviceRows(cluster, selection, failureRows(cluster, {})),
+  },
 };
 
 /**
- * @param cluster with its constraints unpacked, if any is about a ticket
+ * @param cluster with its constraints unpacked, for services or if any is about a ticket
  * @param secret the names of the attributes to mask
  * @throws CibError `ENXIO` for an unknown id
  */

@@ -46,13 +46,14 @@ export async function impactOfCopy(
   session: Session,
   staged: Pick<Edits, 'cib' | 'renames'>,
   name?: string,
+  at = session.now().getTime(),
 ): Promise<Impact | undefined> {
   const shadow = withStaged(await readShadow(session, name), staged);
   return withCluster(session, async (client) => {
     const branch = await Branch.open(shadow, client);
     if (!branch) return undefined;
     const edits = await editsOfCommit(session, client, shadow, branch);
-    return impactOfEdits(edits, client, session.now().getTime(), undefined, exposureFinder(session));
+    return impactOfEdits(edits, client, at, undefined, exposureFinder(session));
   }).catch(ignoreCibError);
 }
 

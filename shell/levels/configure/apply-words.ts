@@ -12,9 +12,10 @@ import type { Grammar } from '../../grammar/argument.js';
 import { FILE, free, literal } from '../../grammar/expectation.js';
 import { sourcesIn } from '../../source/paths.js';
 import { type CommitWords, readTimer } from '../commit-words.js';
+import { readRuleTime } from '../rule-time.js';
 import { SELECTOR } from './selection.js';
 
-export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note'> {
+export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> {
   /** Paths and selectors. The first is a path. */
   readonly words: readonly string[];
   readonly plan: boolean;
@@ -29,15 +30,16 @@ const MINUTES = /\d+(?:\.\d+)?[a-z]*/;
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
   usage:
-    '<path> [<path> ...] [--plan] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
-  read(reader) {
+    '<path> [<path> ...] [--plan [--at <time>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
+  read(reader, session) {
     const words: string[] = [];
     const flags = new Set<string>();
     let test: string | undefined;
-    const commit: Pick<CommitWords, 'confirmWithin' | 'note'> = {};
+    const commit: Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> = {};
     while (!reader.done) {
       if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
       else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      else if (reader.keyword('--at')) commit.at = readRuleTime(reader, session);
       else if (reader.keyword('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
       else if (reader.keyword('--comment')) commit.note = { comment: reader.any(free('<text>')) };
       // As a selector, a mistyped --plan would match nothing, and the file would be committed.
@@ -47,9 +49,13 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
         );
       else words.push(reader.any(FILE));
     }
-    const options = [...FLAGS, '--test', '--confirm', '--comment'].map((flag) => literal(flag));
+    const options = [...FLAGS, '--test', '--confirm', '--comment', ...(flags.has('--plan') ? ['--at'] : [])].map(
+      (flag) => literal(flag),
+    );
     for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
     if (words.length === 0) return reader.fail('Expected <file>');
+    if (commit.at !== undefined && !flags.has('--plan'))
+      reader.fail('--at requires --plan: a commit cannot be scheduled');
     return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test, ...commit };
   },
 };

@@ -53,6 +53,7 @@ export const APPLY = command({
     'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
     'leaves them in place, and lists them.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
+    'With --at, it evaluates the rules at another time, as `plan` does. ' +
     'With --test, the result must also pass the failover tests in that file.\n\n' +
     'With --confirm, the cluster rolls the change back unless `confirm` follows within that many minutes (default: 10). `cib log` shows the --comment.',
   examples: [
@@ -134,7 +135,14 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (!changed) {
     await (await testGateFor(session, test))?.(workspace.cib, await session.cib());
     if (!plan) await commitNothing(session, await session.cib());
-    return { value: { changes: [], ...(plan && identified({ changes: [] })), ...listed, applied: false } };
+    return {
+      value: {
+        changes: [],
+        ...(plan && commit.at === undefined && identified({ changes: [] })),
+        ...listed,
+        applied: false,
+      },
+    };
   }
   // A saved file's record has the whole configuration, so it says nothing about one of several files.
   const [file = ''] = files;
@@ -181,7 +189,7 @@ async function planChanges(
   // A job that looks for drift often runs as a user who may only read.
   const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);
   if (isOnlyDenied) session.say('warning', `this user's \`apply\` would be refused: ${plan.refusal?.message}`);
-  const result = await planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan);
+  const result = await planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan, options.at);
   const value = {
     changes,
     ...(plan.impact && { impact: plan.impact }),

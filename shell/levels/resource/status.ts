@@ -56,9 +56,16 @@ export const OPERATIONS = command({
 export const CONSTRAINTS = command({
   name: 'constraints',
   summary: 'Show the constraints that affect a resource',
+  help: 'Lists the locations and colocations of its top-level resource. Orders, tickets and the constraints of members follow as messages. `describe` shows all of them together.',
   grammar: resource,
   output: CONSTRAINTS_OUTPUT,
-  run: (id, session) => tool(session, ['-a', '-r', id]),
+  async run(id, session) {
+    if (!(await showTool(session, 'crm_resource', ['-a', '-r', id]))) return succeeded(false);
+    const { omittedConstraints } = await import('../../describe/constraints.js');
+    const cib = await (await import('../schedule.js')).currentCib(session);
+    for (const text of omittedConstraints(cib, id, session.now().getTime())) session.say('info', text);
+    return succeeded(true);
+  },
 });
 
 export const SCORES = command({

@@ -21,6 +21,7 @@ const RESOURCES_AND_NODES = existingId('<id>', (sources) => [
 ]);
 const IDS: Readonly<Record<TableName, Expectation>> = {
   resources: RESOURCES_AND_NODES,
+  services: RESOURCES_AND_NODES,
   nodes: NODES,
   failures: RESOURCES_AND_NODES,
   attributes: NODES,
@@ -63,14 +64,14 @@ function shapeOf({ type, values, about, isNullable }: Column): Shape {
   return isNullable ? orNull(shape) : shape;
 }
 
-const tableShape = (name: TableName): Shape =>
+export const tableShape = (name: TableName): Shape =>
   list(
     'row',
     object(Object.fromEntries(Object.entries(COLUMNS[name]).map(([key, column]) => [key, shapeOf(column)]))),
     `The result of \`get ${name}\``,
   );
 
-const HELP = `Prints flat rows, for scripts. A resource has a row for each instance. Staged edits are not included.
+const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. Staged edits are not included.
 
 In a pipe, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
 
@@ -78,14 +79,14 @@ ${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(
 
 An <id> selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
 
-async function clusterFor(session: Session): Promise<Cluster> {
+export async function clusterFor(session: Session, needsConstraints: boolean): Promise<Cluster> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   let cib = await currentCib(session);
   if (cib.get('have-quorum') === '0' && (await session.cib()).backend === 'live')
     cib = (await import('../../../lib/hosts/corosync/unrecorded.js')).withUnrecordedNodes(cib, session.env);
   const cluster = unpack(cib, { now: session.now().getTime(), noCounts: true });
   // Only these constraints affect the present state: they add tickets, and freeze resources or make nodes unclean.
-  if (cib.child('configuration')?.child('constraints')?.child('rsc_ticket'))
+  if (needsConstraints || cib.child('configuration')?.child('constraints')?.child('rsc_ticket'))
     (await import('../../../lib/scheduler/constraints/constraints.js')).unpackConstraints(cluster);
   return cluster;
 }
@@ -94,15 +95,15 @@ export const GET = command<Query, Rows | string>({
   name: 'get',
   readsStatus: true,
   later: true,
-  summary: 'List resources, nodes, failures and more as rows, for scripts',
+  summary: 'List services, resources, nodes, failures and more as rows',
   help: HELP,
-  examples: ['get resources', 'get resources vip', 'get nodes --header', 'get failures'],
+  examples: ['get services', 'get resources', 'get resources vip', 'get nodes --header', 'get failures'],
   grammar: GRAMMAR,
   output: either(...TABLE_NAMES.map(tableShape)),
   async run({ name, ids, hasHeader }, session) {
     const { rowsOf } = await import('../../../lib/status/rows/rows.js');
     const secret = name === 'attributes' ? await (await import('../secrets.js')).secretNames(session) : undefined;
-    const rows: Rows = rowsOf(await clusterFor(session), name, ids, secret);
+    const rows: Rows = rowsOf(await clusterFor(session, name === 'services'), name, ids, secret);
     if (session.options.format !== 'text') return { value: rows };
     const { rowsTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);

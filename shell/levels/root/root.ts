@@ -3,6 +3,7 @@ import { level } from '../define.js';
 import { CIB_LEVEL, CIBSTATUS_LEVEL, HISTORY_LEVEL, RA_LEVEL } from '../sublevels.js';
 import { AUDIT } from './audit.js';
 import { CHECK } from './check.js';
+import { DESCRIBE } from './describe.js';
 import { EXPECT } from './expect.js';
 import { FMT } from './fmt.js';
 import { GET } from './get.js';
@@ -84,5 +85,22 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, GET, EXPECT, WATCH, VERIFY, AUDIT, TEST, CHECK, FMT, LSP, SNAPSHOT, REPORT, SCHEMA, WEB],
+  entries: [
+    ...LEVELS,
+    STATUS,
+    GET,
+    DESCRIBE,
+    EXPECT,
+    WATCH,
+    VERIFY,
+    AUDIT,
+    TEST,
+    CHECK,
+    FMT,
+    LSP,
+    SNAPSHOT,
+    REPORT,
+    SCHEMA,
+    WEB,
+  ],
 });

@@ -16,7 +16,7 @@ const fieldsOf = (columns: readonly string[], rows: Rows): string[][] =>
 export const tabSeparated = (columns: readonly string[], rows: Rows, hasHeader: boolean): string =>
   [...(hasHeader ? [columns] : []), ...fieldsOf(columns, rows)].map((fields) => `${fields.join('\t')}\n`).join('');
 
-const ALARMING_STATES: readonly unknown[] = ['failed', 'unreachable', 'unclean'];
+const ALARMING_STATES: readonly unknown[] = ['failed', 'unreachable', 'unclean', 'down', 'degraded'];
 
 /** For a terminal. To save width, it omits the columns that are empty in every row. */
 export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): string {

@@ -3,9 +3,9 @@ import type { Outcome, Run } from './cluster.js';
 import { meaningOf } from './meaning.js';
 import { ADDED, respell, type Spelling } from './spellings.js';
 
-/** These print the stored text, or the ids in it. Only their exit status and effect are compared. */
+/** These print the stored text, the ids in it, or the origins of values. Only their exit status and effect are compared. */
 const PRINTS_STORED_TEXT =
-  /^crm configure show|^pcs (?:config show|cluster (?:cib|node rename-cib)|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config|node (?:attribute|utilization)(?!.*=)|property (?:config|list|show)$)|^crm_resource --query-xml|^pcs .*--output-format/;
+  /^crm (?:configure show|describe)|^pcs (?:config show|cluster (?:cib|node rename-cib)|(?:resource|stonith|alert) (?:config|show|get_all)|\w+ (?:op )?defaults config|node (?:attribute|utilization)(?!.*=)|property (?:config|list|show)$)|^crm_resource --query-xml|^pcs .*--output-format/;
 
 /** A message that names the other place of a value: the command has said why its effect differs. */
 const NAMES_THE_SOURCE = new RegExp(`${ADDED}-|is overridden|is still set|Multiple attributes match|own copy`);

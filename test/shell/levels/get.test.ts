@@ -68,6 +68,15 @@ const CASES: readonly (readonly [line: string, fields: readonly number[], ...row
   ['constraints chain', [3, 4, 8, 9], 'pings - Optional 1', 'idle stop Optional 2'],
   ['constraints idle', [1, 3], 'chain pings', 'chain idle', 'cli-ban-idle-on-n2 idle', 'any /^id/', 'needs front'],
   ['constraints n2', [5, 7, 11], 'n2 -1000000 2030-01-01T00:00:00Z'],
+  [
+    'services',
+    [1, 2, 3, 5, 6],
+    'web failed n1 1 ticket:never',
+    'idle stopped - 0 ban:n2,ticket:never',
+    'pings running n1,n2 0 -',
+  ],
+  ['services site', [1], 'web'],
+  ['services n2', [1], 'pings'],
   ['tickets', [1, 2, 4], 'paris true 2023-11-14T22:13:20Z', 'never false -'],
 ];
 
@@ -132,6 +141,10 @@ async function compareWithCrmMon(t: Test, cib: string): Promise<void> {
     const document = JSON.parse(stdout());
     t.same(problemsOf(document, (await commandOf('get')) as Placed), [], `${name} follow the schema`);
     rows[name] = document.result;
+  }
+  for (const id of [rows.services[0]?.id, rows.nodes.at(-1)?.name].filter((each) => cib.includes(`id="${each}"`))) {
+    await run(`describe ${id}`);
+    t.same(problemsOf(JSON.parse(stdout()), (await commandOf('describe')) as Placed), [], `describe ${id}`);
   }
   const ran = await invoke(crmMon, ['--output-as=xml', '--include=all'], {
     env: { CIB_file: file },

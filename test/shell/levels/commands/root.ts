@@ -7,6 +7,7 @@ export const ROOT_ROWS: LevelRows = {
     status: [{ run: 'status', prints: /vip\t\(ocf:heartbeat:Thing\):\t Started alpha/ }],
     verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
+    describe: [{ run: 'describe vip', prints: /^State: +running on alpha$/m }],
     get: [{ run: 'get resources vip', prints: /^vip\tStarted\talpha\t/ }],
     expect: [
       { run: 'expect vip started on alpha', prints: '' },

@@ -1,0 +1,34 @@
+/** The last changes of an object, from the cluster's journal. */
+import { ignoreCibError } from '../../cib/result/error.js';
+import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
+import { pastChanges, readJournal, revisionOf } from '../../lib/editing/journal.js';
+
+export interface RecentChange {
+  readonly revision: string;
+  readonly time: string;
+  readonly user: string;
+  readonly command: string;
+  readonly comment?: string | undefined;
+}
+
+const MAX_CHANGES = 3;
+/** Bounds the cost on a cluster with a long history. */
+const MAX_SEARCHED = 100;
+
+/** Newest first. Undefined if there is no journal, or the user may not read it. */
+export async function recentChanges(
+  client: CibClient,
+  id: string,
+  secret?: RegExp,
+): Promise<RecentChange[] | undefined> {
+  if (!liveSource(client)) return undefined;
+  const journal = await readJournal(client, { configuration: true, last: MAX_SEARCHED }, secret).catch(ignoreCibError);
+  if (!journal) return undefined;
+  const changes: RecentChange[] = [];
+  for (const { entry } of pastChanges(journal, id)) {
+    const { to, time, user, command = entry.client, comment } = entry;
+    changes.push({ revision: revisionOf(to), time: new Date(time).toISOString(), user, command, comment });
+    if (changes.length === MAX_CHANGES) break;
+  }
+  return changes;
+}

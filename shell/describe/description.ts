@@ -1,0 +1,195 @@
+/** What the CIB says about one resource or node, as plain data. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Location } from '../../cib/cluster/model/constraint.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { bundleOf, isGuest, printableId, within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { Role, roleName } from '../../cib/cluster/model/role.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { promotedOf } from '../../cib/cluster/placement/services.js';
+import { maskedValue } from '../../cib/options/secrets.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { CibError } from '../../cib/result/error.js';
+import { type ResourceView, resourcesIn, sectionEntries } from '../../cib/view/view.js';
+import { Element } from '../../cib/xml/element.js';
+import { unknownIdText } from '../../lib/command/suggest.js';
+import {
+  type Dependency,
+  dependencyGraph,
+  unpackWithConstraints,
+} from '../../lib/scheduler/dependencies/dependencies.js';
+import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
+import { agentText } from '../../lib/status/primitive.js';
+import type { Row } from '../../lib/status/rows/columns.js';
+import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
+import {
+  familyOf,
+  holdsOn,
+  nodeNames,
+  primitivesIn,
+  serviceRows,
+  serviceState,
+} from '../../lib/status/rows/services.js';
+import type { RecentChange } from './changes.js';
+import { type EffectiveSetting, nodeSettings, resourceSettings } from './settings.js';
+
+export interface NodeScore {
+  /** The constraint, or its rule. */
+  readonly id: string;
+  readonly resource: string;
+  readonly node: string;
+  readonly score: number;
+  readonly role?: string | undefined;
+}
+
+/** `shape.ts` documents the fields. */
+export interface Description {
+  readonly id: string;
+  readonly kind: string;
+  readonly type?: string | undefined;
+  readonly parent?: string | undefined;
+  readonly description?: string | undefined;
+  readonly at?: string | undefined;
+  readonly state: string;
+  readonly dc?: boolean;
+  readonly nodes: readonly string[];
+  readonly promoted: readonly string[];
+  readonly holds: readonly string[];
+  readonly members: readonly { id: string; state: string }[];
+  readonly tags: readonly string[];
+  readonly settings: readonly EffectiveSetting[];
+  readonly locations: readonly NodeScore[];
+  readonly needs: readonly Dependency[];
+  readonly neededBy: readonly Dependency[];
+  readonly stopsWith: readonly { service: string; whole: boolean; resources: readonly string[] }[];
+  readonly failures: readonly Row<'failures'>[];
+  readonly changes?: readonly RecentChange[] | undefined;
+}
+
+export interface Question {
+  readonly id: string;
+  /** Describe the node, even if a resource has its name. */
+  readonly isNode?: boolean;
+  /** The time for rules, in milliseconds since 1970-01-01 UTC. */
+  readonly at?: number | undefined;
+}
+
+interface Sources {
+  readonly present: Cluster;
+  /** The same CIB at the time for rules. */
+  readonly ruled: Cluster;
+  readonly secret: RegExp | undefined;
+}
+
+/** @param present with its constraints unpacked @throws CibError `ENXIO` for an unknown id */
+export function describe(present: Cluster, { id, isNode, at }: Question, secret?: RegExp): Description {
+  const sources = { present, ruled: at === undefined ? present : unpackWithConstraints(present.cib, at), secret };
+  const views = isNode ? [] : resourcesIn(present.cib);
+  const configuredId = present.resourcesById.get(id)?.xml.id ?? id;
+  const view = views.find((each) => each.id === configuredId);
+  const node = present.nodesByName.get(id.toLowerCase());
+  const found = view ? describeResource(view, sources) : node && describeNode(node, sources);
+  if (found) return at === undefined ? found : { ...found, at: new Date(at).toISOString() };
+  if (present.tags.has(id) || present.templates.has(id))
+    throw new CibError('ENXIO', `${id} is a tag or template: \`get services ${id}\` lists the services to describe`);
+  const known = [...views.map((each) => each.id), ...present.nodes.map(({ name }) => name)];
+  throw new CibError('ENXIO', unknownIdText(isNode ? ['node'] : ['resource', 'node'], id, known));
+}
+
+/** The resources of a service by their configured id. A cloned one has an entry for each instance. */
+function partsOf(cluster: Cluster, view: ResourceView): Map<string | undefined, Resource[]> {
+  const top = cluster.resourcesById.get(view.top.id);
+  return groupBy(top ? [...within(top)] : [], ({ xml }) => xml.id);
+}
+
+const scoresOf = (locations: readonly Location[]): NodeScore[] =>
+  locations.flatMap(({ id, resource, nodes, role }) =>
+    nodes.map(({ node, score }) => ({
+      id,
+      resource: printableId(resource),
+      node: node.name,
+      score,
+      role: role === Role.unknown ? undefined : roleName(role),
+    })),
+  );
+
+const tagsOf = ({ tags }: Cluster, ids: readonly (string | undefined)[]): string[] =>
+  [...tags.values()].filter(({ members }) => members.some((id) => ids.includes(id))).map(({ id }) => id);
+
+const newestFirst = (failures: Row<'failures'>[]): Row<'failures'>[] =>
+  failures.sort((a, b) => ((a.time ?? '') < (b.time ?? '') ? 1 : -1));
+
+function relationsOf(cluster: Cluster, id: string): Pick<Description, 'needs' | 'neededBy' | 'stopsWith'> {
+  const graph = dependencyGraph(cluster);
+  const { needs, neededBy, stopsWith } = relationsIn(graph)(id);
+  const stopped = new Set(stopsWith);
+  const leaves = graph.resources.filter((each) => each.kind === 'primitive' || stopped.has(each.id));
+  const services = [...groupBy(leaves, ({ service }) => service)].flatMap(([service, members]) => {
+    const resources = members.map((each) => each.id).filter((each) => stopped.has(each));
+    return resources.length === 0 ? [] : { service, whole: resources.length === members.length, resources };
+  });
+  return { needs, neededBy, stopsWith: services };
+}
+
+function describeResource(view: ResourceView, { present, ruled, secret }: Sources): Description {
+  const { id, kind, parent } = view;
+  const parts = partsOf(present, view);
+  const primitivesOf = (part: string) => primitivesIn(parts.get(part) ?? []);
+  const primitives = primitivesOf(id);
+  const instances = primitives.flatMap(instancesWithin);
+  const ruledCopies = partsOf(ruled, view).get(id) ?? [];
+  const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
+  const description = view.element.get('description');
+  return {
+    id,
+    kind,
+    type: view.isPrimitive && primitives[0] ? agentText(primitives[0]) : undefined,
+    parent: parent?.id,
+    description: description && maskedValue('', description, secret),
+    state: serviceState(primitives),
+    nodes: nodeNames(instances),
+    promoted: nodeNames(promotedOf(instances)),
+    holds: holdsOn(ruledCopies),
+    members: view
+      .within()
+      .filter((each) => each.isPrimitive && each.id !== id)
+      .map((each) => ({ id: each.id, state: serviceState(primitivesOf(each.id)) })),
+    tags: tagsOf(present, [id, parent?.id, view.top.id]),
+    settings: resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret }),
+    locations: scoresOf(familyOf(ruledCopies).flatMap(({ locations }) => locations)),
+    ...relationsOf(ruled, id),
+    failures: newestFirst(failureRows(present, { resource: new Set(primitives) })),
+  };
+}
+
+/** A remote node may have transient attributes without an entry in the configuration. */
+function elementOf({ cib }: Cluster, { id }: Node): Element {
+  const configured = sectionEntries(cib, 'nodes').find((each) => each.id === id);
+  return configured ?? Object.assign(new Element('node', { id }), { parent: cib });
+}
+
+function describeNode(node: Node, { present, ruled, secret }: Sources): Description {
+  const selection = { node: new Set([node]) };
+  const { name, remote } = node;
+  const ruledNode = ruled.nodesById.get(node.id) ?? node;
+  const settings = nodeSettings(elementOf(present, node), { now: ruled.run.now, secret });
+  const provider = remote && (bundleOf(remote) ?? remote.container ?? remote);
+  return {
+    id: name,
+    kind: 'node',
+    type: isGuest(node) ? 'guest' : node.kind,
+    state: nodeState(node),
+    dc: node === present.dc,
+    nodes: [],
+    promoted: [],
+    holds: (['standby', 'maintenance', 'shutdown'] as const).filter((hold) => ruledNode[hold]),
+    members: serviceRows(present, selection, []).map(({ id, state }) => ({ id, state })),
+    tags: tagsOf(present, [node.id]),
+    settings: settings.filter((each) => !INTERNAL_ATTRIBUTE.test(each.name)),
+    locations: scoresOf(ruled.locations).filter((each) => each.node === name),
+    needs: provider ? [{ dependent: name, needs: provider.id, kind: 'connection', mandatory: true }] : [],
+    neededBy: [],
+    stopsWith: [],
+    failures: newestFirst(failureRows(present, selection)),
+  };
+}

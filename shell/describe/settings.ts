@@ -1,0 +1,91 @@
+/** The settings in effect for a resource or node, each with its origin. */
+import { maskedValue } from '../../cib/options/secrets.js';
+import {
+  type Definition,
+  type Moment,
+  nodeAttributes,
+  type ResourceView,
+  type Settings,
+  settingsOf,
+} from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { ORIGINS } from './shape.js';
+
+export interface EffectiveSetting {
+  /** `params`, `meta`, `utilization`, `attributes`, or `op` with the action and its role. */
+  readonly section: string;
+  readonly name: string;
+  /** Null if only rules that do not apply give it a value. */
+  readonly value: string | null;
+  readonly origin: (typeof ORIGINS)[number];
+  readonly from?: string | undefined;
+  readonly rule?: string | undefined;
+  /** A rule gives it another value at other times or on other nodes. */
+  readonly varies: boolean;
+}
+
+export interface Reading extends Moment {
+  readonly secret: RegExp | undefined;
+}
+
+const INNER_ELEMENTS = new Set(['nvpair', 'op', 'operations', 'instance_attributes', 'meta_attributes', 'utilization']);
+
+function originOf({ pair }: Definition, subject: Element): Pick<EffectiveSetting, 'origin' | 'from'> {
+  let owner = pair;
+  while (owner.parent && INNER_ELEMENTS.has(owner.name)) owner = owner.parent;
+  const { name, id } = owner;
+  if (owner === subject) return { origin: 'own' };
+  if (name === 'transient_attributes') return { origin: 'transient' };
+  if (name === 'rsc_defaults' || name === 'op_defaults') return { origin: 'default', from: name };
+  if (name === 'template' || name === 'group' || name === 'clone' || name === 'bundle')
+    return { origin: name, from: id };
+  return { origin: name === 'master' ? 'clone' : 'reference', from: owner.get('uname') ?? id };
+}
+
+const effective = (section: string, settings: Settings, subject: Element, reading: Reading): EffectiveSetting[] =>
+  settings.names().flatMap((name) => {
+    const current = settings.definitionAt(name, reading);
+    const definition = current ?? settings.definitions(name)[0];
+    if (!definition) return [];
+    return {
+      section,
+      name,
+      value: current ? maskedValue(name, current.value, reading.secret) : null,
+      ...originOf(definition, subject),
+      rule: definition.rule?.id ?? definition.rule?.get('id-ref'),
+      varies: settings.get(name).kind === 'conditional',
+    };
+  });
+
+/** Every primitive has these, so defaults apply to them even if they are not configured. */
+const BASIC_ACTIONS = ['start', 'stop'];
+
+function operationSettings(view: ResourceView, reading: Reading): EffectiveSetting[] {
+  const { operations, element } = view;
+  const configured = operations.flatMap(({ name, intervalMs, role, element: op }) => {
+    const isAmbiguous = operations.some((each) => each.element !== op && each.name === name && each.role === role);
+    const section = ['op', name, role, isAmbiguous && op.get('interval')].filter(Boolean).join(' ');
+    const implied = intervalMs > 0 ? ['name', 'role'] : ['name', 'role', 'interval'];
+    return [view.operationMeta(name, intervalMs), settingsOf(op, 'instance_attributes')]
+      .flatMap((settings) => effective(section, settings, element, reading))
+      .filter((each) => !implied.includes(each.name));
+  });
+  const others = BASIC_ACTIONS.filter((action) => !operations.some(({ name }) => name === action));
+  return [
+    ...configured,
+    ...others.flatMap((name) => effective(`op ${name}`, view.operationMeta(name), element, reading)),
+  ];
+}
+
+export const resourceSettings = (view: ResourceView, reading: Reading): EffectiveSetting[] => [
+  ...effective('params', view.parameters, view.element, reading),
+  // The scheduler reads these for no particular node.
+  ...effective('meta', view.meta, view.element, { ...reading, nodeAttributes: undefined }),
+  ...effective('utilization', view.local('utilization'), view.element, { ...reading, nodeAttributes: undefined }),
+  ...(view.isPrimitive ? operationSettings(view, reading) : []),
+];
+
+export const nodeSettings = (node: Element, reading: Reading): EffectiveSetting[] => [
+  ...effective('attributes', nodeAttributes(node), node, reading),
+  ...effective('utilization', settingsOf(node, 'utilization'), node, reading),
+];

@@ -1,0 +1,76 @@
+/** The result of `describe`. */
+import { flag, list, maybe, number, object, oneOf, orNull, type Shape, text } from '../answer/shape.js';
+import { tableShape } from '../levels/root/get.js';
+
+export const ORIGINS = ['own', 'template', 'group', 'clone', 'bundle', 'default', 'reference', 'transient'] as const;
+
+const DEPENDENCY = object({
+  dependent: text(),
+  needs: text('A resource or ticket'),
+  kind: text('group, order, colocation, anti-colocation, ticket, container or connection'),
+  mandatory: flag(),
+  source: maybe(text('The constraint, group or remote node')),
+  via: maybe(text('The tag or template that the constraint names')),
+  role: maybe(text('The role or action of the needed resource')),
+  dependentRole: maybe(text('The role or action of the dependent')),
+  anyOf: maybe(flag('Another member of the set, or another instance, can take its place')),
+});
+
+const SETTING = object({
+  section: text('params, meta, utilization, attributes, or op with the action'),
+  name: text(),
+  value: orNull(text('Null if no rule that sets it applies')),
+  origin: oneOf(ORIGINS),
+  from: maybe(text('The object that defines it')),
+  rule: maybe(text('The rule under which it is defined')),
+  varies: flag('It differs at other times or on other nodes'),
+});
+
+export const DESCRIPTION: Shape = object({
+  id: text(),
+  kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node']),
+  type: maybe(text('The agent, or the type of the node')),
+  parent: maybe(text('Its group, clone or bundle')),
+  description: maybe(text()),
+  at: maybe(text('The time of --at: ISO 8601, in UTC')),
+  state: text('As in `get services` or `get nodes`'),
+  dc: maybe(flag('The node is the Designated Controller')),
+  nodes: list('node', text(), 'Where the resource is active'),
+  promoted: list('node', text()),
+  holds: list('hold', text(), 'As in `get services`'),
+  members: list('member', object({ id: text(), state: text() }), 'Its primitives, or the services on the node'),
+  tags: list('tag', text()),
+  settings: list('setting', SETTING),
+  locations: list(
+    'location',
+    object({
+      id: text('The constraint or rule'),
+      resource: text(),
+      node: text(),
+      score: number(),
+      role: maybe(text()),
+    }),
+    'The location scores in effect',
+  ),
+  needs: list('dependency', DEPENDENCY),
+  neededBy: list('dependency', DEPENDENCY),
+  stopsWith: list(
+    'service',
+    object({ service: text(), whole: flag('All of its primitives'), resources: list('resource', text()) }),
+    'What may stop with it, through any number of mandatory dependencies',
+  ),
+  failures: tableShape('failures'),
+  changes: maybe(
+    list(
+      'change',
+      object({
+        revision: text(),
+        time: text('ISO 8601, in UTC'),
+        user: text(),
+        command: text(),
+        comment: maybe(text()),
+      }),
+      'Newest first; absent without a journal',
+    ),
+  ),
+});

@@ -1,0 +1,144 @@
+/** A description as text, for a screen of 80 columns. */
+import { scoreText } from '../../cib/number/score.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { momentText } from '../../lib/history/moment.js';
+import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import type { Description, NodeScore } from './description.js';
+import type { EffectiveSetting } from './settings.js';
+
+const LABEL_WIDTH = 12;
+const TEXT_WIDTH = 80 - LABEL_WIDTH;
+const MAX_FAILURES = 3;
+
+type Part = string | false | null | undefined;
+
+const joined = (separator: string, ...parts: Part[]): string => parts.filter(Boolean).join(separator);
+const timeText = (time: string): string => momentText(Date.parse(time)).slice(0, -':00'.length);
+const shortened = (line: string): string => (line.length > TEXT_WIDTH ? `${line.slice(0, TEXT_WIDTH - 3)}...` : line);
+
+function wrap(text: string): string[] {
+  const lines: string[] = [];
+  for (const word of text.replace(/\p{Cc}/gu, ' ').split(' ')) {
+    const last = lines.pop();
+    if (last === undefined) lines.push(word);
+    else lines.push(...(last.length + word.length < TEXT_WIDTH ? [`${last} ${word}`] : [last, `  ${word}`]));
+  }
+  return lines;
+}
+
+const field = (label: string, ...entries: Part[]): string[] =>
+  entries
+    .flatMap((entry) => (entry ? wrap(entry) : []))
+    .map((line, at) => (at === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH) + line);
+
+function originText({ origin, from, rule, varies, value }: EffectiveSetting): string {
+  const place = origin === 'default' ? from : joined(' ', origin, from);
+  if (value === null) return `${place}, until rule ${rule} applies`;
+  return joined(', ', place, rule ? `rule ${rule}` : varies && 'until a rule applies');
+}
+
+const pairText = ({ name, value }: EffectiveSetting): string =>
+  value === null ? `${name} unset` : `${name}=${/^[^\s"]+$/.test(value) ? value : JSON.stringify(value)}`;
+
+/** One entry for each origin, and in operations for each action. */
+function settingLines(all: readonly EffectiveSetting[], kind: string): string[] {
+  const settings = all.filter(({ section }) => section.split(' ')[0] === kind);
+  return [...groupBy(settings, ({ section }) => section)].flatMap(([section, ofSection]) => {
+    const parts = [...groupBy(ofSection, originText)].map(
+      ([origin, each]) => `${each.map(pairText).join(' ')} (${origin})`,
+    );
+    return kind === 'op' ? `${section.slice('op '.length)} ${parts.join(' ')}` : parts;
+  });
+}
+
+/** Resources with the same reason share an entry. @param side the side to list; `id` is on the other */
+export function dependencyLines(
+  id: string,
+  dependencies: readonly Dependency[],
+  side: 'needs' | 'dependent',
+): string[] {
+  const nameOf = (each: Dependency, end: typeof side): string =>
+    joined(':', each[end], end === 'needs' ? each.role : each.dependentRole);
+  const reasonOf = (each: Dependency): string => {
+    const own = nameOf(each, side === 'needs' ? 'dependent' : 'needs');
+    return joined(
+      ', ',
+      joined(' ', !each.mandatory && 'optional', each.kind, each.source),
+      each.anyOf && 'any one',
+      own !== id && `for ${own}`,
+      each.via && `via ${each.via}`,
+    );
+  };
+  return [...groupBy(dependencies, reasonOf)].map(
+    ([reason, same]) => `${same.map((each) => nameOf(each, side)).join(', ')} (${reason})`,
+  );
+}
+
+export function locationLines({ id, kind, locations }: Pick<Description, 'id' | 'kind' | 'locations'>): string[] {
+  const reasonOf = ({ id: source, resource, role }: NodeScore): string =>
+    joined(', ', source, role, kind !== 'node' && resource !== id && `for ${resource}`);
+  const scoreOf = ({ resource, node, score }: NodeScore): string =>
+    `${kind === 'node' ? resource : node} ${scoreText(score)}`;
+  return [...groupBy(locations, reasonOf)].map(([reason, same]) => `${same.map(scoreOf).join(', ')} (${reason})`);
+}
+
+const failureLines = ({ id, failures }: Description): Part[] => [
+  ...failures
+    .slice(0, MAX_FAILURES)
+    .map(({ time, resource, operation, node, reason, result }) =>
+      joined(' ', time && timeText(time), resource !== id && resource, operation, `on ${node}: ${reason ?? result}`),
+    ),
+  failures.length > MAX_FAILURES && `and ${failures.length - MAX_FAILURES} more; see \`get failures ${id}\``,
+];
+
+const stateText = ({ id, state, nodes, promoted, dc }: Description): string =>
+  joined(
+    '; ',
+    joined(' on ', state, nodes.join(', ')),
+    promoted.length > 0 && `promoted on ${promoted.join(', ')}`,
+    dc && 'DC',
+    ['failed', 'down', 'degraded'].includes(state) && `see \`resource why ${id}\``,
+  );
+
+export function descriptionText(description: Description): string {
+  const { id, kind, type, parent, at, settings, needs, neededBy, members, stopsWith, changes = [] } = description;
+  const isNode = kind === 'node';
+  const usual = isNode || description.nodes.length > 0 ? 'running' : description.state;
+  const related = (all: readonly Dependency[], side: 'needs' | 'dependent', avoids: boolean): string[] =>
+    dependencyLines(
+      id,
+      all.filter((each) => (each.kind === 'anti-colocation') === avoids),
+      side,
+    );
+  const lines = [
+    joined(' ', kind, id, type && type !== 'cluster' && `(${type})`, parent && `in ${parent}`),
+    ...field('About', description.description),
+    ...field('State', stateText(description)),
+    ...field(
+      isNode ? 'Services' : 'Members',
+      members.map((each) => joined(' ', each.id, each.state !== usual && `(${each.state})`)).join(', '),
+    ),
+    ...field('Tags', description.tags.join(', ')),
+    ...field('Rules at', at && timeText(at)),
+    ...field('Held by', description.holds.join(', ')),
+    ...field('Params', ...settingLines(settings, 'params')),
+    ...field('Attributes', ...settingLines(settings, 'attributes')),
+    ...field('Meta', ...settingLines(settings, 'meta')),
+    ...field(isNode ? 'Capacity' : 'Uses', ...settingLines(settings, 'utilization')),
+    ...field('Operations', ...settingLines(settings, 'op')),
+    ...field('Locations', ...locationLines(description)),
+    ...field('Needs', ...related(needs, 'needs', false)),
+    ...field('Avoids', ...related(needs, 'needs', true)),
+    ...field('Needed by', ...related(neededBy, 'dependent', false)),
+    ...field('Avoided by', ...related(neededBy, 'dependent', true)),
+    ...field('Also stops', stopsWith.flatMap((each) => (each.whole ? each.service : each.resources)).join(', ')),
+    ...field('Failures', ...failureLines(description)),
+    ...field(
+      'Changes',
+      ...changes.map((each) =>
+        shortened(`${timeText(each.time)} ${each.revision} ${each.user}: ${each.comment ?? each.command}`),
+      ),
+    ),
+  ];
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,49 @@
+import type { Description, Question } from '../../describe/description.js';
+import { DESCRIPTION } from '../../describe/shape.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { existingId } from '../../grammar/expectation.js';
+import { command } from '../../level.js';
+import { AT_HELP, readRuleTime } from '../rule-time.js';
+import { clusterFor } from './get.js';
+
+const SUBJECT = existingId('<id>', (sources) => [...sources.resources(), ...sources.nodes()]);
+
+const GRAMMAR: Grammar<Question> = {
+  usage: '<id> [--node] [--at <time>]',
+  read(reader, session) {
+    let id: string | undefined;
+    let at: number | undefined;
+    let isNode = false;
+    for (;;) {
+      const option = reader.keyword('--at', '--node');
+      if (option === '--at') at = readRuleTime(reader, session);
+      else if (option) isNode = true;
+      else if (id === undefined) id = reader.any(SUBJECT);
+      else return { id, at, isNode };
+    }
+  },
+};
+
+export const DESCRIBE = command<Question, Description | string>({
+  name: 'describe',
+  readsStatus: true,
+  later: true,
+  summary: 'Describe a resource or node: state, settings and dependencies',
+  help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults or rule), the location scores, what the resource needs and what needs it, and its last failures. "Also stops" lists all that may stop with it, through any number of mandatory dependencies. A running cluster adds the last changes, from its latest 100; \`cib log\` has more.
+
+Secrets are masked, and staged edits are not included. Rules on node attributes are evaluated for the first node that runs the resource. --node selects a remote node instead of its connection resource.
+
+${AT_HELP} The state and the failures remain the present ones.`,
+  examples: ['describe vip', 'describe vip --at "Saturday 02:00"'],
+  grammar: GRAMMAR,
+  output: DESCRIPTION,
+  async run(question, session) {
+    const { describe } = await import('../../describe/description.js');
+    const { recentChanges } = await import('../../describe/changes.js');
+    const secret = await (await import('../secrets.js')).secretNames(session);
+    const found = describe(await clusterFor(session, true), question, secret);
+    const value = { ...found, changes: await recentChanges(await session.cib(), found.id, secret) };
+    if (session.options.format !== 'text') return { value };
+    return { value: (await import('../../describe/text.js')).descriptionText(value) };
+  },
+});

@@ -1,0 +1,42 @@
+/** The option `--at`: the time for which rules are evaluated. */
+import { tryOrUndefined } from '../../cib/result/error.js';
+import { parseSpan } from '../../cib/time/span.js';
+import { DAY_NAMES } from '../../cib/time/strftime.js';
+import { parseMoment } from '../../lib/history/moment.js';
+import { free } from '../grammar/expectation.js';
+import type { Reader } from '../grammar/reader.js';
+import type { Session } from '../session.js';
+
+const FORMS = '22:00, "Saturday 02:00", tomorrow, +2h or "2030-01-31 18:00"';
+const LAST_YEAR = 9999;
+
+export const AT_HELP = `--at evaluates the rules at another time, such as ${FORMS}. A time of day or a weekday means its next occurrence.`;
+
+export const PLAN_AT_HELP = `${AT_HELP} The plan then lists what the change would cause at that time, from the present status, and has no id.`;
+
+/** Unlike the times of `history`, an incomplete one lies ahead. @returns milliseconds since 1970-01-01 UTC */
+export function parseRuleTime(given: string, now: Date): number | undefined {
+  const text = given.trim().toLowerCase();
+  if (text === 'now') return now.getTime();
+  if (text.startsWith('+')) {
+    const span = parseSpan(text.slice(1));
+    return span === undefined ? undefined : now.getTime() + span;
+  }
+  if (/^\d{4}-/.test(text)) return tryOrUndefined(() => parseMoment(given, now));
+  const [, day, clock] = /^([a-z]{3,})? *(\d\d?(?::\d\d){1,2}|\d\d?(?::\d\d)? ?[ap]m)?$/.exec(text) ?? [];
+  if (!day && !clock) return undefined;
+  for (let ahead = 0; ahead <= DAY_NAMES.length; ahead++) {
+    const date = new Date(now.getFullYear(), now.getMonth(), now.getDate() + ahead, 12);
+    const time = tryOrUndefined(() => parseMoment(clock ?? '00:00', date));
+    if (time === undefined || (day && day === ['today', 'tomorrow'][ahead])) return time;
+    if (time >= now.getTime() && DAY_NAMES[date.getDay()]?.toLowerCase().startsWith(day ?? '')) return time;
+  }
+  return undefined;
+}
+
+/** Reads the value that follows `--at`. */
+export function readRuleTime(reader: Reader, session: Session): number {
+  const time = parseRuleTime(reader.any(free('<time>')), session.now());
+  if (time !== undefined && new Date(time).getFullYear() <= LAST_YEAR) return time;
+  return reader.fail(`Expected a time such as ${FORMS}`, reader.at - 1);
+}
