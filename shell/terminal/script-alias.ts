@@ -1,4 +1,3 @@
-import { ignoreCibError } from '../../cib/result/error.js';
 import type { Session } from '../session.js';
 import type { IsResource } from './route.js';
 
@@ -7,10 +6,5 @@ export async function withScriptLevel(session: Session, line: string, isResource
   const name = /^\s*describe\s+(\w[\w.-]*)(?!.*--node)/.exec(line)?.[1];
   if (name === undefined || (await isResource(name))) return line;
   const catalog = await (await import('../levels/script/catalog.js')).catalogOf(session);
-  try {
-    await catalog.load(name);
-    return `crm script ${line}`;
-  } catch (error) {
-    return ignoreCibError(error) ?? line;
-  }
+  return catalog.names.includes(name) ? `crm script ${line}` : line;
 }

@@ -18,6 +18,7 @@ import { secretNames } from '../secrets.js';
 import { stagedDiff } from './changes.js';
 import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
 import { SELECTOR, selectShown } from './selection.js';
+import { withSharedObjects } from './shared-objects.js';
 
 /** The printer, and the selected objects in the user's preferred order. */
 async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
@@ -82,7 +83,10 @@ export const SHOW = command({
       .workspace()
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
     const secrets = words.filter((text) => text.startsWith('obscure:')).map((text) => text.slice('obscure:'.length));
-    const selectors = words.filter((text) => !text.startsWith('obscure:'));
+    const selectors = withSharedObjects(
+      workspace,
+      words.filter((text) => !text.startsWith('obscure:')),
+    );
     const secret = await secretNames(session, secrets);
     if (selectors[0] === 'xml') {
       const { partOf, textOf } = await import('./xml.js');
