@@ -123,7 +123,8 @@ function relationsOf(cluster: Cluster, id: string): Pick<Description, 'needs' | 
   const graph = dependencyGraph(cluster);
   const { needs, neededBy, stopsWith } = relationsIn(graph)(id);
   const stopped = new Set(stopsWith);
-  const leaves = graph.resources.filter((each) => each.kind === 'primitive' || stopped.has(each.id));
+  const containers = new Set(graph.resources.map(({ parent }) => parent));
+  const leaves = graph.resources.filter((each) => !containers.has(each.id));
   const services = [...groupBy(leaves, ({ service }) => service)].flatMap(([service, members]) => {
     const resources = members.map((each) => each.id).filter((each) => stopped.has(each));
     return resources.length === 0 ? [] : { service, whole: resources.length === members.length, resources };

@@ -2,7 +2,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { type Ordering, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isGroup, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
@@ -86,10 +86,10 @@ function implied(resource: Resource, idOf: IdOf): Dependency[] {
   const add = (dependent: Resource, needs: Resource | undefined, kind: Dependency['kind'], source?: string): void => {
     if (needs) found.push({ dependent: idOf(dependent), needs: idOf(needs), kind, mandatory: true, source });
   };
-  if (resource.kind === 'group' && (resource.ordered || resource.colocated))
+  if (isGroup(resource) && (resource.ordered || resource.colocated))
     for (const [at, member] of resource.children.entries())
       add(member, resource.children[at - 1], 'group', idOf(resource));
-  if (resource.kind !== 'primitive') return found;
+  if (!isPrimitive(resource)) return found;
   if (resource.container && !bundleOf(resource)) add(resource, resource.container, 'container');
   for (const { remote, name } of resource.activeNodes)
     if (remote && !bundleOf(remote)) add(resource, remote, 'connection', name);

@@ -16,9 +16,7 @@ export function relationsIn({ resources, dependencies }: DependencyGraph): (id: 
   // A group is placed as a whole, so a member's colocation with another service binds all members.
   const boundBy = ({ dependent, needs, kind }: Dependency): string => {
     const group = byId.get(byId.get(dependent)?.parent ?? '');
-    return kind === 'colocation' && group?.kind === 'group' && group.id !== byId.get(needs)?.parent
-      ? group.id
-      : dependent;
+    return kind === 'colocation' && group && group.id !== byId.get(needs)?.parent ? group.id : dependent;
   };
   const byDependent = groupBy(dependencies, boundBy);
   const byNeeded = groupBy(dependencies, ({ needs, kind }) => (kind === 'ticket' ? undefined : needs));
