@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import t from 'tap';
 import { runBuiltCrm } from '../harness/crm.js';
 
@@ -75,7 +75,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     const parameters = [{ name: 'a' }, { name: 'lines' }, { name: 'inherited', required: true }];
     const agent = { name: 'x:y', parameters: parameters.map((each) => ({ short: '', values: [], ...each })) };
     await page.route(/page\/agent\?/, (route) => route.fulfill({ json: agent }));
-    const json = { agent: 'x:y', parameters: { a: '1', lines: 'x\ny' } };
+    const json = { agent: 'x:y', parameters: { a: '1', lines: 'x\ny' }, meta: {} };
     await page.route(/page\/configured/, (route) => route.fulfill({ json }));
     await page.getByRole('link', { name: 'website', exact: true }).click();
     const field = page.getByLabel('a', { exact: true });
@@ -86,6 +86,31 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     t.equal(await page.locator('dialog .command').innerText(), 'pcs resource update website a=2');
     await page.getByRole('dialog').getByRole('button').first().click();
     await page.unrouteAll();
+    await page.getByRole('link', { name: 'Status' }).click();
+  });
+
+  await t.test('operations, meta attributes and cluster properties are edited', async (t) => {
+    const enter = async (field: Locator, value: string) => {
+      await field.fill(value);
+      await field.press('Enter');
+      await page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click();
+      await page.getByText(/went as planned/).waitFor();
+    };
+    await pcs('resource create queue ocf:metronome:Dummy');
+    await pcs('resource op add queue monitor interval=77s on-fail=block --force');
+    await page.getByRole('link', { name: 'queue', exact: true }).click();
+    const operation = page.getByRole('region', { name: 'Operations' }).locator('> details', { hasText: '77s' });
+    await operation.locator('> summary').click();
+    await enter(operation.getByLabel('timeout'), '45s');
+    const meta = page.getByRole('region', { name: 'Meta attributes of queue' });
+    await meta.getByText('More settings').click();
+    await enter(meta.getByLabel(/^priority/), '5');
+    t.match(await pcs('resource config queue'), /priority=5.*interval=10s.*interval=77s.*timeout=45s.*on-fail=block/s);
+    await page.getByRole('link', { name: 'Constraints' }).click();
+    await page.getByText('Edit cluster properties').click();
+    await enter(page.getByLabel(/^batch-limit/), '9');
+    t.match(await pcs('property config'), 'batch-limit=9');
+    await pcs('resource delete queue');
     await page.getByRole('link', { name: 'Status' }).click();
   });
 

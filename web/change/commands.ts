@@ -16,7 +16,7 @@ const ALLOWED_NOUNS = new Set(['acl', 'alert', 'constraint', 'node', 'property',
 /** Options that do not wait, name files, or run an agent with unchecked parameters. */
 const ALLOWED_OPTIONS: ReadonlySet<OptionName> = new Set<OptionName>([
   ...(['after', 'all', 'autodelete', 'before', 'brief', 'defaults', 'disabled', 'expired', 'force', 'full'] as const),
-  ...(['group', 'groups', 'monitor', 'name', 'no-default-ops', 'no-strict', 'promoted', 'simulate'] as const),
+  ...(['future', 'group', 'groups', 'monitor', 'name', 'no-default-ops', 'no-strict', 'promoted', 'simulate'] as const),
 ]);
 
 export interface CommandOutput {

@@ -93,4 +93,4 @@ const PlacementField = ({ groups, canPromote }: PlacementProps) => (
 );
 
 const wordsFor = (place: string): string[] =>
-  place.startsWith('group ') ? ['--group', place.slice('group '.length)] : place === '' ? [] : [place];
+  place.startsWith('group ') ? [...place.split(' '), '--future'] : place === '' ? [] : [place];

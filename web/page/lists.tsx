@@ -1,13 +1,18 @@
+import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import { quoteWords } from '../../lib/command/quote.js';
 import type { ClusterView } from '../view/view.js';
-import { CommandButton } from './change.js';
+import { CommandButton, useCommands } from './change.js';
 import { ConstraintForm } from './constraint-form.js';
 import { ConstraintGraph } from './graph.js';
 import { Pairs } from './node.js';
+import { PairForm } from './pair-form.js';
 import { linkTo } from './route.js';
 
 /** Constraints, tickets and cluster options. */
 export function Constraints({ view }: { readonly view: ClusterView }) {
   const { constraints, tickets, summary } = view;
+  const options = summary[0]?.options ?? [];
+  const run = useCommands();
   return (
     <>
       <ConstraintGraph view={view} />
@@ -30,7 +35,15 @@ export function Constraints({ view }: { readonly view: ClusterView }) {
       {tickets.length > 0 && (
         <Pairs title="Tickets" pairs={tickets.map(({ id, state }) => ({ name: id, value: state }))} />
       )}
-      <Pairs title="Cluster properties" pairs={summary[0]?.options ?? []} />
+      <Pairs title="Cluster properties" pairs={options} />
+      <details>
+        <summary>Edit cluster properties</summary>
+        <PairForm
+          known={CLUSTER_OPTIONS.options}
+          values={Object.fromEntries(options.map(({ name, value }) => [name, value]))}
+          onChange={(changed) => run(quoteWords(['property', 'set', ...changed]))}
+        />
+      </details>
     </>
   );
 }

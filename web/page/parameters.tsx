@@ -23,12 +23,13 @@ export function useAgent(name: string): AgentDescription | string | undefined {
 interface Props {
   readonly parameters: readonly ParameterDescription[];
   readonly values: Readonly<Record<string, string>>;
+  readonly noun?: string;
 }
 
 const FIELD_PREFIX = 'parameter.';
 
 /** A field for each parameter. Optional parameters are collapsed unless they are set. */
-export function ParameterFields({ parameters, values }: Props) {
+export function ParameterFields({ parameters, values, noun = 'parameters' }: Props) {
   const isProminent = ({ required, name }: ParameterDescription): boolean => required || name in values;
   const collapsed = parameters.filter((parameter) => !isProminent(parameter));
   return (
@@ -38,7 +39,9 @@ export function ParameterFields({ parameters, values }: Props) {
       ))}
       {collapsed.length > 0 && (
         <details>
-          <summary>More parameters ({collapsed.length})</summary>
+          <summary>
+            More {noun} ({collapsed.length})
+          </summary>
           {collapsed.map((parameter) => (
             <Field key={parameter.name} parameter={parameter} value={undefined} />
           ))}

@@ -21,7 +21,9 @@ export function ResourcePanel({ view, resource }: Props) {
       <Actions view={view} resource={resource} hasFailed={failures.length > 0 || state === 'failed'} />
       {failures.length > 0 && <Failures failures={failures} />}
       <Why resource={id} view={view} />
-      {agent !== undefined && <Settings resource={resource.child ?? id} revision={view.summary[0]?.revision} />}
+      {[resource.child, id].map(
+        (each) => each && <Settings key={each} resource={each} revision={view.summary[0]?.revision} />,
+      )}
       {constraints.length > 0 && (
         <section>
           <h3>Constraints</h3>

@@ -2,6 +2,7 @@ import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
 import { resourceView, type SetKind, sectionIn, settingsOf } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 
@@ -10,6 +11,24 @@ export interface Configured {
   readonly agent?: string;
   readonly parameters: Readonly<Record<string, string>>;
   readonly meta: Readonly<Record<string, string>>;
+  readonly operations: readonly ConfiguredOperation[];
+}
+
+export interface ConfiguredOperation {
+  readonly id: string;
+  readonly name: string;
+  readonly options: Readonly<Record<string, string>>;
+  /** Why the form cannot replace it without a loss. */
+  readonly readOnly?: string;
+}
+
+function operationOf(op: Element, primitive: Element): ConfiguredOperation {
+  const masked = [...op.attributes()].map(([key, value]) => [key, maskedValue(key, value, configuredSecrets())]);
+  const { id = '', name = '', ...options } = Object.fromEntries(masked);
+  const owner = op.parent?.parent;
+  const advice = `use \`crm configure edit ${owner?.id}\``;
+  if (owner !== primitive) return { id, name, options, readOnly: `It belongs to ${owner?.id}: ${advice}.` };
+  return { id, name, options, ...(op.children.length > 0 && { readOnly: `It has further attributes: ${advice}.` }) };
 }
 
 /** @throws CibError `ENXIO` if there is no such resource, or the user may not see it */
@@ -17,7 +36,7 @@ export async function configured(client: CibClient, id: string): Promise<Configu
   const { output } = await client.call({ operation: 'query', section: 'configuration' });
   const found = [...((output && sectionIn(output, 'resources')?.walk()) ?? [])].find((element) => element.id === id);
   if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
-  const { agent } = resourceView(found);
+  const { agent, operations } = resourceView(found);
   const masked = (kind: SetKind): Record<string, string> => {
     const values = [...settingsOf(found, kind).values()];
     return Object.fromEntries(values.map(([name, value]) => [name, maskedValue(name, value, configuredSecrets())]));
@@ -26,5 +45,6 @@ export async function configured(client: CibClient, id: string): Promise<Configu
     ...(agent && { agent: agentText(agent) }),
     parameters: masked('instance_attributes'),
     meta: masked('meta_attributes'),
+    operations: operations.map(({ element }) => operationOf(element, found)),
   };
 }

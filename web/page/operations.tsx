@@ -1,0 +1,88 @@
+import type { Option } from '../../cib/options/option.js';
+import { quoteWords } from '../../lib/command/quote.js';
+import type { ConfiguredOperation } from '../queries/configured.js';
+import { CommandButton, useCommands } from './change.js';
+import { PairForm } from './pair-form.js';
+
+const ON_FAIL = ['restart', 'ignore', 'block', 'stop', 'demote', 'standby', 'fence'];
+const ACTIONS = ['monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
+
+const OPTIONS: readonly Option[] = [
+  { name: 'interval', type: 'duration', short: '' },
+  { name: 'timeout', type: 'timeout', short: '' },
+  { name: 'role', type: 'select', values: ['Promoted', 'Unpromoted', 'Started', 'Stopped'], short: '' },
+  { name: 'on-fail', type: 'select', values: ON_FAIL, short: '' },
+  { name: 'start-delay', type: 'duration', short: '' },
+  { name: 'enabled', type: 'boolean', short: '' },
+];
+
+interface Props {
+  /** `resource` or `stonith`. */
+  readonly noun: string;
+  readonly resource: string;
+  readonly operations: readonly ConfiguredOperation[];
+}
+
+const wordsOf = (options: ConfiguredOperation['options']): string[] =>
+  Object.entries(options).map((pair) => pair.join('='));
+
+export function Operations({ noun, resource, operations }: Props) {
+  const run = useCommands();
+  const addition = (name: string, words: readonly string[]): string =>
+    quoteWords([noun, 'op', 'add', resource, name, ...words.filter((word) => !/^[^=]*=$/.test(word))]);
+  const removal = (id: string): string => quoteWords([noun, 'op', 'remove', id]);
+  // `pcs resource update` cannot tell two monitors of one role apart.
+  const replace = ({ id, name, options }: ConfiguredOperation, changed: readonly string[]): void => {
+    const kept = wordsOf(options).filter((word) => !changed.some((each) => each.split('=')[0] === word.split('=')[0]));
+    run(
+      removal(id),
+      `${addition(name, [`id=${id}`, ...kept, ...changed])}${hasTwin(operations, id) ? ' --force' : ''}`,
+    );
+  };
+  const add = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const { action, ...options } = Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement));
+    run(addition(String(action), wordsOf(options as Record<string, string>)));
+  };
+  return (
+    <section aria-label="Operations">
+      <h3>Operations</h3>
+      {operations.map((operation) => (
+        <details key={operation.id}>
+          <summary>
+            <b>{operation.name}</b> {wordsOf(operation.options).join(' ')}
+          </summary>
+          {operation.readOnly ? (
+            <p class="soft">{operation.readOnly}</p>
+          ) : (
+            <PairForm
+              known={OPTIONS}
+              values={{ timeout: '', ...operation.options }}
+              onChange={(changed) => replace(operation, changed)}
+            >
+              <CommandButton label="Remove operation" line={removal(operation.id)} />
+            </PairForm>
+          )}
+        </details>
+      ))}
+      <form class="actions" onSubmit={add}>
+        <select name="action" aria-label="Action">
+          {ACTIONS.map((action) => (
+            <option key={action}>{action}</option>
+          ))}
+        </select>
+        <input name="interval" aria-label="New interval" placeholder="interval" size={7} />
+        <input name="timeout" aria-label="New timeout" placeholder="timeout" size={7} />
+        <button type="submit">Add operation</button>
+      </form>
+    </section>
+  );
+}
+
+/** pcs adds a second operation of one action and role only if it is forced. */
+function hasTwin(operations: readonly ConfiguredOperation[], id: string): boolean {
+  const own = operations.find((each) => each.id === id);
+  return operations.some(
+    (each) => each !== own && each.name === own?.name && each.options['role'] === own.options['role'],
+  );
+}
