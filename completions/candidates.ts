@@ -2,15 +2,16 @@ import { allOptions } from '../lib/command/help.js';
 import { positionOf } from '../lib/os/arguments/position.js';
 import type { Environment } from '../lib/os/environment.js';
 import { writeAll } from '../lib/os/stdio.js';
-import { NO_OFFER, type Offer, optionOffer, reply, typedLine } from '../shell/complete/outer-shell.js';
+import { fileOffer, NO_OFFER, type Offer, optionOffer, reply, typedLine } from '../shell/complete/outer-shell.js';
 import { TOOLS } from '../tools/registry.js';
 
 /** The completions of a tool's command line, from its option table. */
-export async function toolOffer(tool: string, line: string, env: Environment): Promise<Offer> {
+export async function toolOffer(tool: string, line: string, inherited: Environment): Promise<Offer> {
   const command = Object.hasOwn(TOOLS, tool) ? await TOOLS[tool]?.() : undefined;
   if (!command) return NO_OFFER;
   const table = allOptions(command);
-  const { before, word } = typedLine(line, env);
+  const { before, word, env, redirection } = typedLine(line, inherited);
+  if (redirection !== undefined) return fileOffer(redirection);
   const position = positionOf(table, before, word);
   if (!position) return NO_OFFER;
   const spec = position.kind === 'value' ? table[position.name] : command.positional;

@@ -12,7 +12,7 @@ import { PREFERENCES } from '../preferences/table.js';
 import { Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
 import { complete } from './complete.js';
-import { NO_OFFER, type Offer, optionOffer, reply, typedLine } from './outer-shell.js';
+import { fileOffer, NO_OFFER, type Offer, optionOffer, reply, typedLine } from './outer-shell.js';
 
 /** `crm --compgen POINT LINE [SHELL [WORD]]` prints the completions of a command line of `crm`. */
 export async function completeFor([, line = '', shell, replaced]: readonly string[], now: () => Date): Promise<number> {
@@ -20,9 +20,10 @@ export async function completeFor([, line = '', shell, replaced]: readonly strin
   return 0;
 }
 
-export async function crmOffer(line: string, env: Environment, now: () => Date): Promise<Offer> {
+export async function crmOffer(line: string, inherited: Environment, now: () => Date): Promise<Offer> {
   const table: OptionTable = OPTIONS;
-  const { before, word, quoted } = typedLine(line, env);
+  const { before, word, quoted, env, redirection } = typedLine(line, inherited);
+  if (redirection !== undefined) return fileOffer(redirection);
   const position = positionOf(table, before, word, { leading: true });
   if (!position) return NO_OFFER;
   if (position.kind === 'option') return optionOffer(table, word);

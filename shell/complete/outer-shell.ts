@@ -5,6 +5,7 @@ import type { Environment } from '../../lib/os/environment.js';
 import { printable } from '../../lib/os/logging/printable.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { scanWords } from '../grammar/words.js';
+import { filesFor } from './files.js';
 
 /** A command line up to the cursor. */
 export interface TypedLine {
@@ -12,8 +13,12 @@ export interface TypedLine {
   readonly before: readonly string[];
   /** The word at the cursor. */
   readonly word: string;
-  /** These words as they were typed, with quotes, except that the home directory replaces a tilde. */
+  /** These words as they were typed, with quotes, except that a leading tilde or variable is expanded. */
   readonly quoted: readonly string[];
+  /** With the line's assignments that select a CIB. */
+  readonly env: Environment;
+  /** The file name at the cursor, if it follows `<` or `>`. */
+  readonly redirection: string | undefined;
 }
 
 /** Candidates for the end of a line. */
@@ -26,6 +31,7 @@ export interface Offer {
 export const NO_OFFER: Offer = { candidates: [], partial: '' };
 
 const ASSIGNMENT = /^\w+=/;
+const REDIRECTION = /^[\d&]?(?:>>?|<)/;
 /** The characters that are special to bash outside quotes. */
 const SPECIAL = /[ !"#$&'()*;<>?[\\\]`{|}~]/g;
 
@@ -36,16 +42,36 @@ function wordsAtCursor(line: string) {
   return { finished: isTyping ? words.slice(0, -1) : words, current: isTyping ? last : undefined };
 }
 
-export function typedLine(line: string, { HOME: home }: Environment): TypedLine {
+/** Expands `~/` and `$NAME/` at the start of a word or value. */
+const expanded = (text: string, env: Environment): string =>
+  text.replace(/(?<=^|^[\w-]+=)(?:~|\$(\w+)|\$\{(\w+)\})(?=\/)/, (typed, plain, braced) => {
+    return env[plain ?? braced ?? 'HOME']?.replace(SPECIAL, '\\$&') ?? typed;
+  });
+
+const unquoted = (text: string): string => scanWords(text)[0]?.text ?? '';
+
+export function typedLine(line: string, env: Environment): TypedLine {
   const { finished, current } = wordsAtCursor(line);
   const program = finished.findIndex(({ text }) => !ASSIGNMENT.test(text));
-  const quoted = [...finished.slice(program + 1), current].map((word) => {
-    const text = word ? line.slice(word.start, word.end) : '';
-    return home && text.startsWith('~/') ? home.replace(SPECIAL, '\\$&') + text.slice(1) : text;
-  });
-  const texts = quoted.map((text) => scanWords(text)[0]?.text ?? '');
-  return { before: texts.slice(0, -1), word: texts.at(-1) as string, quoted };
+  const all = [...finished, current].map((word) => expanded(word ? line.slice(word.start, word.end) : '', env));
+  const assignments = all
+    .slice(0, Math.max(0, program))
+    .map((text) => /^(CIB_(?:file|shadow\w*))=(.*)/s.exec(unquoted(text)));
+  const quoted = all.slice(program + 1);
+  const texts = quoted.map(unquoted);
+  const [previous = '', last = ''] = [quoted.at(-2), quoted.at(-1)];
+  const isRedirection = REDIRECTION.test(last) || REDIRECTION.exec(previous)?.[0] === previous;
+  return {
+    ...{ before: texts.slice(0, -1), word: texts.at(-1) as string, quoted },
+    env: { ...env, ...Object.fromEntries(assignments.flatMap((match) => (match ? [match.slice(1)] : []))) },
+    redirection: isRedirection ? unquoted(expanded(last.replace(REDIRECTION, ''), env)) : undefined,
+  };
 }
+
+export const fileOffer = (partial: string): Offer => ({
+  candidates: filesFor(partial).map((text) => ({ text, open: text.endsWith('/') })),
+  partial,
+});
 
 /** The long options of a table; also the short one that has been typed. */
 export function optionOffer(table: OptionTable, partial: string): Offer {
