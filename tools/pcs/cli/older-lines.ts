@@ -35,14 +35,6 @@ const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['master', 'promotable'],
 ]);
 
-/** Translate single arguments; undefined if none changes. */
-const replaceArguments =
-  (path: readonly string[], current: (word: string, at: number) => string | undefined): Translation =>
-  (rest) => {
-    const words = rest.map((word, at) => current(word, at) ?? word);
-    return words.some((word, at) => word !== rest[at]) ? [...path, ...words] : undefined;
-  };
-
 /** `property set --node n1 a=b` */
 const nodeProperty: Translation = (rest) => {
   const at = rest.findIndex((word) => /^--node(?:=|$)/.test(word));
@@ -108,6 +100,27 @@ const disableSafely: Translation = (rest) =>
 const unsetNodeProperty: Translation = (rest) =>
   nodeProperty(rest)?.map((word, at) => (at > 2 && isName(word) ? `${word}=` : word));
 
+/** `resource cleanup web --node n1` */
+const withNodeArgument =
+  (...path: readonly string[]): Translation =>
+  (rest) => {
+    const [, , node, ...others] = nodeProperty(rest) ?? [];
+    return node ? [...path, ...others, `node=${node}`] : undefined;
+  };
+
+/** `resource failcount show web n1` */
+const failcountShow: Translation = (rest) => {
+  const [, at] = positionsOfNames(rest);
+  return at === undefined ? undefined : ['resource', 'failcount', 'show', ...rest.with(at, `node=${rest[at]}`)];
+};
+
+/** `cluster verify -V FILE` */
+const verify: Translation = (rest) => {
+  const hasFile = rest.filter(isName).length === 1;
+  const words = rest.flatMap((word) => (word === '-V' ? '--full' : hasFile && isName(word) ? ['-f', word] : word));
+  return words.join() === rest.join() ? undefined : ['cluster', 'verify', ...words];
+};
+
 const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'acl target': renamedTo('acl', 'user'),
   'cluster quorum': renamedTo('quorum'),
@@ -116,7 +129,7 @@ const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'cluster standby': renamedTo('node', 'standby'),
   'cluster unstandby': renamedTo('node', 'unstandby'),
   'cluster uidgid rm': renamedTo('cluster', 'uidgid', 'remove'),
-  'cluster verify': replaceArguments(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
+  'cluster verify': verify,
   'constraint colocation add': insertWithKeyword,
   'constraint colocation list': renamedTo('constraint', 'colocation', 'config'),
   'constraint location list': renamedTo('constraint', 'location', 'config'),
@@ -126,14 +139,19 @@ const TRANSLATIONS: Readonly<Record<string, Translation>> = {
   'property set': nodeProperty,
   'property show': nodeProperty,
   'property unset': unsetNodeProperty,
+  'resource cleanup': withNodeArgument('resource', 'cleanup'),
   'resource create': create,
   'resource failcount reset': failcountReset,
+  'resource failcount show': failcountShow,
   'resource master': promotable,
   'resource move': move,
+  'resource refresh': withNodeArgument('resource', 'refresh'),
   'resource show': (rest) => (rest.includes('--groups') ? ['resource', 'group', 'list'] : undefined),
   'status groups': renamedTo('resource', 'group', 'list'),
+  'stonith cleanup': withNodeArgument('stonith', 'cleanup'),
   'stonith create': createInGroup,
   'stonith disable': disableSafely,
+  'stonith refresh': withNodeArgument('stonith', 'refresh'),
 };
 
 /**

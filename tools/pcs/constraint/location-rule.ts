@@ -1,3 +1,4 @@
+import { compareSchemas } from '../../../cib/schema/versions.js';
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
@@ -127,6 +128,11 @@ export const addRule: PcsCommand = {
     const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
     const find = (cib: Element): Element | undefined => sectionIn(cib, 'constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);
+    const schema = workspace.cib.get('validate-with');
+    if (find(workspace.cib)?.child('rule') && schema !== 'none' && compareSchemas(schema, 'pacemaker-4.0') >= 0)
+      throw new Refused(
+        `Constraint '${id}' has a rule, and the schema allows only one; create another location constraint`,
+      );
     const rule = checkedRule(context, workspace.cib, options, text, quotedValuesIn(rest));
     await context.commitEdit(workspace, (editor) => {
       const constraint = find(editor.cib) as Element;

@@ -139,7 +139,12 @@ const stderrStream = (): Writable =>
 async function question(text: string, output: NodeJS.WritableStream): Promise<string> {
   const lines = createInterface({ input: process.stdin, output, terminal: true });
   try {
-    return await lines.question(text);
+    // After Ctrl-C or Ctrl-D, Node 20 never settles the question.
+    return await new Promise<string>((resolve, reject) =>
+      lines.once('close', reject).question(text).then(resolve, reject),
+    );
+  } catch {
+    throw new Refused('Interrupted');
   } finally {
     lines.close();
   }
