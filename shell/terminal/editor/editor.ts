@@ -9,6 +9,7 @@ import { PlainView } from './plain-view.js';
 import { Recall, Search } from './recall.js';
 import { View } from './view.js';
 import { drawable, placeAfter } from './width.js';
+import { windowOf } from './window.js';
 
 export interface Output extends NodeJS.WritableStream {
   readonly columns?: number;
@@ -302,6 +303,8 @@ export class Editor {
   private frame(): Frame {
     const { menu, size } = this;
     const prompt = this.prompt();
+    if (this.view instanceof View && !this.fitsScreen(prompt, this.editing.line) && !menu)
+      return [prompt, windowOf(prompt, this.editing.line, size)];
     if (!menu) return [prompt, this.editing.line, [], this.decorated(prompt, this.editing.line)];
     const line = insert(this.editing.line, menu.choices[menu.selected ?? -1]?.rest ?? '');
     const room = size.rows - 1 - placeAfter(prompt + drawable(line.text), size.columns).row;
