@@ -16,7 +16,7 @@ export async function editText(
   session: Session,
   text: string,
   name: string,
-  check: (text: string) => void,
+  check: (text: string) => Promise<void> | void,
 ): Promise<string | undefined> {
   if (!session.console.runInTerminal) throw new CibError('ENOTSUP', 'edit not allowed in batch mode');
   return withTemporaryDirectory('crm-', async (directory) => {
@@ -26,7 +26,7 @@ export async function editText(
       if (!(await openEditor(session, file))) return undefined;
       const edited = readFileSync(file, 'utf8');
       try {
-        check(edited);
+        await check(edited);
         return edited;
       } catch (error) {
         if (!(error instanceof CibError)) throw error;

@@ -96,17 +96,19 @@ const SHOW = command({
 const EDIT = command({
   name: 'edit',
   summary: 'Change the configuration in an editor',
-  help: 'A file that Corosync would not load is rejected.',
+  help: 'A file that Corosync would not load is rejected, and can be edited again.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
     const { editText } = await import('../../terminal/edit.js');
     const { parseDocument } = await import('../../../lib/corosync/document.js');
     const before = configurationText(session.env);
-    const after = await editText(session, before, 'corosync.conf', (text) => void parseDocument(text));
+    const after = await editText(session, before, 'corosync.conf', async (text) => {
+      parseDocument(text);
+      if (text !== before) await checkChange(session, await session.runner(), undefined, text);
+    });
     if (after === undefined) return { failed: true };
     if (after === before) return undefined;
-    await checkChange(session, await session.runner(), undefined, after);
     await saveLocalFile(session, writeDocument(parseDocument(after)), before);
     return pushReminder(session);
   },

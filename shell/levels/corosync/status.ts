@@ -1,4 +1,6 @@
+import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { hasDevice } from '../../../lib/corosync/stack.js';
 import { nodesOf } from '../../../lib/editing/edits.js';
@@ -56,7 +58,12 @@ async function runQuery(session: Session, { argv, host, okStatuses = [0], nodes 
 
 async function nodeLines(session: Session): Promise<string> {
   const cib = await wholeCib(session).catch(ignoreCibError);
-  const lines = cib && nodesOf(cib).map((node) => `${node.id} ${node.get('uname')} ${node.get('type') ?? 'member'}`);
+  const stateOf = (node: Element): string => {
+    if (node.get('type') === 'remote') return 'remote';
+    const since = cib?.child('status')?.child('node_state', node.id)?.get('in_ccm');
+    return isTrue(since) || Number(since) > 0 ? 'member' : 'lost';
+  };
+  const lines = cib && nodesOf(cib).map((node) => `${node.id} ${node.get('uname')} ${stateOf(node)}`);
   return lines ? linesText([...lines, '']) : '';
 }
 
