@@ -1,4 +1,5 @@
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import { QDEVICE, UNITS, type Unit, unitsToStart } from '../../../lib/corosync/stack.js';
 import { runOperation, type Step, waitUntil } from '../../../lib/hosts/driver.js';
@@ -91,7 +92,23 @@ async function start(run: NodeRun, isRestart = false): Promise<void> {
     for (const unit of await unitsOf(setup, node)) if (!(await isActive(setup.services, node, unit))) return true;
     return false;
   });
-  await run.perform('started', pending, [startStep(setup, pending, run.fanout)]);
+  const edited = pending.length > 1 ? await run.filterNodes((node) => hasEditedCib(setup, node)) : [];
+  // A running cluster would drop the edit.
+  const inTurn: Fanout = async (nodes, task) => {
+    for (const isEdited of [true, false])
+      await run.fanout(
+        nodes.filter((node) => edited.includes(node) === isEdited),
+        task,
+      );
+  };
+  await run.perform('started', pending, [startStep(setup, pending, inTurn)]);
+}
+
+/** Whoever edits the file by hand has to delete its signature. */
+async function hasEditedCib({ runner }: Setup, node: string): Promise<boolean> {
+  const has = async (name: string) =>
+    (await runner.read(node, `${CIB_DIRECTORY}/${name}`).catch(ignoreCibError)) !== undefined;
+  return !(await has(`${CIB_FILE}.sig`)) && has(CIB_FILE);
 }
 
 /** A node shuts down through the DC, so without one the stop could hang. */

@@ -82,3 +82,13 @@ t.test('stop is refused without a DC', async (t) => {
   const alone = nodes(t.testdir(), { cib: '<cib/>', env: { CIB_file: '/nonexistent' }, conf: '' });
   t.match(await alone.step('cluster start --all'), { ok: false, said: /Cannot get the node list from cluster/ });
 });
+
+t.test('a node whose CIB was edited by hand starts first', async (t) => {
+  const { step, session } = nodes(t.testdir());
+  await (await session.runner()).write('gamma', '/var/lib/pacemaker/cib/cib.xml', '<cib/>');
+  const { log } = await step('cluster start --all');
+  t.same(log.filter((line) => line.includes(' start ')).slice(0, 2), [
+    'gamma: systemctl start corosync.service',
+    'gamma: systemctl start pacemaker.service',
+  ]);
+});
