@@ -36,6 +36,8 @@ export interface Console {
   readonly isTyped?: boolean;
   /** Ask for yes or no. Absent without a terminal. */
   ask?(question: string): Promise<boolean>;
+  /** With redirected output: ask on stderr, unless a script has run this process. Then the answer is no. */
+  askIfTyped?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */
   prompt?(question: string): Promise<string | undefined>;
   /** Run a program on the terminal, with `input` as its stdin. Absent without a terminal. @returns its exit status */

@@ -149,6 +149,8 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]):
     async overrides() {
       if (session.options.dryRun) throw new Declined('EINVAL', 'verification failed');
       if (await session.ask('Do you still want to commit?')) return true;
+      const isSingle = !session.canAsk && !session.answer && session.line === 0;
+      if (isSingle && (await session.console.askIfTyped?.('Do you still want to commit (y/n)? '))) return true;
       throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
     },
     approved: async () => showHeld(session, held),

@@ -25,7 +25,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
       this.color = wantsColor(errors, env, chosen);
     },
   };
-  if (!input || !output) return base;
+  if (!input || !output) return input && errors ? { ...base, askIfTyped } : base;
   return {
     ...base,
     ask,
@@ -40,6 +40,13 @@ export function processConsole(env: Environment, display: Display | undefined): 
 
 async function ask(question: string): Promise<boolean> {
   return yesOrNo((await prompt(question, isYesOrNo)) ?? '') === true;
+}
+
+async function askIfTyped(question: string): Promise<boolean> {
+  if (!(await import('../../lib/os/processes/typed.js')).isTypedCommand()) return false;
+  const { readChunk } = await import('../../lib/os/fs/stream.js');
+  writeAll(2, question);
+  return yesOrNo(String(await readChunk(0)).trim()) === true;
 }
 
 /** Ask until the answer matches. @returns undefined after Ctrl-C, or if the terminal has gone */
