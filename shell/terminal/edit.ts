@@ -30,7 +30,7 @@ export async function editText(
         return edited;
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        session.say('error', error.located);
+        for (const line of [error.located, ...error.details]) session.say('error', line);
         if (!(await wantsToEditAgain(session))) return undefined;
       }
     }
