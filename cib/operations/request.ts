@@ -83,6 +83,8 @@ export interface Origin {
   readonly node?: string;
   /** Command line, for the journal. */
   readonly command?: string;
+  /** The caller of sudo, as the client claims. Only for display: it must never decide access. */
+  readonly sudoUser?: string;
   readonly comment?: string;
   readonly shadow?: string;
   readonly renames?: string;

@@ -182,7 +182,7 @@ export class Session {
 
   private acceptClient(
     version: number,
-    { protocol, program, command, node, user }: ReturnType<typeof readHello>,
+    { protocol, program, command, node, user, sudoUser }: ReturnType<typeof readHello>,
   ): void {
     const { limits } = this.daemon;
     if (protocol !== PROTOCOL) {
@@ -196,6 +196,8 @@ export class Session {
       // Only a privileged client may name another node.
       node: (identity.privileged ? node : undefined) ?? this.daemon.node,
       ...(command !== undefined && { command }),
+      // An unprivileged client must not attribute its changes to a colleague.
+      ...(sudoUser && identity.privileged && { sudoUser }),
     };
     this.admitted.onHandshake();
     this.reader.limit = identity.privileged ? limits.messageBytes : limits.userMessageBytes;

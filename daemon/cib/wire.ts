@@ -69,6 +69,7 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
             comment: maybe('string'),
             shadow: maybe('string'),
             renames: maybe('string'),
+            sudoUser: maybe('string'),
           }),
         },
       },

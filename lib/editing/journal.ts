@@ -10,6 +10,7 @@ export {
   entriesAfter,
   entryOf,
   type Journal,
+  noHistory,
   readJournal,
   renamesSince,
   revisionIn,

@@ -31,6 +31,8 @@ export interface JournalEntry {
   readonly user: string;
   readonly client: string;
   readonly command?: string;
+  /** The caller of sudo, as the client claims. Only for display: it must never decide access. */
+  readonly sudoUser?: string;
   readonly comment?: string;
   /** Name of the shadow copy that was committed. */
   readonly shadow?: string;

@@ -100,6 +100,7 @@ export interface ClientEnvironment extends LocationEnvironment {
   readonly CIB_shadow_dir?: string | undefined;
   readonly CIB_user?: string | undefined;
   readonly HOME?: string | undefined;
+  readonly SUDO_USER?: string | undefined;
 }
 
 /** Logs one line. `source` is the name that users filter traces by. */

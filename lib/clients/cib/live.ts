@@ -101,10 +101,10 @@ class Connection implements LiveClient {
   }
 
   /** Send the hello. Requests may follow at once; if the daemon refuses the connection, they fail with its error. */
-  sendHello({ CIB_user }: ClientEnvironment, program: string, about: About): void {
+  sendHello({ CIB_user, SUDO_USER }: ClientEnvironment, program: string, about: About): void {
     const command = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
     const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), node: about.node };
-    this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
+    this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello({ ...hello, sudoUser: SUDO_USER })));
   }
 
   async call(request: Request): Promise<Reply> {

@@ -31,6 +31,8 @@ export interface Hello {
   readonly node?: string | undefined;
   /** The user to act as. Ignored for unprivileged clients. */
   readonly user?: string | undefined;
+  /** The caller of sudo, for the journal. Ignored for unprivileged clients. */
+  readonly sudoUser?: string | undefined;
 }
 
 /** The daemon's answer to a Hello. */
@@ -196,12 +198,14 @@ export function writeHello(hello: Hello): string {
 export function readHello(body: string): Hello {
   const hello = parseJson(body);
   if (!isJsonObject(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
+  const sudoUser = printableField(hello, 'sudoUser', MAX_NAME_LENGTH);
   return {
     protocol: hello['protocol'],
     program: printableField(hello, 'program', MAX_NAME_LENGTH) ?? '',
     command: printableField(hello, 'command', MAX_COMMAND_LENGTH),
     node: printableField(hello, 'node', MAX_NAME_LENGTH),
     user: printableField(hello, 'user', MAX_NAME_LENGTH),
+    ...(sudoUser && { sudoUser }),
   };
 }
 

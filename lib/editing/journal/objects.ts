@@ -18,7 +18,7 @@ export interface PastChange {
 
 /**
  * The configuration changes, newest first. Rewinds the journal's CIB in place.
- * @param id only the changes of this object, also under its earlier ids
+ * @param id only the changes of this object and of its members at the time, also under its earlier ids
  */
 export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<PastChange> {
   // The changes of a node are recorded under its id. A resource of the same name takes precedence.
@@ -38,11 +38,17 @@ export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<
       continue;
     }
     const before = excerpt(cib, words);
-    const objects = changedObjects(before, after).filter((object) => name === undefined || object.id === name);
+    const objects = changedObjects(before, after).filter((object) => name === undefined || belongsTo(object, name));
     if (name === undefined || objects.length > 0) yield { entry, objects, versions: { before, after } };
-    if (name !== undefined) name = objects[0]?.earlier?.id ?? name;
+    if (name !== undefined) name = objects.find((object) => object.id === name)?.earlier?.id ?? name;
   }
 }
+
+const isInside = (element: Element | undefined, id: string): boolean =>
+  element?.parent ? element.parent.id === id || isInside(element.parent, id) : false;
+
+const belongsTo = (object: ObjectChange, id: string): boolean =>
+  object.id === id || isInside(object.element, id) || isInside(object.earlier?.element, id);
 
 function tryRewind(cib: Element, entry: JournalEntry): boolean {
   try {

@@ -65,6 +65,14 @@ export const lastGap = (entries: readonly JournalEntry[]): string[] => [...gapNo
 export const notInHistory = (revision: string, entries: readonly JournalEntry[]): CibError =>
   new CibError('ENXIO', `revision ${revision} not found in the history`, {}, lastGap(entries));
 
+export const noHistory = (client: CibClient): CibError =>
+  new CibError(
+    'ENOTSUP',
+    (client.original ?? client).backend === 'shadow'
+      ? 'a shadow copy has no change history: `cib status` shows its edits, and `cib use live` returns to the cluster'
+      : 'the change history requires a running cluster',
+  );
+
 export interface Journal {
   /** The current CIB, without its status; the caller's own copy. */
   readonly cib: Element;
@@ -79,7 +87,7 @@ export async function readJournal(
   secret = configuredSecrets(),
 ): Promise<Journal> {
   const cluster = liveSource(client);
-  if (!cluster) throw new CibError('ENOTSUP', 'the change history requires a running cluster');
+  if (!cluster) throw noHistory(client);
   const current = await queryCib(cluster);
   const entries = (await cluster.history(range)).map((entry) => maskedEntry(entry, secret));
   // Changes may have been made between the two requests.

@@ -22,6 +22,7 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
 ];
 
 const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
+const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 
 /** Piped output has one line per change. On a terminal, the comment, objects and diff go below the change's row. */
@@ -31,7 +32,7 @@ export function logText(changes: readonly LoggedChange[], { isOnTerminal, consol
   const { ok, error } = console.paint.state;
   const lines = changes.flatMap((change, at) => {
     const objects = firstOf(change.objects?.map(objectText) ?? [], MAX_LISTED_OBJECTS, ' ');
-    const summary = [objects, shadowText(change)].filter(Boolean).join('  ');
+    const summary = [objects, shadowText(change), sudoText(change)].filter(Boolean).join('  ');
     if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
     const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
     return [

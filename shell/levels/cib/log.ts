@@ -6,22 +6,19 @@ import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import {
   failedRollbacks,
   gapNotes,
+  noHistory,
   type PastChange,
   pastChanges,
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
-import type { Grammar } from '../../grammar/argument.js';
-import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
+import { DEFAULT_COUNT, entryFilter, SELECTION, type Selection } from './log-selection.js';
 import { logText } from './log-text.js';
-
-const DEFAULT_COUNT = 20;
-const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
 
 export interface LoggedObject {
   readonly change: 'create' | 'update' | 'delete';
@@ -38,6 +35,7 @@ export interface LoggedChange {
   /** ISO 8601, UTC. */
   readonly time: string;
   readonly user: string;
+  readonly unverifiedSudoUser?: string;
   readonly client: string;
   readonly command?: string;
   /** The node on which the change was made. */
@@ -58,7 +56,7 @@ export interface LoggedChange {
 /** The live CIB or its preview, since only the daemon keeps a journal. @throws CibError if another CIB is in use */
 export async function journalOf(session: Session): Promise<CibClient> {
   const client = await session.cib();
-  if (!liveSource(client)) throw new CibError('ENOTSUP', 'the change history requires a running cluster');
+  if (!liveSource(client)) throw noHistory(client);
   return client;
 }
 
@@ -82,7 +80,7 @@ function nodeNames({ versions }: PastChange): Map<string | undefined, string> {
 function toLoggedChange(past: PastChange): LoggedChange {
   const { entry, objects } = past;
   const names = nodeNames(past);
-  const { to, time, user, client, command, node, comment, shadow } = entry;
+  const { to, time, user, client, command, node, comment, shadow, sudoUser } = entry;
   const loggedObjects = objects?.map(({ change, kind, id, earlier }) => ({
     change,
     kind: kind.name,
@@ -94,6 +92,7 @@ function toLoggedChange(past: PastChange): LoggedChange {
     revision: revisionOf(to),
     time: new Date(time).toISOString(),
     user,
+    ...(sudoUser && sudoUser !== user && { unverifiedSudoUser: sudoUser }),
     client,
     ...(command === undefined ? {} : { command }),
     ...(node === undefined ? {} : { node }),
@@ -110,32 +109,19 @@ async function linesOf({ objects = [], versions }: PastChange, session: Session)
   return plan.filter(({ id }) => objects.some((each) => each.id === id)).flatMap(({ lines }) => lines);
 }
 
-interface Selection {
-  readonly id: string | undefined;
-  readonly count: number;
-}
-
-const SELECTION: Grammar<Selection> = {
-  usage: '[<id>] [<count>]',
-  read(reader) {
-    const id = reader.take(/[^\d.+-].*/, OBJECT)?.[0];
-    reader.expect(free('<count>'));
-    const given = reader.done ? undefined : reader.any(free('<count>'));
-    const count = given === undefined ? DEFAULT_COUNT : Number(given);
-    if (!Number.isInteger(count) || count < 1) throw new CibError('EINVAL', `invalid number of changes '${given}'`);
-    return { id, count };
-  },
-};
-
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
-async function selectChanges(session: Session, client: CibClient, { id, count }: Selection): Promise<LoggedChange[]> {
-  const range = { configuration: true, ...(id === undefined && { last: count }) };
+async function selectChanges(session: Session, client: CibClient, selection: Selection): Promise<LoggedChange[]> {
+  const { id, count, filters } = selection;
+  const isSelected = await entryFilter(selection, session.now());
+  const range = { configuration: true, ...(id === undefined && filters.size === 0 && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const gaps = gapNotes(journal.entries);
   for (const note of gaps.values()) session.say('warning', note);
-  const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
+  let isKnown = journal.cib.some((element) => element.id === id || element.get('uname') === id);
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {
+    isKnown = true;
+    if (!isSelected(change.entry)) continue;
     const gap = gaps.get(change.entry);
     changes.unshift({
       ...toLoggedChange(change),
@@ -144,9 +130,9 @@ async function selectChanges(session: Session, client: CibClient, { id, count }:
     });
     if (changes.length === count) break;
   }
-  if (id !== undefined && !isConfigured && changes.length === 0) {
+  if (id !== undefined && !isKnown) {
     const value = await (await import('../configure/paths/stored.js')).storedAt(session, id);
-    if (value && value.id !== id) return selectChanges(session, client, { id: value.id, count });
+    if (value && value.id !== id) return selectChanges(session, client, { ...selection, id: value.id });
     throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`, { object: id });
   }
   return changes;
@@ -155,8 +141,8 @@ async function selectChanges(session: Session, client: CibClient, { id, count }:
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
-  examples: ['log', 'log 100', 'log website'],
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n\`user\` selects the changes of a user, also those made through sudo. The client reports who called sudo, so that name is marked as unverified. \`since\` and \`until\` take a time such as 2h, yesterday or 14:30, which is local unless you add UTC. \`since\` lifts the default limit.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
+  examples: ['log', 'log 100', 'log website', 'log user alice since yesterday'],
   grammar: SELECTION,
   async run(selection, session) {
     await loadTables(session);
@@ -173,6 +159,7 @@ export const LOG = command({
       revision: text('Resulting CIB version'),
       time: text('ISO 8601, UTC'),
       user: text(),
+      unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
       client: text(),
       command: maybe(text('Command line of the client')),
       node: maybe(text('Node on which the change was made')),
