@@ -1,4 +1,5 @@
 /** Shadow copies. */
 export { Branch, createShadow, wasRolledBack } from './shadow/branch.js';
+export { formatExport, isExport, otherCluster, parseExport } from './shadow/export.js';
 export { type Shadow, ShadowStore } from './shadow/store.js';
 export { overwrittenBy, rebaseShadow } from './shadow/transfer.js';

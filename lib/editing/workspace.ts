@@ -1,5 +1,6 @@
 /** Stages edits of a configuration and merges them. */
 
+export { constraintFacts } from './effects/facts.js';
 export { replacing } from './transaction/change.js';
 export {
   type Chooser,
@@ -21,5 +22,6 @@ export {
   withAuthor,
 } from './workspace/merge-conflict.js';
 export { removedIds } from './workspace/removed-ids.js';
+export { restoreObjects } from './workspace/restore.js';
 export { Workspace } from './workspace/workspace.js';
 export { editable, reapplyEdits } from './workspace/write.js';

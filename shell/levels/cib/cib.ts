@@ -2,11 +2,12 @@ import { CONFIRM } from '../configure/confirm.js';
 import { level } from '../define.js';
 import { CIBSTATUS_LEVEL } from '../sublevels.js';
 import { COMMIT, REBASE } from './commit.js';
+import { EXPORT, IMPORT } from './files.js';
 import { LOG } from './log.js';
 import { PLAN } from './plan.js';
 import { DISMISS, REDO } from './redo.js';
 import { RESTORE } from './restore.js';
-import { DELETE, IMPORT, NEW, RESET, USE } from './shadows.js';
+import { DELETE, NEW, RESET, USE } from './shadows.js';
 import { DIFF, SHOW } from './show.js';
 import { LIST, STATUS } from './status.js';
 import { UNDO } from './undo.js';
@@ -28,6 +29,7 @@ export const CIB = level({
     DIFF,
     LIST,
     DELETE,
+    EXPORT,
     IMPORT,
     LOG,
     SHOW,

@@ -44,6 +44,9 @@ export async function readShadow(session: Session, name = session.env['CIB_shado
   return { ...shadow, cib: session.previews?.copies.get(name)?.cib.clone() ?? shadow.cib };
 }
 
+export const hasEdits = ({ base, cib, isMarked }: Shadow): boolean =>
+  base ? !isSameConfiguration(base.cib, cib) : isMarked;
+
 /** Switch to another CIB, and delete the current shadow copy if it is temporary. */
 export async function switchCib(session: Session, target: string | undefined): Promise<void> {
   const name = session.env['CIB_shadow'];

@@ -1,13 +1,22 @@
-import { basename } from 'node:path';
-import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { ShadowStore } from '../../../lib/editing/shadow.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { Branch } from '../../../lib/editing/shadow.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, FILE, free } from '../../grammar/expectation.js';
+import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { checkName, checkNewName, crmShadow, requireShadow, SHADOW, SHADOW_OR_LIVE, switchCib } from './shadow.js';
+import {
+  checkName,
+  checkNewName,
+  crmShadow,
+  hasEdits,
+  readShadow,
+  requireShadow,
+  SHADOW,
+  SHADOW_OR_LIVE,
+  switchCib,
+  withCluster,
+} from './shadow.js';
 
 const info = ({ command }: Session, text: string): CommandResult<never> => remarks(`${command}: ${text}`);
 
@@ -73,12 +82,28 @@ async function confirmStagedEdits(session: Session): Promise<void> {
   );
 }
 
+/** Only the prompt asks, because a shell script may have a terminal too. */
+async function confirmDiscard(session: Session, name: string): Promise<void> {
+  if (!session.prompter || session.line > 0 || session.options.force) return;
+  const copy = await readShadow(session, name).catch(ignoreCibError);
+  if (!copy) return;
+  // The edits of a trial that the cluster has rolled back are uncommitted again.
+  const branch = await withCluster(session, (client) => Branch.open(copy, client)).catch(ignoreCibError);
+  if (!(branch?.hasEdits ?? hasEdits(copy))) return;
+  if (await session.ask(`Shadow copy ${name} has uncommitted edits. Discard them?`)) return;
+  throw new CibError('ECANCELED', `shadow copy ${name} was kept: \`cib status ${name}\` shows its edits`);
+}
+
+const DISCARD_HELP = 'At the prompt, asks first if the copy has uncommitted edits. `export` saves them in a file.';
+
 export const RESET = command({
   name: 'reset',
   summary: 'Reset a shadow copy to the cluster, discarding its edits',
+  help: DISCARD_HELP,
   grammar: word(SHADOW),
   async run(name, session) {
     requireShadow(checkName(name), session);
+    await confirmDiscard(session, name);
     await crmShadow(session, ['--reset', name, '--force'], `failed to copy live CIB to ${name}`);
     if (session.env['CIB_shadow'] === name) await session.useShadow(name);
     return info(session, `copied live CIB to ${name}`);
@@ -88,46 +113,13 @@ export const RESET = command({
 export const DELETE = command({
   name: 'delete',
   summary: 'Delete a shadow copy',
+  help: DISCARD_HELP,
   grammar: word(SHADOW),
   async run(name, session) {
     if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EINVAL', `${name} shadow CIB is in use`);
     requireShadow(name, session);
+    await confirmDiscard(session, name);
     await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
     return info(session, `${name} shadow CIB deleted`);
   },
 });
-
-export const IMPORT = command({
-  name: 'import',
-  summary: 'Import a CIB file as a shadow copy and switch to it',
-  help: 'The file may be compressed. The name defaults to that of the file. A copy that has been edited is overwritten only if crm runs with --force.',
-  examples: ['import /var/lib/pacemaker/pengine/pe-input-12.bz2 problem'],
-  grammar: sequence({
-    file: word(FILE),
-    name: optional(word(free('<shadow>'))),
-  }),
-  async run({ file, name }, session) {
-    const shadow = checkNewName(name ?? basename(file).replace(/\.(bz2|gz|xz|xml)$/, ''));
-    const { readCib } = await import('../cibstatus/draft.js');
-    const { serializePretty } = await import('../../../cib/xml/serialize.js');
-    const cib = await readCib(file);
-    const store = new ShadowStore(shadow, session.env);
-    if (!session.options.force && (await wouldLoseEdits(store, cib))) {
-      throw new CibError(
-        'EEXIST',
-        `shadow copy ${shadow} has been edited: choose another name, or run crm with --force`,
-      );
-    }
-    await store.write(serializePretty(cib), undefined);
-    await switchCib(session, shadow);
-    session.temporaryShadow = false;
-  },
-});
-
-async function wouldLoseEdits(store: ShadowStore, imported: Element): Promise<boolean> {
-  // A copy that is missing or unreadable has nothing to lose.
-  const copy = await store.read().catch(() => undefined);
-  const { isSameConfiguration } = await import('../../../cib/merge/configuration.js');
-  if (!copy || isSameConfiguration(copy.cib, imported)) return false;
-  return copy.base ? !isSameConfiguration(copy.base.cib, copy.cib) : copy.isMarked;
-}

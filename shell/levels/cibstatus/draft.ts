@@ -50,6 +50,10 @@ export async function load(session: Session, origin: string): Promise<StatusDraf
 
 export async function readCib(file: string): Promise<Element> {
   const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
+  return parseCib(text, file);
+}
+
+export function parseCib(text: string, file: string): Element {
   const cib = inFile(file, () => parseDocument(text));
   if (cib.name === 'cib') return cib;
   throw new CibError('EINVAL', `${file}: not a CIB`);

@@ -1,4 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
+import { shadowFile } from '../../../lib/clients/cib/shadow.js';
+import { shadowNames } from '../../complete/shadows.js';
 import { checkDraftFormat, dropDraft, findDraft } from '../../drafts/draft.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -14,7 +16,11 @@ export const RESUME = command({
     const { location } = await session.cib();
     checkDraftFormat(location, session.env);
     const draft = findDraft(location, session.env);
-    if (!draft) throw new CibError('ENXIO', 'no saved edits to resume');
+    if (!draft) {
+      const copies = shadowNames(session.env).filter((name) => findDraft(shadowFile(name, session.env), session.env));
+      const hints = copies.map((name) => `shadow copy ${name} has saved edits: run \`cib use ${name}\` first`);
+      throw new CibError('ENXIO', 'no saved edits to resume', {}, hints);
+    }
     if (drop) {
       dropDraft(location, session.env);
       return remarks('saved edits discarded');

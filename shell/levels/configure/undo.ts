@@ -1,21 +1,65 @@
 import { CibError } from '../../../cib/result/error.js';
-import { nothing } from '../../grammar/argument.js';
-import { type Command, command } from '../../level.js';
+import { equal } from '../../../cib/xml/element.js';
+import { restoreObjects } from '../../../lib/editing/workspace.js';
+import { many, nothing, word } from '../../grammar/argument.js';
+import type { Expectation } from '../../grammar/expectation.js';
+import { type CommandResult, command } from '../../level.js';
+import { remarks } from '../../result.js';
+import type { Session } from '../../session.js';
 
-const stepCommand = (name: 'undo' | 'redo', summary: string): Command =>
-  command({
-    name,
-    summary,
-    help: `One command at a time, for edits since the last commit. For a committed change, use \`cib ${name}\`.`,
-    grammar: nothing,
-    async run(_, session) {
-      const label = (await session.workspace())[name]();
-      // The step is restored with its original base, which can create or remove a conflict with the cluster.
-      if (label !== undefined)
-        return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
-      throw new CibError('ENXIO', `no staged edit to ${name}; for a committed change, use \`cib ${name} <revision>\``);
-    },
+type Direction = 'undo' | 'redo';
+
+const helpOf = (name: Direction): string =>
+  `One command at a time, for edits since the last commit. For a committed change, use \`cib ${name}\`.`;
+
+function nothingStaged({ env }: Session, problem: string, alternative: string): CibError {
+  const copy = env['CIB_shadow'];
+  const advice = copy
+    ? `\`cib reset ${copy}\` discards all edits of the shadow copy`
+    : `for a committed change, use \`cib ${alternative}\``;
+  return new CibError('ENXIO', `${problem}; ${advice}`);
+}
+
+async function step(name: Direction, session: Session): Promise<CommandResult<never>> {
+  const label = (await session.workspace())[name]();
+  if (label === undefined) throw nothingStaged(session, `no staged edit to ${name}`, `${name} <revision>`);
+  // The step is restored with its original base, which can create or remove a conflict with the cluster.
+  return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
+}
+
+async function dropEdits(ids: readonly string[], session: Session): Promise<CommandResult<never>> {
+  const workspace = await session.workspace({ showsConflicts: false });
+  workspace.edit((editor) => {
+    for (const text of restoreObjects(editor, workspace.base, ids, workspace.renames)) session.say('warning', text);
+    if (!equal(editor.cib, workspace.cib)) return [];
+    throw nothingStaged(session, `no staged edit of ${ids.join(', ')}`, `restore <revision> ${ids.join(' ')}`);
   });
+  // The dropped edits may have been the ones that conflicted with the cluster.
+  for (const message of await session.follow()) session.tell(message);
+  return remarks(`undo: dropped the staged edits of ${ids.join(', ')}`);
+}
 
-export const UNDO = stepCommand('undo', 'Undo the last staged edit');
-export const REDO = stepCommand('redo', 'Redo the staged edit that was last undone');
+const EDITED: Expectation = {
+  title: '<id>',
+  find: async ({ session: { openWorkspace: workspace } }) => {
+    if (!workspace) return [];
+    const gone = workspace.original.objects.flatMap(({ id }) => (workspace.find(id) ? [] : id));
+    return [...workspace.changed, ...gone].map((text) => ({ text }));
+  },
+};
+
+export const UNDO = command({
+  name: 'undo',
+  summary: 'Undo the last staged edit, or those of some objects',
+  help: `${helpOf('undo')}\n\nWith IDs, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
+  grammar: many(word(EDITED)),
+  run: (ids: string[], session) => (ids.length > 0 ? dropEdits(ids, session) : step('undo', session)),
+});
+
+export const REDO = command({
+  name: 'redo',
+  summary: 'Redo the staged edit that was last undone',
+  help: helpOf('redo'),
+  grammar: nothing,
+  run: (_, session) => step('redo', session),
+});

@@ -66,6 +66,10 @@ export const CIB_ROWS: LevelRows = {
       },
       { run: 'cib delete nope', fails: true, prints: 'ERROR: cib.delete: nope: no such shadow CIB\n' },
     ],
+    export: [
+      { run: ['cib new test', 'cib export test DIR/test.draft'], prints: '' },
+      { run: 'cib export nope DIR/x', fails: true, prints: /no such shadow CIB/ },
+    ],
     import: [
       { run: 'cib import DIR/cib.xml copy', prints: '' },
       {
