@@ -52,7 +52,7 @@ function bearsOn(workspace: Workspace, name: string): (object: Element) => boole
   const resource = workspace.findResource(name)?.element;
   if (!resource || (resource.name !== 'primitive' && !CONTAINERS.has(resource.name))) return () => false;
   const view = resourceView(resource);
-  const template = resource.get('template');
+  const template = view.template?.id;
   const constraints = new Set(constraintFacts(workspace, view).map(({ source }) => source));
   return (object) =>
     isConstraint(object)
