@@ -21,10 +21,10 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
     legacy: 'cibstatus',
   },
   configure: {
-    examples: ['show related:web', 'set web.monitor.timeout 60s', 'copy shop blog'],
+    examples: ['show related:web', 'set web.monitor.timeout 60s'],
     tasks: {
-      Everyday: 'show set edit primitive copy delete plan undo commit',
-      'Define resources': 'group clone bundle rsc_template tag monitor ra',
+      Everyday: 'show set edit copy delete plan undo commit',
+      'Define resources': 'primitive group clone bundle rsc_template tag monitor ra',
       'Define constraints': 'location colocation order rsc_ticket',
       'Define cluster settings': 'property rsc_defaults op_defaults node fencing_topology alert',
       'Control access': 'role acl_target acl_group',
@@ -56,7 +56,7 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
     },
   },
   cib: {
-    examples: ['new draft', 'plan draft', 'commit draft', 'log web'],
+    examples: ['new draft', 'plan draft', 'commit draft'],
     tasks: {
       Everyday: 'new use list plan commit log undo',
       'Shadow copies': 'status diff rebase reset delete export import',
