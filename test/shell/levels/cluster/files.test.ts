@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { CONF, nodes } from './nodes.js';
+import { CIB, CONF, nodes } from './nodes.js';
 
 t.test('a command on nodes', async (t) => {
   const { step, node } = nodes(t.testdir(), {
@@ -75,13 +75,17 @@ t.test('the state of corosync', async (t) => {
     'corosync-qnetd-tool -lv -c web': { stdout: 'Cluster "web"\n' },
   };
   const program = (argv: readonly string[]) => answers[argv.join(' ')];
-  const { step, node } = nodes(t.testdir(), { program });
+  const states = ['true', '1790000000', '0'].map((since, at) => `<node_state id="${at + 1}" in_ccm="${since}"/>`);
+  const { step, node } = nodes(t.testdir(), {
+    program,
+    cib: CIB.replace('<status/>', `<status>${states.join('')}</status>`),
+  });
   t.match(await step('corosync status'), { ok: false, said: /corosync\.service is not running!/ });
   node('host').services.set('corosync', { active: true, enabled: true });
   t.match(await step('corosync status'), { ok: true, said: 'LINK ID 0\n\n' });
   t.match(await step('corosync status quorum'), {
     ok: true,
-    said: '1 host member\n2 beta member\n3 gamma member\n\nQuorate: No\n\n',
+    said: '1 host member\n2 beta member\n3 gamma lost\n\nQuorate: No\n\n',
   });
   t.match(await step('corosync status cpg'), { ok: false, said: /Failed to initialize cpg/ });
   t.match(await step('corosync status qdevice'), { ok: false, said: /QDevice\/QNetd not configured!/ });
@@ -95,4 +99,15 @@ t.test('the state of corosync', async (t) => {
     log: [/^beta: corosync-qnetd-tool/],
   });
   t.match(await step('corosync status qdevice'), { ok: true, said: /State: Connected/ });
+});
+
+t.test('an edit that Corosync rejects is opened again', async (t) => {
+  let [edits, tests] = [0, 0];
+  const { step, conf } = nodes(t.testdir(), {
+    answers: [true],
+    edit: (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('version: 2', `$&\n\tkey${++edits}: 1`)),
+    program: (argv) => (argv.includes('test-conf') && tests++ === 0 ? { status: 8, stderr: 'no hash' } : {}),
+  });
+  t.match(await step('corosync edit'), { ok: true, said: /no hash/ });
+  t.match(readFileSync(conf, 'utf8'), /key2.*key1/s);
 });
