@@ -6,7 +6,7 @@ export { mayBeMask, ownerOf, restoreSecrets } from './workspace/hidden.js';
 export * from './workspace/meta.js';
 export { nodeNamed, nodeNamesIn, nodesOf, remoteNodesIn, spelledAsIn } from './workspace/nodes.js';
 export * from './workspace/operations.js';
-export { isOnlyMember, type Remark, remove } from './workspace/remove.js';
+export { isOnlyMember, type Remark, remove, removeWithMembers } from './workspace/remove.js';
 export { rename, rewriteNames } from './workspace/rename.js';
 export { revise } from './workspace/revise.js';
 export { define, update, updateThrough } from './workspace/update.js';

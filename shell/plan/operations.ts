@@ -35,7 +35,7 @@ const when = (name: string, state: boolean, text: (owner: string) => string): Sw
 
 const ROLE_TEXTS: Readonly<Record<string, string>> = { stopped: 'stop', unpromoted: 'demotion', slave: 'demotion' };
 
-const OF_RESOURCE: readonly Switch[] = [
+export const OF_RESOURCE: readonly Switch[] = [
   {
     name: 'target-role',
     describe: (value, id) =>

@@ -2,11 +2,13 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError, type ErrorCode } from '../../cib/result/error.js';
 import { currentState, type Waiter, WaitTimeout, waitUntil } from '../../lib/editing/live.js';
+import { Configuration } from '../../lib/editing/workspace.js';
 import { waitingText } from '../../lib/os/progress.js';
 import { joinFailure, liveFailure } from '../../lib/scenarios/live-status.js';
 import { presentFailure } from '../../lib/scenarios/present.js';
 import type { StateExpectation } from '../../lib/scenarios/scenario.js';
 import type { StepFailure } from '../../lib/scenarios/step-failure.js';
+import { resourceIds } from '../levels/selector.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 
@@ -60,7 +62,9 @@ async function whileConnected(
     // The controller comes first: a CIB that was read before the join is stale.
     const unjoined = asksController ? await joinFailure(waiter) : undefined;
     cluster = await read();
-    failure = unjoined ?? (isLive ? liveFailure : presentFailure)(cluster, expectation);
+    failure = unjoined;
+    for (const each of perResource(cluster, expectation))
+      failure ??= (isLive ? liveFailure : presentFailure)(cluster, each);
     return unjoined ? 'poll' : failure === undefined;
   };
   await check(async () => (await currentState(client, session.now())).cluster);
@@ -72,6 +76,16 @@ async function whileConnected(
       },
     );
   return failure && { problem: failure.message, why: cluster && (await whyOf(cluster, failure)) };
+}
+
+/** Every resource of a tag or pattern must comply. */
+function perResource({ cib }: Cluster, expectation: StateExpectation): StateExpectation[] {
+  if (!('resource' in expectation) || !expectation.resource) return [expectation];
+  const { resource } = expectation;
+  return resourceIds(new Configuration(cib), [resource.id]).map((id) => ({
+    ...expectation,
+    resource: { ...resource, id },
+  }));
 }
 
 async function whyOf({ cib, run }: Cluster, { resource, node }: StepFailure): Promise<string | undefined> {

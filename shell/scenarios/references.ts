@@ -21,7 +21,7 @@ export function acceptPhrase(reader: Reader, text: string): boolean {
 }
 
 export const readId = (reader: Reader): ResourceReference => ({
-  id: reader.need(/[^:]+/, 'Expected a resource without a role', RESOURCE)[0],
+  id: reader.need(/(?:tag:|type:)?[^:]+/, 'Expected a resource without a role', RESOURCE)[0],
 });
 
 export function readResource(reader: Reader): ResourceReference {

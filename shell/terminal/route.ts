@@ -1,4 +1,6 @@
 /** Routes a line typed at the prompt to the level that has its command. */
+
+import { COLUMNS } from '../../lib/status/rows/columns.js';
 import { isEditAttempt } from '../edit-attempt.js';
 import { scanWords } from '../grammar/words.js';
 import { throwIfInterrupted } from '../interruption.js';
@@ -39,10 +41,15 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   const isAbsolute = first.text === 'crm' && second !== undefined;
   // A whole name beats an abbreviation: `ra` is the level, though `resource` has `restart`.
   const isTopLevel = isAbsolute || root.entries.some((entry) => entry.name === first.text && !('later' in entry));
-  if (!isTopLevel && entryOf(here.level, first.text)) return here;
+  const local = isTopLevel ? undefined : entryOf(here.level, first.text);
+  // `get` abbreviates `get_property`, except before the name of a table.
+  const isTable = first.text === 'get' && local?.name === 'get_property' && Object.hasOwn(COLUMNS, second?.text ?? '');
+  if (local && !isTable) return here;
   const enclosingIndex = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
   if (enclosingIndex > 0 || enclosingIndex === stack.length - 1) return at(enclosingIndex + 1, line);
-  const matches = isAbsolute ? [] : await findInOtherLevels(root, first.text);
+  const named = isAbsolute ? [] : await findInOtherLevels(root, first.text);
+  // Outside `configure`, `copy` means the older `cluster copy`.
+  const matches = named.filter(({ path }) => path.join(' ') !== 'configure copy');
   const resourceMatches = matches.filter(({ path }) => path[0] === 'resource');
   const targetsResource =
     matches.length > 1 && resourceMatches.length === 1 && second && (await isResource?.(second.text));

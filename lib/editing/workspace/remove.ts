@@ -32,6 +32,24 @@ export function remove(editor: ConfigurationEditor, ids: readonly string[], rema
   removeObjects(editor, objects, remark);
 }
 
+/** As `remove`, but a container's members go first, so that its constraints do not pass to them. */
+export function removeWithMembers(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
+  const objects = ids.flatMap((id) => editor.find(id) ?? []);
+  const empty = (container: Element): void => {
+    for (const member of membersOf(container).flatMap((each) => objectAt(each) ?? [])) {
+      empty(member.element);
+      removeOne(editor, member, remark);
+      remark(`member ${describe(member)} deleted`, member);
+    }
+  };
+  for (const { element } of objects) empty(element);
+  removeObjects(
+    editor,
+    objects.filter(({ element }) => editor.contains(element)),
+    remark,
+  );
+}
+
 /**
  * As `remove`, where an id is not enough: a node, a user and a resource may share one.
  * @param allGone these objects, and those that the same edit removes later

@@ -177,6 +177,20 @@ export class Workspace extends Configuration {
     if (editor.log.length > 0) this.record(editor.log, editor, renamesOfEdit(editor));
   }
 
+  /** Make several edits, or none if one of them fails. */
+  async atomically(edits: () => Promise<void>): Promise<void> {
+    const [count, report] = [this.pending.length, this.report];
+    try {
+      await edits();
+    } catch (error) {
+      this.reverse(this.pending.splice(count));
+      this.report = report;
+      this.edited = undefined;
+      this.touched = undefined;
+      throw error;
+    }
+  }
+
   private record(
     reversal: Reversal,
     { changed, removed }: Pick<Report, 'changed' | 'removed'>,

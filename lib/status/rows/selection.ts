@@ -6,6 +6,7 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import { sectionEntries, templateOf } from '../../../cib/view/view.js';
+import { glob } from '../../command/glob.js';
 import { unknownIdText } from '../../command/suggest.js';
 
 interface Selectable {
@@ -76,7 +77,14 @@ export function selectionOf(cluster: Cluster, kinds: readonly IdKind[], ids: rea
   if (ids.length === 0) return {};
   const indexes = kinds.map((kind) => ({ kind, index: INDEXES[kind](cluster) }));
   const selection: Partial<Record<IdKind, Set<unknown>>> = {};
-  for (const given of ids) {
+  const expand = (word: string): string[] => {
+    if (word.startsWith('tag:') && cluster.tags.has(word.slice('tag:'.length))) return [word.slice('tag:'.length)];
+    if (!/[*?[]/.test(word)) return [word];
+    const pattern = glob(word);
+    const matches = indexes.map(({ index }) => [...index.keys()].filter((id) => pattern.test(id)));
+    return matches.find((each) => each.length > 0) ?? [word];
+  };
+  for (const given of ids.flatMap(expand)) {
     const spellings = [given, cluster.nodesByName.get(given.toLowerCase())?.name ?? given];
     const [found] = spellings.flatMap((id) =>
       indexes.filter(({ index }) => index.has(id)).map(({ kind, index }) => ({ kind, items: index.get(id) ?? [] })),

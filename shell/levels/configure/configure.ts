@@ -10,6 +10,7 @@ import { BLAME } from './blame.js';
 import { CHANGES, stagedDiff } from './changes.js';
 import { COMMIT, commitEdits } from './commit.js';
 import { CONFIRM } from './confirm.js';
+import { COPY } from './copy.js';
 import { DEFAULT_TIMEOUTS } from './default_timeouts.js';
 import { DELETE } from './delete.js';
 import { EDIT } from './edit.js';
@@ -64,6 +65,7 @@ export const CONFIGURE = level({
     MODGROUP,
     DELETE,
     RENAME,
+    COPY,
     ERASE,
     DEFAULT_TIMEOUTS,
     VERIFY,

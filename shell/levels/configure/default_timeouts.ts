@@ -10,6 +10,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
+import { primitivesOf, resourceIds } from '../selector.js';
 
 const BASIC_OPERATIONS = ['start', 'stop'];
 const PROMOTABLE = ['promote', 'demote'];
@@ -19,14 +20,14 @@ export const DEFAULT_TIMEOUTS = command({
   name: 'default-timeouts',
   aliases: ['default_timeouts'],
   summary: 'Set operation timeouts to the values that the agent advises',
-  help: 'Missing operations are added with their advised timeouts.',
+  help: 'Missing operations are added with their advised timeouts. A group, clone, tag or pattern selects its primitives.',
   examples: ['default-timeouts vip web'],
   grammar: many(word(fromSources('<primitive>', (sources) => sources.ids('primitive'))), 1),
   async run(ids, session) {
     const workspace = await session.workspace();
     const messages: Message[] = [];
     const advice = new Map<string, AgentMetadata>();
-    for (const id of ids) {
+    for (const id of resourceIds(workspace, ids, primitivesOf)) {
       const found = workspace.findResource(id);
       if (!found) messages.push({ level: 'error', text: `object ${id} does not exist` });
       else if (found.kind.name !== 'primitive') {

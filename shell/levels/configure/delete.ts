@@ -1,22 +1,52 @@
 import { CibError } from '../../../cib/result/error.js';
+import { isOptions, NODE, TAG } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { noteActualId } from '../../clone-ids.js';
 import { many, word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
+import type { Expectation } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
+import { isSelector, objectsOf, resourceIds } from '../selector.js';
+import { SELECTOR } from './selection.js';
 
 const FORCE = ['-f', '--force'];
+const RECURSIVE = ['-r', '--recursive'];
+const OPTIONS = [...FORCE, ...RECURSIVE];
+
+const ID: Expectation = {
+  title: '<id>',
+  options: OPTIONS,
+  unlisted: /[*?[]|^(tag|type):/,
+  complete: (sources, partial) =>
+    partial.startsWith('-')
+      ? [{ text: '--force' }, { text: '--recursive' }]
+      : /^(tag|type):/.test(partial)
+        ? (SELECTOR.complete?.(sources, partial) ?? [])
+        : sources.ids().map((text) => ({ text })),
+};
+
+/** Only its own id deletes a node or a set of options. A selector without a match stays, and is reported as missing. */
+function idsOf(workspace: Workspace, text: string): string[] {
+  const objects = isSelector(text) && !workspace.find(text) ? objectsOf(workspace, text) : [];
+  const ids = objects.flatMap(({ id, kind }) =>
+    kind === NODE || isOptions(kind) || workspace.find(id)?.kind !== kind ? [] : id,
+  );
+  return ids.length > 0 ? ids : [text];
+}
 
 export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. The commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
-  examples: ['delete vip', 'delete --force vip web'],
-  grammar: many(word({ ...fromSources('<id>', (sources) => sources.ids()), options: FORCE }), 1),
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
+  examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
+  grammar: { ...many(word(ID), 1), usage: '[--force] [--recursive] <id> [<id> ...]' },
   async run(words, session) {
     const workspace = await session.workspace();
     const force = session.options.force || words.some((text) => FORCE.includes(text));
-    const names = words.filter((text) => !FORCE.includes(text));
+    const isRecursive = words.some((text) => RECURSIVE.includes(text));
+    const given = words.filter((text) => !OPTIONS.includes(text));
+    const tags = given.filter((text) => isRecursive && workspace.find(text)?.kind === TAG);
+    const names = [...new Set([...given.flatMap((text) => idsOf(workspace, text)), ...resourceIds(workspace, tags)])];
     // With force, a script may be deleting a clone's former id.
     const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
     const [known, unknown] = [ids.filter((id) => workspace.find(id)), ids.filter((id) => !workspace.find(id))];
@@ -24,10 +54,12 @@ export const DELETE = command({
       ? []
       : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));
     if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
-    const { remove } = await import('../../../lib/editing/edits.js');
+    const { remove, removeWithMembers } = await import('../../../lib/editing/edits.js');
     if (known.length > 0) {
+      if (given.some(isSelector) || tags.length > 0)
+        messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
       workspace.editInPlace((editor) => {
-        remove(editor, known, (text) => messages.push({ level: 'info', text }));
+        (isRecursive ? removeWithMembers : remove)(editor, known, (text) => messages.push({ level: 'info', text }));
         return [];
       });
     }

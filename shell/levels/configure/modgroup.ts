@@ -1,44 +1,79 @@
+import { isConstraint } from '../../../cib/references/constraints.js';
+import { targetsOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
-import { positionOf } from '../../../cib/xml/element.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { constraintsOn, isOnlyMember } from '../../../lib/editing/edits.js';
-import { choice, optional, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, fromSources } from '../../grammar/expectation.js';
+import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
+import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
+import { editLevels, editReferences, type MemberEdit } from './members.js';
 
-const GROUP = fromSources('<group>', (sources) => sources.ids('group'));
-const STANDALONE_PRIMITIVE = fromSources('<primitive>', (sources) =>
-  sources.idsWhere(({ name, parent }) => name === 'primitive' && parent?.name === 'resources'),
-);
-const memberOf = (group: string): Expectation =>
-  fromSources('<primitive>', (sources) => sources.idsWhere(({ parent }) => parent?.id === group));
+const TOPOLOGY = 'fencing_topology';
+const hasReferences = (element: Element): boolean => element.name === 'tag' || isConstraint(element);
 
-const argumentsFor = (members: Expectation, primitives: Expectation) =>
-  sequence({
-    group: word(GROUP),
-    action: choice('add', 'remove'),
-    primitive: word(primitives),
-    place: optional(sequence({ where: choice('after', 'before'), member: word(members) })),
+const GROUP = fromSources('<id>', (sources) => [
+  ...sources.ids('group', 'tag'),
+  ...sources.idsWhere((element) => element.child('resource_set') !== undefined),
+  ...(sources.devices().length > 0 ? [TOPOLOGY] : []),
+]);
+
+/** The members of a group, tag or constraint, or the resources that it can take. */
+const candidates = (id: string, areMembers: boolean): Expectation =>
+  fromSources('<member>', (sources) => {
+    const listed = new Set<string>();
+    const owners = sources.idsWhere((element) => {
+      if (element.id !== id || !hasReferences(element)) return false;
+      for (const target of [...element.walk()].flatMap(targetsOf)) listed.add(target);
+      return true;
+    });
+    if (owners.length > 0) return areMembers ? [...listed] : sources.resources().filter((each) => !listed.has(each));
+    return sources.idsWhere(({ name, parent }) =>
+      areMembers ? parent?.id === id : name === 'primitive' && parent?.name === 'resources',
+    );
   });
 
-/** The group and the action decide which primitives are completed. */
-const GRAMMAR: ReturnType<typeof argumentsFor> = {
-  ...argumentsFor(STANDALONE_PRIMITIVE, STANDALONE_PRIMITIVE),
+interface Input extends MemberEdit {
+  readonly group: string;
+  /** Only for fencing levels. */
+  readonly target: string | undefined;
+}
+
+const GRAMMAR: Grammar<Input> = {
+  usage: '<id> {add|remove} [<target>] <member> [{after|before} <member>]',
   read(reader, session) {
-    const [group = '', action] = reader.words.slice(reader.at).map(({ text }) => text);
-    const members = memberOf(group);
-    return argumentsFor(members, action === 'remove' ? members : STANDALONE_PRIMITIVE).read(reader, session);
+    const group = word(GROUP).read(reader, session);
+    const action = choice('add', 'remove').read(reader, session);
+    const target = group === TOPOLOGY ? word(orAnyName(TARGET)).read(reader, session) : undefined;
+    const member = (isPresent: boolean) => word(group === TOPOLOGY ? orAnyName(DEVICES) : candidates(group, isPresent));
+    const item = member(action === 'remove').read(reader, session);
+    const place = optional(sequence({ where: choice('after', 'before'), member: member(true) })).read(reader, session);
+    return { group, action, target, item, place };
   },
 };
 
 export const MODGROUP = command({
   name: 'modgroup',
-  summary: 'Add or remove a group member',
+  summary: 'Add or remove a member of a group, tag or set, or a fencing level',
+  help: [
+    'The <id> is a group, a tag, a constraint with resource sets, or `fencing_topology`. A new member comes last by default. In a constraint, it joins the set of the member that follows `after` or `before`, and takes the role or action of that set.',
+    'Only `fencing_topology` takes a <target>: a node, pattern:<regex> or attr:<name>=<value>. Its members are levels, each written as its devices with commas, as in `modgroup fencing_topology add node1: pdu1,pdu2 after ipmi`.',
+  ].join('\n\n'),
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
   grammar: GRAMMAR,
-  async run({ group, action, primitive, place }, session) {
+  async run(input, session) {
+    const { group, action, target, item: primitive, place } = input;
     const workspace = await session.workspace();
     workspace.editInPlace((editor) => {
+      if (target !== undefined) {
+        editLevels(editor, target, input);
+        return editor.removed.has(group) ? [] : [group];
+      }
       const found = editor.findResource(group);
+      if (found && hasReferences(found.element)) {
+        editReferences(editor, found.element, input);
+        return [group];
+      }
       if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
       if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
       const member = editor.findResource(primitive);

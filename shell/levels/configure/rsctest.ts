@@ -12,6 +12,7 @@ import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { resourceIds } from '../selector.js';
 
 export const RSCTEST = command({
   name: 'rsctest',
@@ -25,7 +26,7 @@ export const RSCTEST = command({
   skill: 'expert',
   async run(ids, session): Promise<CommandResult<never>> {
     const workspace = await session.workspace();
-    const { primitives, nodes } = parseTargets(workspace, ids);
+    const { primitives, nodes } = parseTargets(workspace, resourceIds(workspace, ids));
     const resources = await stagedPrimitives(session, primitives);
     for (const { xml, agent } of resources)
       if (!SHELL_STANDARDS.has(agent.class))
@@ -53,7 +54,7 @@ function parseTargets(workspace: Workspace, ids: readonly string[]): { primitive
   }
   if (primitives.length === 0) throw new CibError('EINVAL', 'specify at least one resource');
   if (workspace.nodes.length === 0) throw new CibError('ENXIO', 'cannot test resources: no node is configured');
-  return { primitives, nodes };
+  return { primitives: [...new Set(primitives)], nodes };
 }
 
 const NOT_STOPPED: Readonly<Record<number, string>> = { [Exit.ok]: 'running', [Exit.runningPromoted]: 'is promoted' };

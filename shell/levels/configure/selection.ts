@@ -4,11 +4,11 @@ import { namesOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { glob } from '../../../lib/command/glob.js';
-import { type ConfiguredObject, NODE, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
+import { type ConfiguredObject, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
 import { constraintFacts, type Workspace } from '../../../lib/editing/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
+import { objectsOf } from '../selector.js';
 
 /** Selects the objects that a command works on. */
 export const SELECTOR: Expectation = {
@@ -100,40 +100,19 @@ function matches(
   const [prefix, ...rest] = selector.split(':');
   const name = rest.join(':');
   if (selector === 'changed') return objects.filter(({ id }) => workspace.changed.has(id));
-  if (rest.length > 0) {
-    switch (prefix) {
-      case 'type':
-        return objects.filter(({ kind }) => kind.name === name);
-      case 'tag':
-        return taggedBy(workspace, name);
-      case 'related':
-        return [
-          ...byPattern(workspace, name),
-          ...relatedTo(objects, name),
-          ...objects.filter(({ element }) => hasAgent(element, name)),
-        ];
-    }
-  }
+  if (rest.length > 0 && (prefix === 'type' || prefix === 'tag')) return objectsOf(workspace, selector);
+  if (rest.length > 0 && prefix === 'related')
+    return [
+      ...objectsOf(workspace, name),
+      ...relatedTo(objects, name),
+      ...objects.filter(({ element }) => hasAgent(element, name)),
+    ];
   if (selector.startsWith('>')) {
     throw new CibError('EINVAL', 'cannot redirect output with >: use `save FILE`, or at the prompt `| cat > FILE`');
   }
-  const found = byPattern(workspace, selector);
+  const found = objectsOf(workspace, selector);
   if (mustExist && found.length === 0) throw noSuchObject(selector);
   return found;
-}
-
-function byPattern(workspace: Workspace, pattern: string): ConfiguredObject[] {
-  if (!/[*?[]/.test(pattern)) return workspace.named(pattern);
-  const regex = glob(pattern);
-  return workspace.objects.filter(
-    ({ kind, id, element }) => regex.test(id) || (kind === NODE && regex.test(element.get('uname') ?? '')),
-  );
-}
-
-function taggedBy(workspace: Workspace, tag: string): ConfiguredObject[] {
-  const tags = workspace.objects.filter(({ kind, id }) => kind === TAG && id === tag);
-  const ids = tags.flatMap(({ element }) => element.elements('obj_ref').map((reference) => reference.get('id') ?? ''));
-  return ids.flatMap((id) => workspace.findResource(id) ?? []);
 }
 
 /** The constraints, tags and containers that refer to or contain a resource. */

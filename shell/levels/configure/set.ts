@@ -80,7 +80,7 @@ export const SET = command({
   help: [
     'A path names one value, as `show flat` prints it: ID.params.NAME, ID.meta.NAME, ID.utilization.NAME, ID.OPERATION.OPTION, CONSTRAINT.score, NODE.attributes.NAME, property.NAME, rsc_defaults.NAME or op_defaults.NAME. Tab lists the names and their known values.',
     '`params`, `meta` and `property` may be left out if only one place has or takes the name. If several operations have the same name, add the interval or the role. An operation that does not exist is added. A value from a template is overridden, and the template stays as it is.',
-    'After selectors as for `show`, or an XPath expression, the path has no ID and applies to every selected object: `monitor.timeout` to all of its monitors, and `monitor.10s.timeout` to the one with that interval. If it does not fit one of them, nothing changes.',
+    'After selectors as for `show`, or an XPath expression, the path has no ID and applies to every selected object: `monitor.timeout` to all of its monitors, and `monitor.10s.timeout` to the one with that interval. A tag stands for its resources, and for an operation a group or clone stands for its primitives. If the path does not fit one of them, nothing changes.',
   ].join('\n\n'),
   examples: [
     'set vip.params.ip 192.168.1.20',

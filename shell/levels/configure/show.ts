@@ -15,6 +15,7 @@ import {
   describeObjects,
 } from '../description.js';
 import { secretNames } from '../secrets.js';
+import { withMembers } from '../selector.js';
 import { stagedDiff } from './changes.js';
 import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
 import { SELECTOR, selectShown } from './selection.js';
@@ -67,7 +68,7 @@ export const SHOW = command({
     "pattern, a type, a tag, the objects related to a resource or to a part of an agent's name, or those changed since the last commit; on a terminal, `show changed` shows a diff. " +
     '`and` intersects two selectors. obscure:<pattern> hides the values of matching attributes; the default is ' +
     'core.obscure_pattern, which matches passwords.\n\n' +
-    'After `flat`, shows one path and value on each line, for grep; `set` accepts each line. A value from a template ' +
+    'After `flat`, shows one path and value on each line, for grep; `set` accepts each line. A group, clone or tag includes its members. A value from a template ' +
     'or an id-ref is listed under the object that stores it.',
   examples: [
     'show',
@@ -94,7 +95,14 @@ export const SHOW = command({
       return { value: session.answer ? describeCib(cib, textOf(cib)) : `${textOf(cib)}\n` };
     }
     if (selectors[0] === 'flat' && !workspace.find('flat')) {
-      const values = flatValues(workspace, inDisplayOrder(selectShown(workspace, selectors.slice(1))), secret);
+      const selected = selectShown(workspace, selectors.slice(1));
+      // `type:group` and the like filter the objects, so they add no members.
+      const isFilter = selectors.length === 1 || selectors.some((text) => /^(type:|related:|changed$|and$)/.test(text));
+      const values = flatValues(
+        workspace,
+        inDisplayOrder(isFilter ? selected : withMembers(workspace, selected)),
+        secret,
+      );
       return { value: session.answer ? { values } : flatText(values, session.console.paint) };
     }
     if (selectors.join() === 'changed' && session.isOnTerminal)

@@ -1,8 +1,6 @@
-import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
 import { holderOf, holdsEndedBy, overridesOf, plainPairs } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { glob } from '../../../lib/command/glob.js';
 import {
   clonedIn,
   dropEmptySets,
@@ -16,6 +14,7 @@ import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
+import { resourcesOf } from '../selector.js';
 
 /**
  * Set a meta-attribute on resources or tags. Conflicting settings of their members are removed if the user agrees.
@@ -38,30 +37,6 @@ export const setMeta = (session: Session, ids: readonly string[], name: string, 
     }
     return true;
   });
-
-const MAX_PATTERN_LENGTH = 1000;
-
-/** The resources that an id, a tag or a glob pattern names. */
-export function resourcesOf(
-  workspace: Workspace,
-  id: string,
-  enclosingTags: readonly string[] = [],
-): ConfiguredObject[] {
-  if (enclosingTags.includes(id)) return [];
-  const object = workspace.findResource(id);
-  if (!object) {
-    if (id.length > MAX_PATTERN_LENGTH) return [];
-    const pattern = glob(id);
-    const matches = workspace.objects.filter((each) => each.kind.name !== 'node' && pattern.test(each.id));
-    return matches.flatMap((match) => resourcesOf(workspace, match.id));
-  }
-  if (object.kind.name === 'tag') {
-    return object.element
-      .elements('obj_ref')
-      .flatMap((reference) => resourcesOf(workspace, reference.get('id') ?? '', [...enclosingTags, id]));
-  }
-  return RESOURCES_AND_TEMPLATES.has(object.element.name) ? [object] : [];
-}
 
 /** @returns the id of the resource that got the attribute */
 async function setOne(

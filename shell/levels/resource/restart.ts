@@ -8,7 +8,8 @@ import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
 import { resource } from '../arguments.js';
 import { beforeRequests } from '../edits.js';
-import { resourcesOf, setMeta } from './meta.js';
+import { resourcesOf } from '../selector.js';
+import { setMeta } from './meta.js';
 
 export const RESTART = command({
   name: 'restart',

@@ -9,7 +9,8 @@ import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { resource } from '../arguments.js';
 import { changeByTool } from '../edits.js';
-import { resourcesOf, setMeta } from './meta.js';
+import { resourcesOf } from '../selector.js';
+import { setMeta } from './meta.js';
 
 const RESOURCES = many(resource, 1);
 

@@ -1,3 +1,4 @@
+import { Configuration } from '../../../lib/editing/workspace.js';
 import {
   CONSTRAINTS_OUTPUT,
   OPERATIONS_OUTPUT,
@@ -11,11 +12,18 @@ import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { node, resource } from '../arguments.js';
+import { currentCib } from '../schedule.js';
+import { resourceIds } from '../selector.js';
 
 const tool = async (session: Session, args: readonly string[]) =>
   succeeded(await showTool(session, 'crm_resource', args));
 
-async function locate(ids: readonly string[], session: Session) {
+async function locate(words: readonly string[], session: Session) {
+  // The tool reports an unreadable CIB itself.
+  const ids = await currentCib(session).then(
+    (cib) => resourceIds(new Configuration(cib), words),
+    () => words,
+  );
   let ok = true;
   for (const id of ids) ok = (await showTool(session, 'crm_resource', ['--locate', '--resource', id])) && ok;
   return succeeded(ok);
@@ -62,7 +70,7 @@ export const CONSTRAINTS = command({
   async run(id, session) {
     if (!(await showTool(session, 'crm_resource', ['-a', '-r', id]))) return succeeded(false);
     const { omittedConstraints } = await import('../../describe/constraints.js');
-    const cib = await (await import('../schedule.js')).currentCib(session);
+    const cib = await currentCib(session);
     for (const text of omittedConstraints(cib, id, session.now().getTime())) session.say('info', text);
     return succeeded(true);
   },

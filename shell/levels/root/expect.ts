@@ -89,7 +89,7 @@ The language is that of \`test\`, without the expectations about events:
   expect [no] quorum
   expect no failures [of <rsc>] [on <node>]
 
-A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped. Node states and failures are those of \`get\`, so a node in standby is not online. \`stopped\` and \`no failures\` wait for pending probes.`;
+A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, or a tag or pattern as the first <rsc>, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped. Node states and failures are those of \`get\`, so a node in standby is not online. \`stopped\` and \`no failures\` wait for pending probes.`;
 
 interface Verdict {
   readonly holds: boolean;

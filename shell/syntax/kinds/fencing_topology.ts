@@ -5,7 +5,7 @@ import { fromSources } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 
 /** A level's target in crm syntax; undefined if it has none. */
-function targetOf(level: Element): string | undefined {
+export function targetOf(level: Element): string | undefined {
   const pattern = level.get('target-pattern');
   if (pattern !== undefined) return `pattern:${pattern}`;
   const attribute = level.get('target-attribute');
@@ -14,8 +14,8 @@ function targetOf(level: Element): string | undefined {
   return target === undefined ? undefined : `${target}:`;
 }
 
-const TARGET = fromSources('<node>:', (sources) => sources.nodes().map((node) => `${node}:`));
-const DEVICES = fromSources('<device>[,<device>]', (sources) => sources.devices());
+export const TARGET = fromSources('<node>:', (sources) => sources.nodes().map((node) => `${node}:`));
+export const DEVICES = fromSources('<device>[,<device>]', (sources) => sources.devices());
 const TARGET_WORDS = /attr:([^=]+)=(.*[^:])|pattern:(.+)|([^:]+):/i;
 
 interface Level {
@@ -88,6 +88,12 @@ function targetFrom([, attribute, value = '', pattern, node = '']: RegExpExecArr
   }
   if (pattern !== undefined) return { target: { 'target-pattern': pattern }, counterKey: pattern };
   return { target: { target: node }, counterKey: node };
+}
+
+/** The attributes of a level for a target in crm syntax. */
+export function parseTarget(text: string): Level['target'] | undefined {
+  const match = TARGET_WORDS.exec(text);
+  return match?.[0] === text ? targetFrom(match).target : undefined;
 }
 
 function indexesBy(levels: readonly Level[], keyOf: (level: Level) => string): number[] {

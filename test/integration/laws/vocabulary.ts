@@ -69,6 +69,7 @@ export const USAGE: readonly (readonly [command: RegExp, ...syntaxes: string[]])
   [/^crm configure alert/, 'new /bin/true'],
   [/^crm configure monitor/, '<resource> (10s|15s)'],
   [/^crm configure modgroup/, 'web (add|remove) <primitive>'],
+  [/^crm configure copy/, '<resource> new'],
   [/^crm configure rename/, '<id> new', '(near|front|viewer|mail) new'],
   [/^crm configure delete/, '<id>', '(near|front|viewer|mail|together|rsc-options)'],
   [/^crm cibstatus op/, 'monitor <rsc> not_running done <node>'],

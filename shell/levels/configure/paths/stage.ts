@@ -23,7 +23,7 @@ import { secretNames } from '../../secrets.js';
 import { headOf } from './heads.js';
 import { schemaOf } from './known.js';
 import { resolveInBulk, resolvePath } from './resolve.js';
-import { isXpath, subjectsOf } from './subjects.js';
+import { isXpath, subjectsFor, subjectsOf } from './subjects.js';
 import { asWord, masked, pathOf, relativePath } from './text.js';
 
 export interface Request {
@@ -46,8 +46,10 @@ export async function stage(session: Session, workspace: Workspace, request: Req
   const subjects = selectors.length > 0 ? await subjectsOf(workspace, selectors) : undefined;
   const secret = await secretNames(session);
   const changes: ValueChange[] = [];
-  for (const subject of subjects ?? [undefined]) {
-    for (const [path, value] of assignments) {
+  const selected = new Set<string>();
+  for (const [path, value] of assignments) {
+    for (const subject of subjects ? subjectsFor(workspace, subjects, selectors, path) : [undefined]) {
+      if (subject) selected.add(objectKey(subject.object));
       const commandFor = (place: ValuePlace): string => {
         const isRelative = subject?.object.element === place.object.element;
         const words = isRelative
@@ -79,7 +81,7 @@ export async function stage(session: Session, workspace: Workspace, request: Req
     said.add(text);
   };
   const changed = changeValues(workspace, changes, { remark: say('info'), warn: say('warning') });
-  return { ...(subjects && { selected: new Set(subjects.map(({ object }) => objectKey(object))).size }), changed };
+  return { ...(subjects && { selected: selected.size }), changed };
 }
 
 function announceMember(session: Session, workspace: Workspace, path: string, { object, name }: ValuePlace): void {

@@ -1,10 +1,13 @@
 /** The selectors or the XPath expression that `set` and `unset` may start with. */
+
+import { CONTAINERS } from '../../../../cib/document/elements.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { pathOf } from '../../../../cib/xml/path.js';
 import { isPlain, loadEngine } from '../../../../cib/xpath/select.js';
 import { elementOfMatch, matchesOf } from '../../../../lib/editing/edits.js';
 import { type ConfiguredObject, enclosingObject, objectAt, scopesOf } from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
+import { withMembers } from '../../selector.js';
 import { select } from '../selection.js';
 
 /** A selected object, or a part of one, such as an operation. */
@@ -39,6 +42,35 @@ export async function subjectsOf(workspace: Workspace, selectors: readonly strin
   const objects = select(workspace, selectors);
   if (objects.length === 0) throw new CibError('ENXIO', `${selectors.join(' ')} selects no object`);
   return objects.map((object) => ({ object, prefix: '' }));
+}
+
+const OPERATION_PATH = /^(monitor|start|stop|promote|demote|notify|reload|reload-agent|migrate_to|migrate_from)(\.|$)/;
+
+/**
+ * The subjects that a path applies to. A tag stands for its resources, and for an operation so does a container. A
+ * pattern such as `shop*` also matches constraints, which the paths of resources skip.
+ */
+export function subjectsFor(
+  workspace: Workspace,
+  subjects: readonly Subject[],
+  selectors: readonly string[],
+  path: string,
+): readonly Subject[] {
+  // The other members of a related or changed tag are not meant.
+  if (selectors.some((word) => isXpath(word) || /^related:|^changed$/.test(word))) return subjects;
+  // `notify` alone is a clone's meta attribute.
+  const isOperation = OPERATION_PATH.test(path) && path !== 'notify';
+  const isExpanded = ({ element: { name } }: ConfiguredObject): boolean =>
+    name === 'tag' || (isOperation && CONTAINERS.has(name));
+  const isForResources = isOperation || /^(meta|params|utilization)\./.test(path);
+  const isSkipped = ({ id, kind }: ConfiguredObject): boolean =>
+    isForResources && kind.section === 'constraints' && !selectors.includes(id);
+  const objects = withMembers(
+    workspace,
+    subjects.map(({ object }) => object),
+    isExpanded,
+  ).filter((object) => !isExpanded(object) && !isSkipped(object));
+  return objects.length > 0 ? objects.map((object) => ({ object, prefix: '' })) : subjects;
 }
 
 async function subjectsAt(workspace: Workspace, expression: string): Promise<Subject[]> {

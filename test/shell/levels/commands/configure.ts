@@ -130,6 +130,17 @@ export const CONFIGURE_ROWS: LevelRows = {
       },
       { run: 'configure rename vip c', fails: true, prints: 'ERROR: c: id is already in use\n' },
     ],
+    copy: [
+      {
+        run: 'configure copy vip x x.ip=10.0.0.2',
+        prints: /x cannot start until you run `configure delete x-unfinished`/,
+        changes: [
+          '+ resources <primitive id="x" class="ocf" provider="heartbeat" type="Thing"><instance_attributes id="x-params"><nvpair id="x-params-ip" name="ip" value="10.0.0.2"/></instance_attributes><operations><op id="x-monitor-10s" name="monitor" interval="10s" timeout="20s"/></operations></primitive>',
+          '+ constraints <rsc_location id="x-unfinished" rsc="x" resource-discovery="never"><rule score="-INFINITY" id="x-unfinished-rule"><expression operation="defined" attribute="#uname" id="x-unfinished-rule-expression"/></rule></rsc_location>',
+        ],
+      },
+      { run: 'configure copy vip x', fails: true, prints: /x needs its own x.params.ip/ },
+    ],
     erase: [
       {
         run: 'configure erase',

@@ -1,0 +1,94 @@
+/** Adds and removes the members of tags and resource sets, and fencing levels. */
+import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
+import { dropReference, hasNoEffect } from '../../../cib/references/constraints.js';
+import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/view.js';
+import { Element, positionOf } from '../../../cib/xml/element.js';
+import { FENCING_TOPOLOGY, noSuchObject, withIds } from '../../../lib/editing/objects.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
+import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
+import { parseTarget, targetOf } from '../../syntax/kinds/fencing_topology.js';
+
+export interface MemberEdit {
+  readonly action: 'add' | 'remove';
+  readonly item: string;
+  readonly place: { readonly where: 'after' | 'before'; readonly member: string } | undefined;
+}
+
+const invalid = (text: string): CibError => new CibError('EINVAL', text);
+
+/** @param owner a tag or a constraint */
+export function editReferences(editor: ConfigurationEditor, owner: Element, { action, item, place }: MemberEdit): void {
+  const isTag = owner.name === 'tag';
+  const [lists, name] = isTag ? [[owner], 'obj_ref'] : [owner.elements('resource_set'), 'resource_ref'];
+  if (lists.every((list) => list.has('id-ref')))
+    throw invalid(`${owner.id} has no resource set of its own: use \`edit ${owner.id}\``);
+  const referencesTo = (id: string): Element[] =>
+    lists.flatMap((list) => list.elements(name)).filter((each) => each.id === id);
+  if (action === 'remove') {
+    const references = referencesTo(item);
+    if (references.length === 0) throw invalid(`${item} is not member of ${owner.id}`);
+    for (const reference of references) {
+      if (isTag) editor.detach(reference);
+      else dropReference(editor, reference);
+    }
+    if (isTag ? !owner.child(name) : hasNoEffect(editor, owner))
+      throw invalid(`${owner.id} would have no effect without ${item}: use \`delete ${owner.id}\``);
+    return;
+  }
+  const added = editor.findResource(item)?.element;
+  if (!added) throw noSuchObject(item);
+  if (!RESOURCES_AND_TEMPLATES.has(added.name) && (isTag || added.name !== 'tag'))
+    throw invalid(`${item} is not a resource`);
+  if (referencesTo(item).length > 0) throw invalid(`${item} is already a member of ${owner.id}`);
+  const [sibling, second] = place ? referencesTo(place.member) : [];
+  if (place && !sibling) throw invalid(`${place.member} is not member of ${owner.id}`);
+  if (second || (!sibling && lists.length > 1))
+    throw invalid(`${owner.id} has several sets: add \`after\` or \`before\` and a member that is in only one of them`);
+  const position = sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0);
+  editor.insert((sibling?.parent ?? lists[0]) as Element, new Element(name, { id: item }), position);
+}
+
+const indexOf = (level: Element | undefined): number => Number(level?.get('index') ?? 0);
+
+/** A level is named by its devices, as in the statement. Other levels keep their index unless it is needed. */
+export function editLevels(editor: ConfigurationEditor, given: string, { action, item, place }: MemberEdit): void {
+  const node = editor.nodeName(given.replace(/:$/, ''));
+  const attributes = node === undefined ? parseTarget(given) : { target: node };
+  if (!attributes || (action === 'add' && node === undefined && 'target' in attributes))
+    throw invalid(`invalid target '${given}': expected a node, pattern:<regex> or attr:<name>=<value>`);
+  const level = new Element('fencing-level', attributes);
+  const keyOf = (each: Element): string | undefined => each.get('target')?.toLowerCase() ?? targetOf(each);
+  const topology = editor.section(FENCING_TOPOLOGY.element);
+  const levels = topology.elements().filter((each) => keyOf(each) === keyOf(level));
+  levels.sort((a, b) => indexOf(a) - indexOf(b));
+  const devices = levels.map((each) => each.get('devices'));
+  const rankOf = (wanted: string): number => {
+    if (devices.includes(wanted)) return devices.indexOf(wanted);
+    throw invalid(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
+  };
+  if (action === 'remove') {
+    editor.detach(levels[rankOf(item)] as Element);
+    if (topology.child(level.name)) return;
+    editor.detach(topology);
+    editor.markRemoved(FENCING_TOPOLOGY.name);
+    return;
+  }
+  if (devices.includes(item)) throw invalid(`${node ?? given} already has the fencing level ${item}`);
+  for (const id of item.split(',')) {
+    const device = editor.findResource(id)?.element;
+    if (device?.name !== 'primitive' || !resourceView(device).isFenceDevice)
+      throw invalid(`'${id}' is not a fence device`);
+  }
+  const rank = place ? rankOf(place.member) + (place.where === 'after' ? 1 : 0) : levels.length;
+  const [previous, next] = [levels[rank - 1], levels[rank]];
+  let index = indexOf(previous) + 1;
+  level.set('index', String(index)).set('devices', item);
+  editor.insert(
+    topology,
+    withIds(editor, level, 'fencing'),
+    next ? positionOf(next) : previous && positionOf(previous) + 1,
+  );
+  for (const later of levels.slice(rank)) if (indexOf(later) <= index) editor.set(later, 'index', String(++index));
+  if (index > HIGHEST_LEVEL) throw invalid(`cannot add a fencing level: the highest index is ${HIGHEST_LEVEL}`);
+}

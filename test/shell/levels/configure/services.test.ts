@@ -1,0 +1,131 @@
+import t, { type Test } from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { routeOf } from '../../../../shell/terminal/route.js';
+import type { Bench } from '../../harness.js';
+import { clusterBench, installAgent } from '../cluster.js';
+
+async function configuring(t: Test, setup: string): Promise<Bench> {
+  const directory = t.testdir();
+  installAgent(directory);
+  const on = clusterBench(directory, { options: { force: true } });
+  for (const line of ['configure', ...setup.split('; ')]) t.ok(await on.run(line), `${line}: ${on.output()}`);
+  return on;
+}
+
+async function statements({ run, output }: Bench): Promise<string[]> {
+  await run('show');
+  return output()
+    .replace(/ \\\n\s+/g, ' ')
+    .split('\n');
+}
+
+const guard = (id: string): string =>
+  `+location ${id}-unfinished ${id} resource-discovery=never rule -inf: defined #uname`;
+const H = ['+primitive h-a Thing', '+primitive h-b Thing', '+group h h-a h-b', guard('h')];
+const NO_G = ['-primitive a Thing', '-primitive b Thing meta target-role=Stopped', '-group g a b'];
+const DEVICES = 'primitive f1 stonith:fence_x; primitive f2 stonith:fence_x';
+const LEVELS = `${DEVICES}; fencing_topology alpha: f1`;
+
+/** A command without changes must fail. */
+const EDITS: readonly (readonly [setup: string, line: string, changes: readonly string[], prints?: RegExp])[] = [
+  ['order g-late Mandatory: vip g', 'copy g h', [...H, '+order h-late Mandatory: vip h']],
+  ['order o Mandatory: g vip; location cli-prefer-g g inf: beta', 'copy g h', H, /o is not copied/],
+  ['order o Mandatory: vip g c', 'copy g h', [...H, '+order h-o Mandatory: vip h'], /leaves out c/],
+  ['colocation o inf: ( g vip ) c', 'copy g h', [...H, '+colocation h-o inf: h c']],
+  ['tag t g vip; order o Mandatory: c t', 'copy g h', [...H, '+order h-o Mandatory: c h'], /not added to t/],
+  ['location l /^g/ 5: beta; location all /./ 1: beta', 'copy g h', [...H, '+location h-l h 5: beta']],
+  ['location l g 5: beta; tag h-l vip', 'copy g h', [...H, '+location h-l-0 h 5: beta']],
+  ['rename c d-clone', 'copy d-clone x-clone', ['+primitive x Thing', '+clone x-clone x', guard('x-clone')]],
+  [
+    'set d.params.speed lrm://',
+    'copy d x',
+    ['+primitive x Thing params speed="lrm://"', guard('x')],
+    /cibsecret.* x speed/,
+  ],
+  ['set a.meta.remote-node a-vm', 'copy a x', ['+primitive x Thing meta remote-node=x-vm', guard('x')]],
+  [
+    'location l a resource-discovery=exclusive 1: beta',
+    'copy a x',
+    ['+primitive x Thing meta is-managed=false', '+location x-l x resource-discovery=exclusive 1: beta', guard('x')],
+  ],
+  ['tag h-a vip', 'copy g h', [], /h-a is already in use/],
+  ['', 'copy g h h-a.nonsense=1', [], /not found/],
+  ['', 'copy vip x vip.ip=1', [], /starts with one of x/],
+  ['', 'copy both x', [], /expected a primitive/],
+  ['order o Mandatory: vip g', 'delete -r g a', [...NO_G, '-order o Mandatory: vip g']],
+  ['clone k g; tag t k', 'delete --recursive t', [...NO_G, '-clone k g', '-tag t k']],
+  ['', 'delete g', ['-group g a b']],
+  ['', 'delete a* b*[!h] [b]', NO_G],
+  ['', 'modgroup both add g before c', ['-tag both vip c', '+tag both vip g c']],
+  ['', 'modgroup both remove c', ['-tag both vip c', '+tag both vip']],
+  ['tag t g', 'modgroup t remove g', [], /delete t/],
+  ['order o ( vip c ) g', 'modgroup o add p after c', ['-order o ( vip c ) g', '+order o ( vip c p ) g']],
+  ['order o ( vip c ) g', 'modgroup o add p', [], /several sets/],
+  ['order o vip c p g', 'modgroup o remove c', ['-order o vip c p g', '+order o vip p g']],
+  [DEVICES, 'modgroup fencing_topology add alpha f1,f2', ['+fencing_topology alpha: f1,f2']],
+  [
+    LEVELS,
+    'modgroup fencing_topology add alpha: f2 before f1',
+    ['-fencing_topology alpha: f1', '+fencing_topology alpha: f2 f1'],
+  ],
+  [LEVELS, 'modgroup fencing_topology remove alpha: f1', ['-fencing_topology alpha: f1']],
+  [LEVELS, 'modgroup fencing_topology add alpha: vip', [], /not a fence device/],
+  [LEVELS, 'modgroup fencing_topology add gamma: f1', [], /invalid target/],
+];
+
+for (const [setup, line, changes, prints = /^/] of EDITS) {
+  t.test(`${setup}: ${line}`, async (t) => {
+    const on = await configuring(t, `${setup}; commit`);
+    const before = await statements(on);
+    t.equal(await on.run(line), changes.length > 0);
+    t.match(on.output(), prints);
+    t.ok(await on.run('commit'), on.output());
+    const after = await statements(on);
+    const only = (mark: string, these: string[], others: string[]): string[] =>
+      these.flatMap((each) => (others.includes(each) ? [] : mark + each));
+    t.same([...only('-', before, after), ...only('+', after, before)].sort(), changes.toSorted());
+  });
+}
+
+for (const id of ['vip', 'g', 'p', 'box']) {
+  t.test(`a copy of ${id} is neither probed nor started until it is released`, async (t) => {
+    const bundle = 'primitive in Thing; bundle box docker image=i network ip-range-start=10.1.1.1 primitive in';
+    const { run, saved } = await configuring(t, `${bundle}; property stonith-enabled=false; copy ${id} new; commit`);
+    const tasks = (): string[] =>
+      [...schedule(parseXml(saved()), { now: 1_000_000 }).actions]
+        .filter(
+          ({ resource, node, optional, runnable }) => resource?.id.startsWith('new') && node && runnable && !optional,
+        )
+        .map(({ task }) => task);
+    t.same(tasks(), []);
+    t.ok(await run('delete new-unfinished', 'commit'));
+    t.match(tasks().join(), /start/);
+  });
+}
+
+for (const word of ['g', 't', 'tag:t', 'g*']) {
+  t.test(`${word} selects the members of g`, async (t) => {
+    const { run, output } = await configuring(t, 'tag t g; location g-home g 1: beta; up');
+    for (const [line, prints] of [
+      [`configure set ${word} stop.timeout 90s`, /2 of 2 objects changed/],
+      [`configure show flat ${word}`, /a.stop.timeout 90s.*b.stop.timeout 90s/s],
+      [`configure default-timeouts ${word}`, /^/],
+      [`get resources ${word}`, /^a\t.*\nb\t.*\n$/],
+      [`expect ${word} stopped`, /^$/],
+      [`resource locate ${word}`, /g is NOT running/],
+      [`resource stop ${word}`, /^/],
+    ] as const) {
+      t.ok(await run(line), line);
+      t.match(output(), prints, line);
+    }
+    t.notOk(await run('expect both started'), 'only one resource of the tag runs');
+  });
+}
+
+t.test('the prompt routes get and copy', async (t) => {
+  const { stack } = (await configuring(t, '')).session;
+  t.equal((await routeOf(stack, 'get failures')).depth, 1);
+  t.equal((await routeOf(stack, 'get stonith-enabled')).depth, 2);
+  t.equal((await routeOf(stack.slice(0, 1), 'copy /etc/hosts')).inferred, 'cluster copy');
+});
