@@ -115,7 +115,7 @@ function orders({ orderings }: Cluster, idOf: IdOf): Dependency[] {
   );
   return stated.filter(isForward).flatMap((ordering) => {
     const { thenResource, firstResource, firstAction, flags } = ordering;
-    const firsts = firstResource ? [ordering] : (before.get(firstAction) ?? []);
+    const firsts = firstResource ? [ordering] : ((firstAction && before.get(firstAction)) ?? []);
     return firsts.flatMap(({ firstResource: first, firstTask }): Dependency | [] => {
       if (!first || !thenResource) return [];
       return {
