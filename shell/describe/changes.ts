@@ -1,5 +1,6 @@
 /** The last changes of an object, from the cluster's journal. */
 import { ignoreCibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
 import { pastChanges, readJournal, revisionOf } from '../../lib/editing/journal.js';
 
@@ -18,11 +19,14 @@ const MAX_SEARCHED = 100;
 /** Newest first. Undefined if there is no journal, or the user may not read it. */
 export async function recentChanges(
   client: CibClient,
+  cib: Element,
   id: string,
   secret?: RegExp,
 ): Promise<RecentChange[] | undefined> {
   if (!liveSource(client)) return undefined;
-  const journal = await readJournal(client, { configuration: true, last: MAX_SEARCHED }, secret).catch(ignoreCibError);
+  const journal = await readJournal(client, { configuration: true, last: MAX_SEARCHED }, secret, cib).catch(
+    ignoreCibError,
+  );
   if (!journal) return undefined;
   const changes: RecentChange[] = [];
   for (const { entry } of pastChanges(journal, id)) {

@@ -8,10 +8,10 @@ import type { Session } from '../session.js';
 export const wholeCib = async (session: Session): Promise<Element> => queryCib(await session.cib());
 
 /** The current CIB, upgraded to a schema that the scheduler supports. */
-export async function currentCib(session: Session): Promise<Element> {
+export async function currentCib(session: Session, stored?: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
 
-  return (await upgradeConfigured(await wholeCib(session))).root;
+  return (await upgradeConfigured(stored ?? (await wholeCib(session)))).root;
 }
 
 /** `currentCib` as it would be after a commit of the staged edits. */

@@ -80,15 +80,19 @@ export interface Journal {
   readonly entries: readonly JournalEntry[];
 }
 
-/** @param secret the names whose values are masked in the recorded commands */
+/**
+ * @param secret the names whose values are masked in the recorded commands
+ * @param known the client's CIB, if the caller has just read it
+ */
 export async function readJournal(
   client: CibClient,
   range: HistoryRange = {},
   secret = configuredSecrets(),
+  known?: Element,
 ): Promise<Journal> {
   const cluster = liveSource(client);
   if (!cluster) throw noHistory(client);
-  const current = await queryCib(cluster);
+  const current = (cluster === client && known) || (await queryCib(cluster));
   const entries = (await cluster.history(range)).map((entry) => maskedEntry(entry, secret));
   // Changes may have been made between the two requests.
   const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));

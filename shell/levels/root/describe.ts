@@ -4,6 +4,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { existingId } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { AT_HELP, readRuleTime } from '../rule-time.js';
+import { wholeCib } from '../schedule.js';
 import { clusterFor } from './get.js';
 
 const SUBJECT = existingId('<id>', (sources) => [...sources.resources(), ...sources.nodes()]);
@@ -41,8 +42,9 @@ ${AT_HELP} The state and the failures remain the present ones.`,
     const { describe } = await import('../../describe/description.js');
     const { recentChanges } = await import('../../describe/changes.js');
     const secret = await (await import('../secrets.js')).secretNames(session);
-    const found = describe(await clusterFor(session, true), question, secret);
-    const value = { ...found, changes: await recentChanges(await session.cib(), found.id, secret) };
+    const stored = await wholeCib(session);
+    const found = describe(await clusterFor(session, true, stored), question, secret);
+    const value = { ...found, changes: await recentChanges(await session.cib(), stored, found.id, secret) };
     if (session.options.format !== 'text') return { value };
     return { value: (await import('../../describe/text.js')).descriptionText(value) };
   },

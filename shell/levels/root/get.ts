@@ -1,4 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import { COLUMNS, type Column, type TableName } from '../../../lib/status/rows/columns.js';
 import { either, list, object, orNull, type Shape } from '../../answer/shape.js';
@@ -79,9 +80,9 @@ ${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(
 
 An <id> selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
 
-export async function clusterFor(session: Session, needsConstraints: boolean): Promise<Cluster> {
+export async function clusterFor(session: Session, needsConstraints: boolean, stored?: Element): Promise<Cluster> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
-  let cib = await currentCib(session);
+  let cib = await currentCib(session, stored);
   if (cib.get('have-quorum') === '0' && (await session.cib()).backend === 'live')
     cib = (await import('../../../lib/hosts/corosync/unrecorded.js')).withUnrecordedNodes(cib, session.env);
   const cluster = unpack(cib, { now: session.now().getTime(), noCounts: true });
