@@ -16,7 +16,7 @@ export async function editText(
   session: Session,
   text: string,
   name: string,
-  check: (text: string) => Promise<void> | void,
+  check: (text: string) => unknown,
 ): Promise<string | undefined> {
   if (!session.console.runInTerminal) throw new CibError('ENOTSUP', 'edit not allowed in batch mode');
   return withTemporaryDirectory('crm-', async (directory) => {
