@@ -40,8 +40,9 @@ export function splitTime(words: readonly string[]): { when: string; ids: string
   const isOfTime = (word: string, at: number): boolean =>
     TIME_WORD.test(word) ||
     word === 'Z' ||
-    (/^(?:\d+(?:st|nd|rd|th|\.)?|an?)$/.test(words[at - 1] ?? '') && (UNIT.test(word) || MONTH.test(word)));
-  const length = /^\d+\.\d\S* \D/.test(words.join(' ')) ? 1 : Math.max(1, words.findLastIndex(isOfTime) + 1);
+    (/^(?:\d+(?:st|nd|rd|th|\.\d*)?|an?)$/.test(words[at - 1] ?? '') && (UNIT.test(word) || MONTH.test(word)));
+  const isRevision = /^\d+\.\d\S* \D/.test(words.join(' ')) && !UNIT.test(words[1] ?? '') && words[1] !== 'ago';
+  const length = isRevision ? 1 : Math.max(1, words.findLastIndex(isOfTime) + 1);
   return { when: words.slice(0, length).join(' '), ids: words.slice(length) };
 }
 

@@ -15,7 +15,7 @@ export const COPY = command({
   summary: 'Copy a resource with its members and constraints',
   help: [
     'The new id replaces the old one in the ids of members and constraints; an id without it gets it as a prefix. Lists the unique parameters and secrets that the copy needs. Set them with `set`, or append them as <path>=<value>.',
-    'The constraint NEW-unfinished keeps the cluster from probing or starting the copy, which may still have the address or device of the original. Delete that constraint when the copy is ready, before or after the commit.',
+    'The constraint NEW-unfinished keeps the cluster from probing or starting the copy, which may still have the address or device of the original. Delete that constraint when the copy is ready, and before you put it into a group.',
     'The copy depends on the same resources as the original, also through sets and tags. Constraints that make other resources depend on the original are not copied, nor are stops, maintenance mode, moves, bans and traces. The copy joins no group, tag, fencing level or ACL. Templates and id-refs to other objects stay shared.',
   ].join('\n\n'),
   examples: ['copy vip vip2 vip2.params.ip=192.168.1.21'],
@@ -23,7 +23,7 @@ export const COPY = command({
   async run({ from, to, assignments }, session) {
     const workspace = await session.workspace();
     const { stageCopy } = await import('./copy/stage.js');
-    const { guardId } = await import('./copy/constraints.js');
+    const { guardId } = await import('./copy/guard.js');
     const { remainingSteps } = await import('./copy/remaining.js');
     const { stage } = await import('./paths/stage.js');
     const messages: Message[] = [];

@@ -1,4 +1,7 @@
+import { RESOURCES } from '../../../cib/document/elements.js';
+import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { isOptions, NODE, TAG } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { noteActualId } from '../../clone-ids.js';
@@ -6,6 +9,7 @@ import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import { isSelector, objectsOf, resourceIds } from '../selector.js';
+import { requireFinished } from './copy/guard.js';
 import { SELECTOR } from './selection.js';
 
 const FORCE = ['-f', '--force'];
@@ -24,11 +28,19 @@ const ID: Expectation = {
         : sources.ids().map((text) => ({ text })),
 };
 
-/** Only its own id deletes a node or a set of options. A selector without a match stays, and is reported as missing. */
+/**
+ * Only its own id deletes a node or a set of options. A pattern spares what other services may use too: templates, and the
+ * constraints that the deletion of its resources adapts. A selector without a match stays, and is reported as missing.
+ */
 function idsOf(workspace: Workspace, text: string): string[] {
   const objects = isSelector(text) && !workspace.find(text) ? objectsOf(workspace, text) : [];
-  const ids = objects.flatMap(({ id, kind }) =>
-    kind === NODE || isOptions(kind) || workspace.find(id)?.kind !== kind ? [] : id,
+  const matched = new Set(objects.flatMap(({ id, element }) => (RESOURCES.has(element.name) ? id : [])));
+  const isShared = (element: Element): boolean =>
+    isConstraint(element)
+      ? resourcesOf(element).some((id) => matched.has(id))
+      : element.name === 'template' && !text.startsWith('type:');
+  const ids = objects.flatMap(({ id, kind, element }) =>
+    kind === NODE || isOptions(kind) || isShared(element) || workspace.find(id)?.kind !== kind ? [] : id,
   );
   return ids.length > 0 ? ids : [text];
 }
@@ -37,7 +49,7 @@ export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. With --force, these selectors need --recursive.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
   grammar: { ...many(word(ID), 1), usage: '[--force] [--recursive] <id> [<id> ...]' },
   async run(words, session) {
@@ -45,8 +57,17 @@ export const DELETE = command({
     const force = session.options.force || words.some((text) => FORCE.includes(text));
     const isRecursive = words.some((text) => RECURSIVE.includes(text));
     const given = words.filter((text) => !OPTIONS.includes(text));
+    // Older scripts rely on --force ignoring a word that names no object.
+    const ignored = force && !isRecursive ? given.filter((text) => isSelector(text) && !workspace.find(text)) : [];
+    for (const text of ignored)
+      session.say('warning', `${text} is ignored: with --force, a selector needs --recursive`);
     const tags = given.filter((text) => isRecursive && workspace.find(text)?.kind === TAG);
-    const names = [...new Set([...given.flatMap((text) => idsOf(workspace, text)), ...resourceIds(workspace, tags)])];
+    const names = [
+      ...new Set([
+        ...given.flatMap((text) => (ignored.includes(text) ? text : idsOf(workspace, text))),
+        ...resourceIds(workspace, tags),
+      ]),
+    ];
     // With force, a script may be deleting a clone's former id.
     const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
     const [known, unknown] = [ids.filter((id) => workspace.find(id)), ids.filter((id) => !workspace.find(id))];
@@ -56,9 +77,13 @@ export const DELETE = command({
     if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
     const { remove, removeWithMembers } = await import('../../../lib/editing/edits.js');
     if (known.length > 0) {
-      if (given.some(isSelector) || tags.length > 0)
+      if ((ignored.length === 0 && given.some(isSelector)) || tags.length > 0)
         messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
+      const doomed = new Set(known);
       workspace.editInPlace((editor) => {
+        for (const { element } of isRecursive ? [] : known.flatMap((id) => editor.findResource(id) ?? []))
+          if (element.elements().some(({ name, id = '' }) => RESOURCES.has(name) && !doomed.has(id)))
+            requireFinished(editor, element);
         (isRecursive ? removeWithMembers : remove)(editor, known, (text) => messages.push({ level: 'info', text }));
         return [];
       });

@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, noSuchObject, OBJECT_KINDS, TAG } from '../../../lib/editing/objects.js';
-import { constraintFacts, type Workspace } from '../../../lib/editing/workspace.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { objectsOf } from '../selector.js';
@@ -35,29 +35,21 @@ export const select = (workspace: Workspace, selectors: readonly string[]): read
  * As `select`, but `related:` also matches a substring of an agent's name, and what `bearsOn` finds. Only for commands that display the
  * selection: other commands could change an accidental match unnoticed.
  */
-export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] => {
-  const tests = new Map<string, (object: Element) => boolean>();
-  return selectBy(workspace, selectors, (element, name) => {
-    if (!workspace.find(name)) return agentNameContains(element, name);
-    const test = tests.get(name) ?? bearsOn(workspace, name);
-    tests.set(name, test);
-    return usesAgent(element, name) || test(element);
-  });
-};
+export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
+  selectBy(workspace, selectors, (element, name) =>
+    workspace.find(name)
+      ? usesAgent(element, name) || bearsOn(workspace, element, name)
+      : agentNameContains(element, name),
+  );
 
-/** Tests whether an object names a node, is a resource's template, or constrains it by a container, tag or pattern. */
-function bearsOn(workspace: Workspace, name: string): (object: Element) => boolean {
+/** Whether an object names a node, or is a constraint on a container of a resource. */
+function bearsOn(workspace: Workspace, object: Element, name: string): boolean {
   if (workspace.isNode(name))
-    return (object) => !CONTAINERS.has(object.name) && object.some((part) => namesOf(part, 'node').includes(name));
+    return !CONTAINERS.has(object.name) && object.some((part) => namesOf(part, 'node').includes(name));
   const resource = workspace.findResource(name)?.element;
-  if (!resource || (resource.name !== 'primitive' && !CONTAINERS.has(resource.name))) return () => false;
-  const view = resourceView(resource);
-  const template = view.template?.id;
-  const constraints = new Set(constraintFacts(workspace, view).map(({ source }) => source));
-  return (object) =>
-    isConstraint(object)
-      ? constraints.has(object.id ?? '') || resourcesOf(object).some((id) => id === view.parent?.id || id === template)
-      : object.name === 'template' && object.id === template;
+  if (!resource || !isConstraint(object)) return false;
+  const { parent, top } = resourceView(resource);
+  return resourcesOf(object).some((id) => id === parent?.id || id === top.id);
 }
 
 /** As `select`, but an id or pattern may match nothing. */

@@ -71,7 +71,11 @@ export const CONSTRAINTS = command({
     if (!(await showTool(session, 'crm_resource', ['-a', '-r', id]))) return succeeded(false);
     const { omittedConstraints } = await import('../../describe/constraints.js');
     const cib = await currentCib(session);
-    for (const text of omittedConstraints(cib, id, session.now().getTime())) session.say('info', text);
+    for (const text of omittedConstraints(cib, id, session.now().getTime())) {
+      // Scripts parse the tool's output.
+      if (session.answer || session.isOnTerminal) session.say('info', text);
+      else session.console.err(`INFO: ${text}\n`);
+    }
     return succeeded(true);
   },
 });

@@ -1,4 +1,5 @@
 /** Chooses the constraints of a copy: it depends on all that the original depends on, and nothing depends on it. */
+
 import { posixPattern } from '../../../../cib/posix/pattern.js';
 import {
   dropReference,
@@ -15,6 +16,7 @@ import { Element } from '../../../../cib/xml/element.js';
 import type { Configuration } from '../../../../lib/editing/workspace.js';
 import { isAgentConstraint } from '../../../plan/maintained.js';
 import { resourceIds } from '../../selector.js';
+import { guardId } from './guard.js';
 
 export interface Copying {
   readonly configuration: Configuration;
@@ -24,9 +26,6 @@ export interface Copying {
   readonly names: ReadonlyMap<string, string>;
   say(level: 'info' | 'warning', text: string): void;
 }
-
-/** The id of the constraint that keeps a copy from being probed or started. */
-export const guardId = (resource: string): string => `${resource}-unfinished`;
 
 export function matchesPattern(location: Element, id: string): boolean {
   const pattern = location.get('rsc-pattern');

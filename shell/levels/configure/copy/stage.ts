@@ -1,4 +1,5 @@
 /** Adds the copy of a resource to a configuration. */
+
 import { ATTRIBUTE_SETS, RESOURCES } from '../../../../cib/document/elements.js';
 import { rewrite } from '../../../../cib/references/names.js';
 import { isReferable } from '../../../../cib/references/tree.js';
@@ -10,7 +11,8 @@ import { enclosingObject, isValidId, noSuchObject, withIds } from '../../../../l
 import type { Configuration, ConfigurationEditor } from '../../../../lib/editing/workspace.js';
 import { knownState } from '../../../plan/maintained.js';
 import { OF_RESOURCE } from '../../../plan/operations.js';
-import { type Copying, constraintsFor, guardId, matchesPattern } from './constraints.js';
+import { type Copying, constraintsFor, matchesPattern } from './constraints.js';
+import { guardId } from './guard.js';
 import { idReplacer, stemsOf } from './ids.js';
 
 const TRACE_PARAMETERS = ['trace_ra', 'trace_dir'];
@@ -107,8 +109,15 @@ function reportMemberships({ configuration, names, to, say }: Copying, original:
   const lists = [...names.keys()].flatMap(usersOf).filter(({ kind }) => kind.section !== 'constraints');
   const ids = new Set([...(resource.parent ? [resource.parent] : []), ...lists].map(({ id }) => id));
   if (ids.size > 0) say('info', `${to} is not added to ${[...ids].join(', ')}`);
+  for (const id of new Set(resource.parent ? [resource.parent.id, resource.top.id] : [])) {
+    const omitted = usersOf(id).flatMap((each) => (each.kind.section === 'constraints' ? each.id : []));
+    if (omitted.length > 0) say('warning', `the constraints of ${id} are not copied: ${omitted.join(', ')}`);
+  }
   for (const template of new Set(resource.within().flatMap((each) => each.template?.id ?? [])))
     for (const { id, kind } of usersOf(template))
       if (kind.section === 'constraints')
-        say('warning', `${id} also applies to ${to}, through the template ${template}`);
+        say(
+          'warning',
+          `${id} also applies to ${to}, through the template ${template}; whatever it makes depend on ${to} stops until that runs`,
+        );
 }

@@ -68,7 +68,17 @@ t.test('a dropped deletion warns of its constraints, and merges with a later cha
 });
 
 t.test('ids are not taken for a part of a time', async (t) => {
-  for (const when of ['0.1.0', '14:30', '1 hour ago', '2 hours', '23 aug', 'Aug 23 14:30 UTC'])
+  for (const when of [
+    '0.1.0',
+    '14:30',
+    '1 hour ago',
+    '1.5 hours ago',
+    '1.5h ago',
+    '1.5 days',
+    '2 hours',
+    '23 aug',
+    'Aug 23 14:30 UTC',
+  ])
     for (const ids of [[], ['mongo'], ['mariadb1', 'd']])
       t.same(splitTime([...when.split(' '), ...ids]), { when, ids });
 });
