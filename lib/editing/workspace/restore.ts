@@ -8,6 +8,7 @@ import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, enclosingObject, noSuchObject, objectAt, objectName } from '../objects/configured.js';
 import { type Configuration, ConfigurationEditor } from './configuration.js';
 import { rename } from './rename.js';
+import { revivedDependants } from './revive.js';
 
 const objectOf = (element: Element): ConfiguredObject => enclosingObject(element) as ConfiguredObject;
 const nameOf = (element: Element): string => objectName(objectOf(element));
@@ -59,10 +60,13 @@ export function restoreObjects(
   const known = new Set([...problemsOf(editor), ...problemsOf(past)]);
   const revived = [...wanted].filter((element) => !counterpart(editor, element));
   replaceObjects(editor, past, wanted, created);
+  const dependants = revivedDependants(editor, past, revived, reused);
+  if (dependants) replaceObjects(editor, dependants.source, dependants.wanted, dependants.copies);
   const problems = problemsOf(editor).filter((text) => !known.has(text));
   if (problems.length > 0)
     throw new CibError('EINVAL', 'the result would be invalid; nothing was changed', {}, problems);
   const warnings = revived.flatMap((element) => lostReferences(editor, past, objectOf(element).id));
+  warnings.push(...[...wanted].flatMap((element) => keptMembership(editor, element)));
   for (const [from, to] of presentIds) {
     if (!wanted.has(past.find(to)?.element as Element) || !editor.find(to)) continue;
     for (const id of rename(editor, to, from, ignoreRemark)) editor.changed.add(id);
@@ -152,7 +156,16 @@ function problemsOf(editor: ConfigurationEditor): string[] {
   return [...problems];
 }
 
-/** A deletion also removes constraints and entries of tags, which do not return by themselves. */
+/** The list of members belongs to the container, so restoring only a member does not move it. */
+function keptMembership(present: Configuration, earlier: Element): string[] {
+  const [before, now] = [containerOf(earlier), containerOf(counterpart(present, earlier) ?? earlier)];
+  if (before?.id === now?.id) return [];
+  const place = now ? `in ${nameOf(now)}` : `outside ${nameOf(before as Element)}`;
+  const ids = [now, before].flatMap((container) => container?.id ?? []);
+  return [`${earlier.id} stays ${place}: name ${ids.join(' and ')} too to move it back`];
+}
+
+/** Warns of the references that a deletion removed and that could not be restored. */
 function lostReferences(present: Configuration, past: Configuration, id: string): string[] {
   const referrersIn = (configuration: Configuration): Set<string> =>
     new Set(configuration.referrersOf(id).flatMap((element) => enclosingObject(element)?.id ?? []));

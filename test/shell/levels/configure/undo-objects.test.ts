@@ -16,7 +16,15 @@ const CASES: [string, string, string | RegExp][] = [
   ['group n c; clone m n', 'm', ''],
   ['tag n a c', 'n', ''],
   ['delete vip', 'web-with-vip vip vip-on-alpha', ''],
-  ['delete web', 'web', 'delete web-with-vip'],
+  ['delete web', 'web', ''],
+  ['delete web vip', 'vip', 'delete web'],
+  ['order o c g k; tag t g c; commit; delete -r g', 'g', ''],
+  ['order o c g k; tag t g c; commit; delete g a b', 'g', ''],
+  ['order o c g; location cli-ban-g-on-alpha g -inf: alpha; commit; delete g', 'g', ''],
+  ['tag t c; order o t g; commit; delete c', 'c', ''],
+  ['order o c g k web; commit; delete c web', 'c', 'delete web'],
+  ['tag t c g; commit; delete c; modgroup t add k', 'c', 'modgroup t remove c; modgroup t add k'],
+  ['tag t c; order o t g; commit; delete c; primitive t lsb:x', 'c', 'delete t; primitive t lsb:x'],
   ['rename vip ip; set ip.meta.priority 1', 'ip', ''],
   ['rename vip ip', 'vip', ''],
   ['rename vip ip; delete vip-on-alpha', 'vip-on-alpha', 'rename vip ip'],
@@ -52,19 +60,26 @@ for (const [edits, ids, expected] of CASES) {
     const result = await shown(`undo ${ids}`);
     t.equal(session.openWorkspace?.isChanged, expected !== '');
     t.equal(await shown('undo'), staged);
-    t.equal(result, await shown('refresh', expected));
+    t.equal(result, await shown('refresh', ...expected.split('; ')));
   });
 }
 
 t.test('a dropped deletion warns of its constraints, and merges with a later change', async (t) => {
   const { run, output, session } = bench(t.testdir(), { options: { force: true } });
-  await run('configure', 'delete web');
+  await run('configure', 'delete web vip');
   t.match(JSON.stringify(await complete(session, 'undo w')), '"web"');
   await run('undo web');
   t.match(output(), 'web returns without web-with-vip');
   await session.runTool('crm_resource', ['-r', 'web', '--meta', '-p', 'priority', '-v', '4']);
   t.ok(await run('commit', 'show web'));
   t.match(output(), /^(?!.*conflict).*priority=4/s);
+});
+
+t.test('a resource that stays in or out of a group is reported', async (t) => {
+  const { run, output } = bench(t.testdir(), { options: { force: true } });
+  await run('configure', ...SETUP, 'modgroup g add c', 'modgroup g remove a', 'set c.meta.priority 1');
+  t.ok(await run('undo c a'));
+  t.match(output(), /c stays in group g: name g too.*a stays outside group g: name g too/s);
 });
 
 t.test('ids are not taken for a part of a time', async (t) => {
