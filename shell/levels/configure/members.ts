@@ -1,9 +1,10 @@
 /** Adds and removes the members of tags and resource sets, and fencing levels. */
 import { RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
-import { dropReference, hasNoEffect } from '../../../cib/references/constraints.js';
+import { dropReference, hasNoEffect, isTagOrTemplate } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
+import { constraintsOn } from '../../../lib/editing/edits.js';
 import { FENCING_TOPOLOGY, noSuchObject, withIds } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
@@ -17,8 +18,34 @@ export interface MemberEdit {
 
 const invalid = (text: string): CibError => new CibError('EINVAL', text);
 
-/** @param owner a tag or a constraint */
-export function editReferences(editor: ConfigurationEditor, owner: Element, { action, item, place }: MemberEdit): void {
+const PLAIN_ORDER = ['first', 'then', 'first-action', 'then-action'];
+const ANY_ORDER = ['id', 'kind', 'score', 'symmetrical'];
+
+/** Converts an order of two resources to one sequential set, unless that would change its meaning. */
+function convertToSet(editor: ConfigurationEditor, order: Element): void {
+  const [first = '', then = '', action, thenAction = action] = PLAIN_ORDER.map((name) => order.get(name));
+  if ((action ?? 'start') !== (thenAction ?? 'start') || first === then) return;
+  if ([...order.attributes()].some(([name]) => ![...PLAIN_ORDER, ...ANY_ORDER].includes(name))) return;
+  // A set would order the resources of a tag among themselves, and ignores clone-min.
+  if (isTagOrTemplate(editor, first) || isTagOrTemplate(editor, then)) return;
+  const leader = editor.findResource(first)?.element;
+  if (!leader || resourceView(leader).meta.get('clone-min').definitions.length > 0) return;
+  const references = [first, then].map((id) => new Element('resource_ref', { id }));
+  const set = new Element('resource_set', action ? { action } : {}, references);
+  for (const name of PLAIN_ORDER) editor.set(order, name, undefined);
+  editor.insert(order, withIds(editor, set, order.id as string));
+}
+
+/**
+ * @param owner a tag or a constraint
+ * @returns warnings
+ */
+export function editReferences(
+  editor: ConfigurationEditor,
+  owner: Element,
+  { action, item, place }: MemberEdit,
+): string[] {
+  if (action === 'add' && owner.has('first')) convertToSet(editor, owner);
   const isTag = owner.name === 'tag';
   const [lists, name] = isTag ? [[owner], 'obj_ref'] : [owner.elements('resource_set'), 'resource_ref'];
   if (lists.every((list) => list.has('id-ref')))
@@ -34,7 +61,10 @@ export function editReferences(editor: ConfigurationEditor, owner: Element, { ac
     }
     if (isTag ? !owner.child(name) : hasNoEffect(editor, owner))
       throw invalid(`${owner.id} would have no effect without ${item}: use \`delete ${owner.id}\``);
-    return;
+    const lost = isTag ? constraintsOn(editor, owner.id as string).map(({ id }) => id) : [];
+    return lost.length > 0
+      ? [`${item} is no longer constrained by ${lost.join(', ')} through the tag ${owner.id}`]
+      : [];
   }
   const added = editor.findResource(item)?.element;
   if (!added) throw noSuchObject(item);
@@ -47,11 +77,12 @@ export function editReferences(editor: ConfigurationEditor, owner: Element, { ac
     throw invalid(`${owner.id} has several sets: add \`after\` or \`before\` and a member that is in only one of them`);
   const position = sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0);
   editor.insert((sibling?.parent ?? lists[0]) as Element, new Element(name, { id: item }), position);
+  return [];
 }
 
 const indexOf = (level: Element | undefined): number => Number(level?.get('index') ?? 0);
 
-/** A level is named by its devices, as in the statement. Other levels keep their index unless it is needed. */
+/** A level is named by its devices, as in the statement. Indexes without gaps stay without gaps. */
 export function editLevels(editor: ConfigurationEditor, given: string, { action, item, place }: MemberEdit): void {
   const node = editor.nodeName(given.replace(/:$/, ''));
   const attributes = node === undefined ? parseTarget(given) : { target: node };
@@ -68,7 +99,10 @@ export function editLevels(editor: ConfigurationEditor, given: string, { action,
     throw invalid(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
   };
   if (action === 'remove') {
-    editor.detach(levels[rankOf(item)] as Element);
+    const removed = rankOf(item);
+    if (levels.every((each, at) => indexOf(each) === at + 1))
+      for (const later of levels.slice(removed + 1)) editor.set(later, 'index', String(indexOf(later) - 1));
+    editor.detach(levels[removed] as Element);
     if (topology.child(level.name)) return;
     editor.detach(topology);
     editor.markRemoved(FENCING_TOPOLOGY.name);

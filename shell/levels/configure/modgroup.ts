@@ -72,7 +72,7 @@ export const MODGROUP = command({
       }
       const found = editor.findResource(group);
       if (found && hasReferences(found.element)) {
-        editReferences(editor, found.element, input);
+        for (const text of editReferences(editor, found.element, input)) session.say('warning', text);
         return [group];
       }
       if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);

@@ -1,28 +1,52 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { isValidId } from '../../../lib/editing/objects.js';
-import { sequence, word } from '../../grammar/argument.js';
+import { flags, sequence, word } from '../../grammar/argument.js';
 import { existingId, free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import type { Session } from '../../session.js';
+
+const RECURSIVE = flags('--recursive', '-r');
+
+async function warnOfSecrets(session: Session, element: Element | undefined, from: string, to: string): Promise<void> {
+  const { SECRET, SecretStore, storeAdvice } = await import('../../../lib/agents/secrets.js');
+  const { resourceView } = await import('../../../cib/view/resource.js');
+  const parameters = element?.name === 'primitive' ? resourceView(element).parameters : undefined;
+  for (const name of parameters?.names() ?? []) {
+    if (!parameters?.get(name).definitions.some(({ value }) => value === SECRET)) continue;
+    if (SecretStore.of(session.env).has(to, name)) continue;
+    session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start: ${storeAdvice(to, name)}`);
+  }
+}
 
 export const RENAME = command({
   name: 'rename',
   summary: 'Rename an object',
-  help: 'All references to the object are updated. The commit restarts a running primitive and its dependants.',
+  help: 'All references to the object are updated. With --recursive (-r), the name is also replaced in the ids of its members, and of the constraints on it or them; ids without the name stay. The commit restarts a running primitive and its dependants.',
   examples: ['rename vip virtual-ip'],
-  grammar: sequence({ from: word(existingId('<id>', (sources) => sources.ids())), to: word(free('<new id>')) }),
-  async run({ from, to }, session) {
+  grammar: {
+    ...sequence({
+      before: RECURSIVE,
+      from: word(existingId('<id>', (sources) => sources.ids())),
+      to: word(free('<new id>')),
+      after: RECURSIVE,
+    }),
+    usage: '[--recursive] <id> <new id>',
+  },
+  async run({ from, to, before, after }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
     const { rename } = await import('../../../lib/editing/edits.js');
-    workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
-    const { SECRET, SecretStore, storeAdvice } = await import('../../../lib/agents/secrets.js');
-    const { resourceView } = await import('../../../cib/view/resource.js');
-    const element = workspace.findResource(to)?.element;
-    const parameters = element?.name === 'primitive' ? resourceView(element).parameters : undefined;
-    for (const name of parameters?.names() ?? []) {
-      if (!parameters?.get(name).definitions.some(({ value }) => value === SECRET)) continue;
-      if (SecretStore.of(session.env).has(to, name)) continue;
-      session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start: ${storeAdvice(to, name)}`);
-    }
+    const derived =
+      before.size + after.size > 0 ? (await import('./derived-ids.js')).derivedIds(workspace, from, to) : [];
+    const renames = [[from, to] as const, ...derived];
+    workspace.editInPlace((editor) =>
+      renames
+        .flatMap(([old, fresh]) => rename(editor, old, fresh, (remark) => session.say('info', remark)))
+        .filter((id) => derived.length === 0 || editor.find(id)),
+    );
+    for (const [old, fresh] of derived) session.say('info', `renamed ${old} to ${fresh}`);
+    for (const [old, fresh] of renames)
+      await warnOfSecrets(session, workspace.findResource(fresh)?.element, old, fresh);
   },
 });
