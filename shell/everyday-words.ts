@@ -25,6 +25,7 @@ export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'discard, abort, cancel': ['configure refresh', 'configure undo', 'cib reset'],
   'change, modify, update': ['configure set', 'configure unset', 'configure edit'],
   'add, create': ['configure primitive', 'configure group', 'configure clone', 'configure set', 'cluster join'],
+  duplicate: ['configure copy'],
   'remove, destroy': ['configure delete', 'configure unset', 'resource clear', 'cluster remove'],
   'backup, export, dump': ['configure save', 'snapshot', 'cib restore', 'configure load'],
   'revision, revisions, changelog, who': ['cib log', 'cib show', 'configure blame'],

@@ -72,7 +72,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
       ...devices.filter(({ id, agent }) => id !== WATCHDOG_ID && agent !== WATCHDOG_AGENT),
       ...(hasLocalWatchdog ? [self] : []),
     ],
-    levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(parseLevel),
+    levels: levelsIn(cib),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };
@@ -105,6 +105,9 @@ function devicesIn(cluster: Cluster, resource: Resource, node: string): FencingD
   ];
 }
 
+export const levelsIn = (cib: Element): FencingLevel[] =>
+  (cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? []).flatMap(parseLevel);
+
 function parseLevel(level: Element): FencingLevel[] {
   const target = parseTarget(level);
   const index = Number(level.get('index'));
@@ -122,7 +125,7 @@ function parseTarget(level: Element): LevelTarget | undefined {
 }
 
 /** A separate function, so that the closure keeps only the nodes in memory, and not the unpacked cluster. */
-function attributeTest(section: Element | undefined): Configuration['hasAttribute'] {
+export function attributeTest(section: Element | undefined): Configuration['hasAttribute'] {
   return (name, attribute, value) =>
     (section?.elements('node') ?? [])
       .filter((node) => isSameName(node.get('uname') ?? '', name))

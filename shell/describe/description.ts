@@ -25,13 +25,15 @@ import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/row
 import {
   familyOf,
   holdsOn,
+  missingNeedsIn,
   nodeNames,
   primitivesIn,
   serviceRows,
   serviceState,
 } from '../../lib/status/rows/services.js';
 import type { RecentChange } from './changes.js';
-import { type EffectiveSetting, nodeSettings, resourceSettings } from './settings.js';
+import { type Level, levelsOfDevice, levelsOfNode } from './fencing.js';
+import { type EffectiveSetting, nodeSettings, resourceSettings, withOverrides } from './settings.js';
 
 export interface NodeScore {
   /** The constraint, or its rule. */
@@ -59,6 +61,7 @@ export interface Description {
   readonly tags: readonly string[];
   readonly settings: readonly EffectiveSetting[];
   readonly locations: readonly NodeScore[];
+  readonly fencingLevels?: readonly Level[];
   readonly needs: readonly Dependency[];
   readonly neededBy: readonly Dependency[];
   readonly stopsWith: readonly { service: string; whole: boolean; resources: readonly string[] }[];
@@ -85,13 +88,18 @@ interface Sources {
 export function describe(present: Cluster, { id, isNode, at }: Question, secret?: RegExp): Description {
   const sources = { present, ruled: at === undefined ? present : unpackWithConstraints(present.cib, at), secret };
   const views = isNode ? [] : resourcesIn(present.cib);
-  const configuredId = present.resourcesById.get(id)?.xml.id ?? id;
-  const view = views.find((each) => each.id === configuredId);
+  const resource = present.resourcesById.get(id);
   const node = present.nodesByName.get(id.toLowerCase());
-  const found = view ? describeResource(view, sources) : node && describeNode(node, sources);
+  // An implicit resource stands for its bundle, unless it has the name of a node.
+  const bundle = resource && !node ? bundleOf(resource) : undefined;
+  const view =
+    views.find((each) => each.id === (resource?.xml.id ?? id)) ?? views.find((each) => each.id === bundle?.id);
+  const found = view
+    ? describeResource(view, sources)
+    : node
+      ? describeNode(node, sources)
+      : !isNode && describeSet(id, views, present);
   if (found) return at === undefined ? found : { ...found, at: new Date(at).toISOString() };
-  if (present.tags.has(id) || present.templates.has(id))
-    throw new CibError('ENXIO', `${id} is a tag or template: \`get services ${id}\` lists the services to describe`);
   const known = [...views.map((each) => each.id), ...present.nodes.map(({ name }) => name)];
   throw new CibError('ENXIO', unknownIdText(isNode ? ['node'] : ['resource', 'node'], id, known));
 }
@@ -140,6 +148,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
   const instances = primitives.flatMap(instancesWithin);
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
+  const state = serviceState(primitives);
   const description = view.element.get('description');
   return {
     id,
@@ -147,19 +156,60 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
     type: view.isPrimitive && primitives[0] ? agentText(primitives[0]) : undefined,
     parent: parent?.id,
     description: description && maskedValue('', description, secret),
-    state: serviceState(primitives),
+    state,
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
-    holds: holdsOn(ruledCopies),
+    holds: [...(state === 'down' ? missingNeedsIn(ruled)(id) : []), ...holdsOn(ruledCopies)],
     members: view
       .within()
       .filter((each) => each.isPrimitive && each.id !== id)
       .map((each) => ({ id: each.id, state: serviceState(primitivesOf(each.id)) })),
     tags: tagsOf(present, [id, parent?.id, view.top.id]),
-    settings: resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret }),
+    settings: withOverrides(
+      resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret }),
+      ruledCopies[0],
+    ),
+    fencingLevels: levelsOfDevice(
+      present.cib,
+      view.within().map((each) => each.id),
+    ),
     locations: scoresOf(familyOf(ruledCopies).flatMap(({ locations }) => locations)),
     ...relationsOf(ruled, id),
     failures: newestFirst(failureRows(present, { resource: new Set(primitives) })),
+  };
+}
+
+/** A tag with its members, or a template with its users. */
+function describeSet(id: string, views: readonly ResourceView[], cluster: Cluster): Description | undefined {
+  const set = cluster.tags.get(id) ?? cluster.templates.get(id);
+  if (!set) return undefined;
+  const isTag = cluster.tags.has(id);
+  const ids = isTag
+    ? set.members
+    : views.filter(({ element }) => element.get('template') === id).map((each) => each.id);
+  const viewsById = new Map(views.map((each) => [each.id, each]));
+  const members = ids.map((member) => {
+    const [view, node] = [viewsById.get(member), cluster.nodesById.get(member)];
+    const primitives = primitivesIn((view && partsOf(cluster, view).get(member)) ?? []);
+    return { id: member, primitives, state: view ? serviceState(primitives) : node ? nodeState(node) : 'configured' };
+  });
+  const primitives = members.flatMap((each) => each.primitives);
+  const instances = primitives.flatMap(instancesWithin);
+  return {
+    id,
+    kind: isTag ? 'tag' : 'template',
+    state: primitives.length > 0 ? serviceState(primitives) : 'configured',
+    nodes: nodeNames(instances),
+    promoted: nodeNames(promotedOf(instances)),
+    holds: [],
+    members: members.map(({ id, state }) => ({ id, state })),
+    tags: tagsOf(cluster, [id]),
+    settings: [],
+    locations: [],
+    needs: [],
+    neededBy: [],
+    stopsWith: [],
+    failures: newestFirst(failureRows(cluster, { resource: new Set(primitives) })),
   };
 }
 
@@ -188,6 +238,7 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     tags: tagsOf(present, [node.id]),
     settings: settings.filter((each) => !INTERNAL_ATTRIBUTE.test(each.name)),
     locations: scoresOf(ruled.locations).filter((each) => each.node === name),
+    fencingLevels: levelsOfNode(present.cib, name),
     needs: provider ? [{ dependent: name, needs: provider.id, kind: 'connection', mandatory: true }] : [],
     neededBy: [],
     stopsWith: [],

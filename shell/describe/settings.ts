@@ -1,4 +1,7 @@
 /** The settings in effect for a resource or node, each with its origin. */
+import { bundleOf, cloneOf, isClone } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { isTrue } from '../../cib/options/boolean.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import {
   type Definition,
@@ -84,6 +87,38 @@ export const resourceSettings = (view: ResourceView, reading: Reading): Effectiv
   ...effective('utilization', view.local('utilization'), view.element, { ...reading, nodeAttributes: undefined }),
   ...(view.isPrimitive ? operationSettings(view, reading) : []),
 ];
+
+/** The clone options that the scheduler limits, or takes from the clone or bundle instead. */
+function cloneOptions(resource: Resource): Map<string, number | boolean> {
+  const inner = resource.kind === 'bundle' ? bundleOf(resource)?.child : resource;
+  const clone = inner && (isClone(inner) ? inner : cloneOf(inner));
+  if (!clone) return new Map();
+  return new Map<string, number | boolean>([
+    ['clone-max', clone.cloneMax],
+    ['clone-node-max', clone.cloneNodeMax],
+    ['promoted-max', clone.promotedMax],
+    ['master-max', clone.promotedMax],
+    ['promoted-node-max', clone.promotedNodeMax],
+    ['master-node-max', clone.promotedNodeMax],
+    ['promotable', clone.promotable],
+    ['globally-unique', clone.unique],
+  ]);
+}
+
+/** Replaces the meta attributes that the scheduler overrides by the values that it uses. */
+export function withOverrides(
+  settings: readonly EffectiveSetting[],
+  resource: Resource | undefined,
+): EffectiveSetting[] {
+  const options = resource && cloneOptions(resource);
+  return settings.map((setting) => {
+    const { section, name, value } = setting;
+    const used = section === 'meta' ? options?.get(name) : undefined;
+    if (used === undefined || value === null || used === (typeof used === 'number' ? Number(value) : isTrue(value)))
+      return setting;
+    return { section, name, value: String(used), origin: 'scheduler', varies: false };
+  });
+}
 
 export const nodeSettings = (node: Element, reading: Reading): EffectiveSetting[] => [
   ...effective('attributes', nodeAttributes(node), node, reading),

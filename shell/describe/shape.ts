@@ -2,7 +2,17 @@
 import { flag, list, maybe, number, object, oneOf, orNull, type Shape, text } from '../answer/shape.js';
 import { tableShape } from '../levels/root/get.js';
 
-export const ORIGINS = ['own', 'template', 'group', 'clone', 'bundle', 'default', 'reference', 'transient'] as const;
+export const ORIGINS = [
+  'own',
+  'template',
+  'group',
+  'clone',
+  'bundle',
+  'default',
+  'reference',
+  'transient',
+  'scheduler',
+] as const;
 
 const DEPENDENCY = object({
   dependent: text(),
@@ -28,17 +38,21 @@ const SETTING = object({
 
 export const DESCRIPTION: Shape = object({
   id: text(),
-  kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node']),
+  kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node', 'tag', 'template']),
   type: maybe(text('The agent, or the type of the node')),
   parent: maybe(text('Its group, clone or bundle')),
   description: maybe(text()),
   at: maybe(text('The time of --at: ISO 8601, in UTC')),
-  state: text('As in `get services` or `get nodes`'),
+  state: text('As in `get services` or `get nodes`; configured for a tag or template without resources'),
   dc: maybe(flag('The node is the Designated Controller')),
   nodes: list('node', text(), 'Where the resource is active'),
   promoted: list('node', text()),
   holds: list('hold', text(), 'As in `get services`'),
-  members: list('member', object({ id: text(), state: text() }), 'Its primitives, or the services on the node'),
+  members: list(
+    'member',
+    object({ id: text(), state: text() }),
+    'Its primitives, the members of a tag, the users of a template, or the services on the node',
+  ),
   tags: list('tag', text()),
   settings: list('setting', SETTING),
   locations: list(
@@ -51,6 +65,13 @@ export const DESCRIPTION: Shape = object({
       role: maybe(text()),
     }),
     'The location scores in effect',
+  ),
+  fencingLevels: maybe(
+    list(
+      'level',
+      object({ target: text(), index: number(), devices: list('device', text()) }),
+      'The levels that fence the node, or use the device',
+    ),
   ),
   needs: list('dependency', DEPENDENCY),
   neededBy: list('dependency', DEPENDENCY),

@@ -91,13 +91,14 @@ const failureLines = ({ id, failures }: Description): Part[] => [
   failures.length > MAX_FAILURES && `and ${failures.length - MAX_FAILURES} more; see \`get failures ${id}\``,
 ];
 
-const stateText = ({ id, state, nodes, promoted, dc }: Description): string =>
+const stateText = ({ id, kind, state, nodes, promoted, dc }: Description): string =>
   joined(
     '; ',
     joined(' on ', state, nodes.join(', ')),
     promoted.length > 0 && `promoted on ${promoted.join(', ')}`,
     dc && 'DC',
-    ['failed', 'down', 'degraded'].includes(state) && `see \`resource why ${id}\``,
+    ['failed', 'down', 'degraded'].includes(state) &&
+      `see \`${kind === 'tag' || kind === 'template' ? 'get services' : 'resource why'} ${id}\``,
   );
 
 export function descriptionText(description: Description): string {
@@ -115,7 +116,7 @@ export function descriptionText(description: Description): string {
     ...field('About', description.description),
     ...field('State', stateText(description)),
     ...field(
-      isNode ? 'Services' : 'Members',
+      isNode ? 'Services' : kind === 'template' ? 'Used by' : 'Members',
       members.map((each) => joined(' ', each.id, each.state !== usual && `(${each.state})`)).join(', '),
     ),
     ...field('Tags', description.tags.join(', ')),
@@ -127,6 +128,12 @@ export function descriptionText(description: Description): string {
     ...field(isNode ? 'Capacity' : 'Uses', ...settingLines(settings, 'utilization')),
     ...field('Operations', ...settingLines(settings, 'op')),
     ...field('Locations', ...locationLines(description)),
+    ...field(
+      'Fencing',
+      ...(description.fencingLevels ?? []).map(
+        ({ index, target, devices }) => `level ${index} for ${target}: ${devices.join(', ')}`,
+      ),
+    ),
     ...field('Needs', ...related(needs, 'needs', false)),
     ...field('Avoids', ...related(needs, 'needs', true)),
     ...field('Needed by', ...related(neededBy, 'dependent', false)),

@@ -24,20 +24,20 @@ export function interruptionText(interruption: Interruption): string {
 }
 
 /** Unplanned outages come first. Without planned changes, the list needs no headings. */
-export function incidentsText(incidents: readonly Incident[]): string {
+export function incidentsText(incidents: readonly Incident[], limit = MAX_RESOURCES): string {
   const [outages, changes] = [false, true].map((kind) =>
     incidents
       .filter(({ planned }) => planned === kind)
-      .map(incidentText)
+      .map((each) => incidentText(each, limit))
       .join(''),
   );
   if (!changes) return outages ?? '';
   return `${outages && `Unplanned outages:\n${outages}\n`}Planned changes:\n${changes}`;
 }
 
-function incidentText(incident: Incident): string {
+function incidentText(incident: Incident, limit: number): string {
   const { start, interruptions } = incident;
-  const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
+  const shown = longestFirst(interruptions).slice(0, limit);
   const width = Math.max(...shown.map(({ resource }) => resource.length));
   const downWidth = Math.max(...shown.map((each) => downText(each).length));
   const lines = shown.map(

@@ -83,14 +83,14 @@ export const COLUMNS = {
     id: text('The top-level resource'),
     state: oneOf(
       SERVICE_STATES,
-      'down: it should run, but does not; degraded: it lacks a member or a promoted instance; stopped: as configured',
+      'down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures have banned; stopped: as configured',
     ),
     nodes: orNull(text('Where it is active, separated by commas')),
     promoted: orNull(text('Where it is promoted')),
     failures: number('The number of its rows in `get failures`'),
     holds: orNull(
       text(
-        'Separated by commas: stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
+        'Separated by commas: needs:ID (a stopped dependency), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
       ),
     ),
   },

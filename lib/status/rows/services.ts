@@ -1,4 +1,5 @@
 /** One row for each top-level resource. */
+import { failureIndex } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
@@ -10,6 +11,9 @@ import { isDisabled, targetRole } from '../../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { MOVE_PREFIX } from '../../../cib/references/relocation.js';
+import { hasReachedThreshold } from '../../scheduler/assignment/criteria.js';
+import { dependencyGraph } from '../../scheduler/dependencies/dependencies.js';
+import { relationsIn } from '../../scheduler/dependencies/relations.js';
 import { type Row, SERVICE_STATES } from './columns.js';
 import { type RowSelection, selects } from './selection.js';
 
@@ -27,9 +31,54 @@ export function serviceState(primitives: readonly Primitive[]): ServiceState {
   if (states.has('unreachable')) return 'unreachable';
   if (states.has('changing') || states.has('stopping')) return 'changing';
   const configured = primitives.filter((each) => !each.removed && serviceOf(each) !== undefined);
-  const isIncomplete = [...groupBy(configured, serviceOf).values()].some(lacksRole);
+  const services = [...groupBy(configured, serviceOf).values()];
+  const isIncomplete = services.some(lacksRole);
   if (states.size === 0) return isIncomplete ? 'down' : 'stopped';
-  return isIncomplete ? 'degraded' : 'running';
+  return isIncomplete || services.some(lacksBannedInstance) ? 'degraded' : 'running';
+}
+
+/** The nodes on which one of these has reached its migration-threshold. */
+function thresholdNodes(primitives: readonly Primitive[]): string[] {
+  const cluster = primitives[0]?.cluster;
+  const failing = cluster?.nodes.filter((node) => failureIndex(cluster, node).exact.size > 0) ?? [];
+  if (failing.length === 0) return [];
+  // Anonymous instances share their fail counts.
+  const distinct = [...new Map(primitives.map((each) => [printableId(each), each])).values()];
+  return failing.filter((node) => distinct.some((each) => hasReachedThreshold(each, node))).map(({ name }) => name);
+}
+
+/** An instance that has found another node is not missing. @param copies as for `lacksRole` */
+function lacksBannedInstance(copies: readonly Primitive[]): boolean {
+  const missing = copies.filter((each) => each.activeNodes.length === 0 && wantedRole(each) !== Role.stopped);
+  return thresholdNodes(missing).length > 0;
+}
+
+/** The holds `needs:ID` for a resource that is down: its mandatory dependencies that run nowhere. */
+export function missingNeedsIn(cluster: Cluster): (id: string) => string[] {
+  const relationsOf = relationsIn(dependencyGraph(cluster));
+  const copies = groupBy(
+    cluster.resources.flatMap((top) => [...within(top)]),
+    ({ xml }) => xml.id,
+  );
+  const isActive = (id: string): boolean => (copies.get(id) ?? []).some((each) => instancesWithin(each).length > 0);
+  return (id) => {
+    const required = relationsOf(id).needs.filter(
+      ({ mandatory, kind, role, dependentRole }) =>
+        mandatory &&
+        kind !== 'ticket' &&
+        kind !== 'anti-colocation' &&
+        role !== 'stop' &&
+        role !== 'demote' &&
+        dependentRole === undefined,
+    );
+    const satisfied = new Set(
+      required.filter(({ anyOf, needs }) => anyOf && isActive(needs)).map(({ source }) => source),
+    );
+    const missing = required.filter(
+      ({ needs, anyOf, source }) => !isActive(needs) && !(anyOf && satisfied.has(source)),
+    );
+    return [...new Set(missing.map(({ needs }) => `needs:${needs}`))];
+  };
 }
 
 /** @param copies a primitive, or all its instances in a clone */
@@ -63,6 +112,7 @@ export function holdsOn(resources: readonly Resource[]): string[] {
     return held.map((each) => (held.length === primitives.length ? name : `${name}:${printableId(each)}`));
   });
   if (resources[0]?.cluster.options.stopAll) holds.push('stop-all-resources');
+  holds.push(...thresholdNodes(primitives).map((node) => `threshold:${node}`));
   for (const { locations, tickets } of family) {
     for (const { id, nodes, role } of locations)
       for (const { node, score } of nodes) {
@@ -88,19 +138,25 @@ export function serviceRows(
   failures: readonly Row<'failures'>[],
 ): Row<'services'>[] {
   const failed = groupBy(failures, ({ resource }) => withoutInstance(resource));
+  let missingNeeds: ((id: string) => string[]) | undefined;
   const rows = cluster.resources.flatMap((top): Row<'services'> | [] => {
     const [primitives, instances] = [primitivesIn([top]), instancesWithin(top)];
     const places = instances.flatMap(({ place, node }) => [place, cluster.nodesByName.get(node.toLowerCase())]);
     if (!selects(selection.resource, ...primitives) || !selects(selection.node, ...places)) return [];
     if (top.removed && instances.length === 0) return [];
     const ids = new Set(primitives.map(({ id }) => withoutInstance(id)));
+    const [state, holds] = [serviceState(primitives), holdsOn([top])];
+    if (state === 'down') {
+      missingNeeds ??= missingNeedsIn(cluster);
+      holds.unshift(...missingNeeds(top.id));
+    }
     return {
       id: top.id,
-      state: serviceState(primitives),
+      state,
       nodes: nodeNames(instances).join(',') || null,
       promoted: nodeNames(promotedOf(instances)).join(',') || null,
       failures: [...ids].flatMap((id) => failed.get(id) ?? []).length,
-      holds: holdsOn([top]).join(',') || null,
+      holds: holds.join(',') || null,
     };
   });
   return rows.sort((a, b) => rankOf(a) - rankOf(b));

@@ -44,10 +44,13 @@ async function lastRevision(session: Session): Promise<string> {
   throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${change}`);
 }
 
-/** @throws CibError if the revision stands for several changes, unless that is forced or the user agrees */
-async function confirmCombined(session: Session, revision: string, force: boolean): Promise<void> {
+/**
+ * @returns whether it has shown the diff
+ * @throws CibError if the revision stands for several changes, unless that is forced or the user agrees
+ */
+async function confirmCombined(session: Session, revision: string, force: boolean): Promise<boolean> {
   const count = await preview(session, revision, false);
-  if (count === 1 || force || (await session.ask(`Undo all ${count} changes?`))) return;
+  if (count === 1 || force || (await session.ask(`Undo all ${count} changes?`))) return count > 1;
   throw new CibError('ECANCELED', `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`);
 }
 
@@ -77,8 +80,8 @@ export const UNDO = command({
     const client = await journalOf(session);
     const revision =
       given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
-    if (given !== undefined) await confirmCombined(session, revision, words.force);
-    const commit = historyCommit(session, `cib undo ${revision}`, words);
+    const isDiffShown = given === undefined || (await confirmCombined(session, revision, words.force));
+    const commit = historyCommit(session, `cib undo ${revision}`, { ...words, showsDiff: !isDiffShown });
     if (!(await undoChange(client, revision, commit, () => beforeRequests(session))) && !words.prefer)
       throw new CibError(
         'old_data',

@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
-import { CAUSE_KINDS, CHANGES } from '../../../lib/history/incidents/incident.js';
+import { CAUSE_KINDS, CHANGES, type Incident } from '../../../lib/history/incidents/incident.js';
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
 import { parseTimeOrAge } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
-import { nothing, optional, sequence, word } from '../../grammar/argument.js';
+import { flags, optional, sequence, word } from '../../grammar/argument.js';
 import { free, orAnyName } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -100,13 +100,13 @@ async function analyse({ report }: Explorer, session: Session) {
   return { analysis: new Analysis(evidence, await secretNames(session)), messages };
 }
 
-export const INCIDENTS = command({
+export const INCIDENTS = command<ReadonlySet<'--all'>, Incident[] | string>({
   name: 'incidents',
   summary: 'List the interruptions of service, with their causes',
-  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. `limit` selects another time range.',
-  grammar: nothing,
+  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. `limit` selects another time range. The text shows eight resources for each incident, or with --all every one.',
+  grammar: flags('--all'),
   skill: 'administrator',
-  async run(_, session) {
+  async run(given, session) {
     const explorer = await currentExplorer(session);
     const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
@@ -114,10 +114,13 @@ export const INCIDENTS = command({
       return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
     });
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
-    return { value, messages };
+    if (session.options.format !== 'text') return { value, messages };
+    const full = incidentsText(value, Number.POSITIVE_INFINITY);
+    const shown = given.has('--all') ? full : incidentsText(value);
+    const hint = session.isOnTerminal && shown !== full ? 'Add --all to list every resource.\n' : '';
+    return { value: shown + hint, messages };
   },
   output: list('incident', INCIDENT),
-  render: { text: incidentsText },
 });
 
 const HOUR_MS = 3_600_000;

@@ -30,7 +30,7 @@ export const DESCRIBE = command<Question, Description | string>({
   readsStatus: true,
   later: true,
   summary: 'Describe a resource or node: state, settings and dependencies',
-  help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults or rule), the location scores, what the resource needs and what needs it, and its last failures. "Also stops" lists all that may stop with it, through any number of mandatory dependencies. A running cluster adds the last changes, from its latest 100; \`cib log\` has more.
+  help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults, rule, or scheduler if that overrides the value), the location scores, the fencing levels, what the resource needs and what needs it, and its last failures. "Also stops" lists all that may stop with it, through any number of mandatory dependencies. A running cluster adds the last changes, from its latest 100; \`cib log\` has more. For a tag or template, it lists the members or users.
 
 Secrets are masked, and staged edits are not included. Rules on node attributes are evaluated for the first node that runs the resource. --node selects a remote node instead of its connection resource.
 

@@ -38,13 +38,16 @@ const CASES: readonly (readonly [line: string, ...expected: string[]])[] = [
     'monitor interval=10s (template base) timeout=137s (op_defaults)',
     'n1 5 (any, for web)',
     'Needs:      vip (group web)\n            db (order db-first, for web, via apps)\n',
-    'Held by:    ban:n2\n',
+    'Held by:    needs:vip, needs:db, ban:n2\n',
   ],
   ['describe --at sat site', 'target-role=Stopped (own, rule days)', 'Rules at:   2024-01-06 00:00', 'stop:site'],
   ['describe db', 'other (optional order soft)', 'Also stops: web, report\n', 'Held by:    stop\n'],
   ['describe vip', 'Also stops: site, report\n'],
   ['describe other', 'paris (ticket geo)'],
   ['describe N2', 'node n2\nState:      online\n', 'vip -INFINITY (cli-ban-vip-on-n2)'],
+  ['describe base', 'Used by:    site\n'],
+  ['describe apps', 'tag apps\n', 'Members:    web\n'],
+  ['get services web', 'needs:db,ban:n2'],
   ['describe wbe', 'did you mean web?'],
   ['describe web --at soon', 'Expected a time'],
   ['resource constraints vip', 'cli-ban-vip-on-n2', 'db (order db-first'],
@@ -104,4 +107,47 @@ t.test('an incomplete time lies ahead', async (t) => {
     t.equal(parseRuleTime(text, new Date(now)), new Date(2024, 0, day, hour).getTime(), text);
   for (const text of ['', '2h', '25:00', 'month', '2024-02-30'])
     t.equal(parseRuleTime(text, new Date(now)), undefined, text);
+});
+
+const afterStart = (id: string, status: number): string =>
+  `<lrm_resource id="${id}" class="ocf" provider="pacemaker" type="Dummy">
+    <lrm_rsc_op id="${id}_last_${status ? 'failure_' : ''}0" operation_key="${id}_start_0" operation="start" call-id="1"
+      rc-code="${status}" op-status="0" interval="0" transition-key="1:1:0:u" transition-magic="0:${status};1:1:0:u"/>
+  </lrm_resource>`;
+
+const nodeState = (node: string, history: string, failed: readonly string[]): string =>
+  `<node_state id="${node}" uname="${node}" in_ccm="true" crmd="online" join="member" expected="member">
+    <lrm id="${node}"><lrm_resources>${history}${afterStart('bad', 2)}</lrm_resources></lrm>
+    <transient_attributes id="${node}"><instance_attributes id="status-${node}">
+      ${failed.map((id) => `<nvpair id="${node}-${id}" name="fail-count-${id}#start_0" value="INFINITY"/>`).join('')}
+    </instance_attributes></transient_attributes></node_state>`;
+
+t.test('bans by failures, overridden options and fencing levels', async (t) => {
+  const cib = onlineCib({
+    resources: `<clone id="pings">${primitive('ping')}</clone><group id="g">${primitive('bad')}</group>
+      <clone id="single">${meta('single', { 'clone-max': 1 })}${primitive('one')}</clone>
+      <bundle id="box"><podman image="i" promoted-max="2"/><network control-port="3122"/>
+        ${primitive('boxed', meta('boxed', { 'promoted-max': 1 }))}</bundle>
+      <primitive id="power" class="stonith" type="fence_lab"/>`,
+    defaults: `<fencing-topology><fencing-level id="l1" target-pattern="^n" index="1" devices="power"/>
+      <fencing-level id="l2" target="n2" index="2" devices="power"/></fencing-topology>`,
+    status:
+      nodeState('n1', afterStart('ping', 0) + afterStart('one', 0), ['bad']) +
+      nodeState('n2', '', ['bad', 'ping', 'one']),
+  });
+  const { run, output } = bench(t.testdir(), { cib, now, rows: 100 });
+  for (const [line, expected] of [
+    ['get services pings', /degraded.*threshold:n2/],
+    ['get services single', /running.*threshold:n2/],
+    ['describe boxed', 'promoted-max=2 (scheduler)'],
+    ['describe box-podman-0', 'bundle box\n'],
+    ['describe n1', 'Fencing:    level 1 for n1: power\n'],
+    ['describe n2', 'Fencing:    level 2 for n2: power\n'],
+    ['describe power', /level 1 .*\n +level 2 /],
+  ] as const) {
+    await run(line);
+    t.match(output(), expected, line);
+  }
+  await run('resource why bad');
+  t.equal(output().match(/cannot run on n1, n2: start failed/g)?.length, 1);
 });

@@ -28,7 +28,10 @@ export const HISTORY_ROWS: LevelRows = {
         prints: 'INFO: setting nodes not necessary for existing reports, proceeding anyway\n',
       },
     ],
-    incidents: [{ run: ['history source DIR/report', 'history incidents'], prints: /INFO: no incidents found\n/ }],
+    incidents: [
+      { run: ['history source DIR/report', 'history incidents'], prints: /INFO: no incidents found\n/ },
+      { run: ['history source DIR/report', 'history incidents --all'], prints: /INFO: no incidents found\n/ },
+    ],
     why: [
       {
         run: ['history source DIR/report', 'history why vip'],

@@ -165,3 +165,11 @@ t.test('an undo shows what it reverts, and asks if the history has several chang
   await type(`cib undo ${revision} force`);
   t.match(await show('a'), 'x=1');
 });
+
+t.test('the undo of a named revision shows its diff once', async (t) => {
+  const { type } = await operator(t, { rows: 50, answers: [] });
+  await crm('configure set a.x 2');
+  const [revision] = /\d+\.\d+\.0/.exec(await crm('cib log 1')) ?? [];
+  t.equal((await type(`cib undo ${revision}`)).match(/- params x=2/g)?.length, 1);
+  t.match(await show('a'), 'x=1');
+});
