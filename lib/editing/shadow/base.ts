@@ -13,6 +13,10 @@ export interface Base {
   readonly cib: Element;
   /** ISO 8601. */
   readonly created: string;
+  /** The user who created or reset the copy. */
+  readonly author?: string | undefined;
+  /** The caller of sudo, from the author's environment. */
+  readonly sudoUser?: string | undefined;
   readonly source: 'cluster' | 'file';
   /** The copy has had edits that were committed or rebased, so it is not a snapshot even if it equals its base. */
   readonly wasEdited: boolean;
@@ -45,6 +49,8 @@ export function formatBase(base: Base | undefined): string {
   const root = new Element('shadow-base', { format: String(FORMAT) });
   if (base) {
     root.set('created', base.created).set('source', base.source).set('edited', String(base.wasEdited));
+    if (base.author) root.set('author', base.author);
+    if (base.sudoUser) root.set('sudo-user', base.sudoUser);
     withRenames(root, base.renames).append(configurationOf(base.cib));
   }
   if (base?.trial) {
@@ -77,6 +83,8 @@ export function parseBase(text: string, file: string): Base | undefined {
   return {
     cib,
     created: root.get('created') ?? '',
+    author: root.get('author'),
+    sudoUser: root.get('sudo-user'),
     source: root.get('source') === 'file' ? 'file' : 'cluster',
     wasEdited: root.get('edited') === 'true',
     renames: parseRenames(root.get('renames')),

@@ -5,6 +5,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { rolledBackBy } from '../../clients/cib/trial.js';
+import { ownName } from '../../os/accounts.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { changedObjects } from '../objects/changes.js';
 import { type ConflictPolicy, Reconciler } from '../transaction/conflicts.js';
@@ -17,7 +18,9 @@ const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live'
 
 /** Create or reset a shadow copy from a CIB that was read through `client`. */
 export function createShadow(store: ShadowStore, client: CibClient, cib: Element, now: Date): Promise<void> {
-  const base = { cib, created: now.toISOString(), source: sourceOf(client), wasEdited: false };
+  const [author, caller] = [ownName(), store.env.SUDO_USER?.replace(/\p{C}/gu, '')];
+  const sudoUser = caller === author ? undefined : caller;
+  const base = { cib, author, sudoUser, created: now.toISOString(), source: sourceOf(client), wasEdited: false };
   return store.write(serializePretty(cib), base);
 }
 

@@ -44,7 +44,7 @@ export class ShadowStore {
 
   constructor(
     readonly name: string,
-    env: ClientEnvironment,
+    readonly env: ClientEnvironment,
   ) {
     this.file = shadowFile(name, env);
     const beside = (prefix: string): string => besideShadow(this.file, prefix);

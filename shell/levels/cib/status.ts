@@ -20,6 +20,8 @@ import { readShadow, SHADOW, withCluster } from './shadow.js';
 interface Status {
   readonly shadow: string;
   readonly base?: string;
+  readonly author?: string | undefined;
+  readonly unverifiedSudoUser?: string | undefined;
   readonly cluster: string;
   readonly commit: 'merge' | 'replace';
   readonly mine: readonly PlannedChange[];
@@ -37,6 +39,8 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
     return {
       shadow: shadow.store.name,
       ...(branch && { base: revisionIn(base) }),
+      author: shadow.base?.author,
+      unverifiedSudoUser: shadow.base?.sudoUser,
       cluster: revisionIn(current),
       commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
       mine: await planOf(base, shadow.cib, secret),
@@ -46,7 +50,12 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
   });
 }
 
-function statusText({ shadow, base, cluster, commit, mine, theirs, conflicts }: Status, { console }: Session): string {
+/** An imported copy can have any text here, which must not control the terminal. */
+const authorText = (author: string, sudoUser: string | undefined): string =>
+  `by ${author}${sudoUser ? ` (sudo: ${sudoUser}, unverified)` : ''}`.replace(/\p{C}/gu, ' ');
+
+function statusText(status: Status, { console, isOnTerminal }: Session): string {
+  const { shadow, base, author, unverifiedSudoUser, cluster, commit, mine, theirs, conflicts } = status;
   const section = (title: string, changes: readonly PlannedChange[]): string =>
     changes.length === 0 ? `${title}: none\n` : `${title}:\n${planText(changes, console.paint)}`;
   if (base === undefined) {
@@ -55,6 +64,7 @@ function statusText({ shadow, base, cluster, commit, mine, theirs, conflicts }: 
   }
   return [
     `Shadow copy '${shadow}' is based on revision ${base}; the cluster is at ${cluster}.\n`,
+    isOnTerminal && author ? `Created ${authorText(author, unverifiedSudoUser)}.\n` : '',
     section('Changes in the copy', mine),
     section('Changes in the cluster', theirs),
     ...conflicts.map((conflict) => `${console.paint.state.warn('Conflict')} in ${conflict}\n`),
@@ -72,6 +82,8 @@ export const STATUS = command({
   output: object({
     shadow: text(),
     base: maybe(text('Revision that the copy was made from or rebased on')),
+    author: maybe(text('User who created or reset the copy, as the copy records it')),
+    unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
     cluster: text('Current revision of the cluster'),
     commit: oneOf(['merge', 'replace'], 'What a plain commit does'),
     mine: list('change', PLANNED_CHANGE, "The copy's changes; without a base, its differences from the cluster"),
@@ -93,7 +105,7 @@ export async function commitPreview(session: Session): Promise<string> {
 export const LIST = command({
   name: 'list',
   summary: 'List the shadow copies',
-  help: 'On a terminal, with the age of each copy and the number of objects changed in it (ahead) and in the cluster (behind).',
+  help: 'On a terminal, with the age and author of each copy and the number of objects changed in it (ahead) and in the cluster (behind).',
   grammar: nothing,
   async run(_, session): Promise<{ value: string | string[] }> {
     const names = shadowNames(session.env);
@@ -126,6 +138,7 @@ async function rowOf(session: Session, name: string, client: CibClient, current:
     session.env['CIB_shadow'] === name && 'in use',
     !branch && 'no base',
     branch?.isSnapshot && 'snapshot',
+    shadow.base?.author && authorText(shadow.base.author, shadow.base.sudoUser),
   ];
   return [
     name,

@@ -1,0 +1,21 @@
+import t from 'tap';
+import { parseBase } from '../../../lib/editing/shadow/base.js';
+import { bench } from '../harness.js';
+
+t.test('only a terminal and JSON name the author of a copy', async (t) => {
+  const directory = t.testdir();
+  const pipe = bench(directory, { env: { SUDO_USER: 'alice' } });
+  await pipe.run('cib new draft', 'cib list', 'cib status draft');
+  t.notMatch(pipe.stdout(), 'alice');
+  const terminal = bench(directory, { rows: 24 });
+  await terminal.run('cib list', 'cib status draft');
+  t.equal(terminal.stdout().match(/by \S+ \(sudo: alice, unverified\)/g)?.length, 2);
+  const json = bench(directory, { options: { format: 'json' } });
+  await json.run('cib status draft');
+  t.match(JSON.parse(json.stdout()).result, { author: String, unverifiedSudoUser: 'alice' });
+});
+
+t.test('the stored form of the author stays readable', async (t) => {
+  const stored = '<shadow-base format="1" author="root" sudo-user="alice"><cib/></shadow-base>';
+  t.match(parseBase(stored, 'base'), { author: 'root', sudoUser: 'alice' });
+});
