@@ -184,9 +184,7 @@ function describeSet(id: string, views: readonly ResourceView[], cluster: Cluste
   const set = cluster.tags.get(id) ?? cluster.templates.get(id);
   if (!set) return undefined;
   const isTag = cluster.tags.has(id);
-  const ids = isTag
-    ? set.members
-    : views.filter(({ element }) => element.get('template') === id).map((each) => each.id);
+  const ids = isTag ? set.members : views.filter(({ template }) => template?.id === id).map((each) => each.id);
   const viewsById = new Map(views.map((each) => [each.id, each]));
   const members = ids.map((member) => {
     const [view, node] = [viewsById.get(member), cluster.nodesById.get(member)];

@@ -90,7 +90,7 @@ export const resourceSettings = (view: ResourceView, reading: Reading): Effectiv
 
 /** The clone options that the scheduler limits, or takes from the clone or bundle instead. */
 function cloneOptions(resource: Resource): Map<string, number | boolean> {
-  const inner = resource.kind === 'bundle' ? bundleOf(resource)?.child : resource;
+  const inner = bundleOf(resource)?.child ?? resource;
   const clone = inner && (isClone(inner) ? inner : cloneOf(inner));
   if (!clone) return new Map();
   return new Map<string, number | boolean>([
