@@ -53,6 +53,7 @@ export function stageCopy(editor: ConfigurationEditor, from: string, to: string,
   constraints.push(guardOf(editor, to));
   editor.insert(editor.section('resources'), copy);
   for (const constraint of constraints) editor.insert(editor.section('constraints'), constraint);
+  for (const text of sharedState(copy)) say('warning', text);
   if (isProbedAnyway(editor, copy)) {
     setAttribute(copy, 'meta_attributes', ['is-managed', 'false']);
     const advice = `once it has its own values, run \`resource refresh ${to}\` and \`resource manage ${to}\``;
@@ -102,6 +103,15 @@ function withoutState(configuration: Configuration, original: Element): Element 
   }
   return copy;
 }
+
+const sharedState = (copy: Element): string[] =>
+  resourceView(copy)
+    .within()
+    .flatMap((resource) =>
+      [...new Set(OF_RESOURCE.map(({ name }) => name))]
+        .filter((name) => resource.local('meta_attributes').usual(name) !== undefined)
+        .map((name) => `${name} is still set for ${resource.id}, by a template or set that it shares`),
+    );
 
 function reportMemberships({ configuration, names, to, say }: Copying, original: Element): void {
   const resource = resourceView(original);
