@@ -61,3 +61,6 @@ export function renamedId(id: string, [resource, newResource]: NewName, [node, n
   const suffix = ['', '-rule', '-expr', '-lifetime'].find((each) => renamed.endsWith(`-on-${node}${each}`));
   return suffix === undefined ? renamed : renamed.slice(0, -(node + suffix).length) + newNode + suffix;
 }
+
+/** Follows a resource's id in that of the ban with which `crm configure copy` keeps the copy from starting. */
+export const UNFINISHED_SUFFIX = '-unfinished';

@@ -6,7 +6,8 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
-import { configuredPrimitives } from '../../cib/view/view.js';
+import { UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
+import { configuredPrimitives, sectionEntries } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, scheduleConfigured, withStatus } from '../editing/impact.js';
@@ -109,10 +110,13 @@ function redefined(before: Cluster, after: Cluster): string[] {
     .map(nameOf);
 }
 
-/** The managed primitives that a change adds. */
+/** The managed primitives that a change adds, except those of an unfinished copy. */
 function created(before: Cluster, after: Cluster, edits: Edits | undefined): string[] {
   const renamed = edits?.renames?.flatMap(([from, to]) => (from && to) || []) ?? [];
   const known = new Set([...configuredPrimitives(before.cib).map(({ id }) => id), ...renamed]);
   const managed = new Set(primitivesOf(after).flatMap(({ managed, xml }) => (managed && xml.id) || []));
-  return configuredPrimitives(after.cib).flatMap(({ id }) => (managed.has(id) && !known.has(id) ? id : []));
+  const constraints = new Set(sectionEntries(after.cib, 'constraints').map(({ id }) => id));
+  return configuredPrimitives(after.cib).flatMap(({ id, top }) =>
+    managed.has(id) && !known.has(id) && !constraints.has(top.id + UNFINISHED_SUFFIX) ? id : [],
+  );
 }
