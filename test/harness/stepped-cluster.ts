@@ -236,7 +236,11 @@ export class SteppedCluster {
 function readyIn(synapses: readonly Synapse[]): Synapse[] {
   const byAction = new Map(synapses.map((each) => [each.action.id, each]));
   const isReady = ({ inputs }: Synapse): boolean =>
-    inputs.every(({ id, pseudo }) => pseudo && byAction.has(id) && isReady(byAction.get(id) as Synapse));
+    // No monitor really runs here, so there is none to cancel.
+    inputs.every(
+      ({ id, pseudo, task }) =>
+        (pseudo || task === 'cancel') && byAction.has(id) && isReady(byAction.get(id) as Synapse),
+    );
   return synapses
     .filter(({ action }) => !action.pseudo && /^(?:start|stop|promote|demote|monitor)$/.test(action.task))
     .filter(isReady);

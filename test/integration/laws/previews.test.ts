@@ -160,10 +160,8 @@ t.test('the safeguards cover every command, and a healthy cluster does as planne
     checked++;
     if (wrong.status !== 1) found.push(`${line}: exit ${wrong.status} for another plan`);
     const right = await run(`--if-plan ${id} --follow`);
-    // No agent gives the replica a promotion score here.
-    const lacksScore = right.output.includes('not promoted: db') && !cluster.actions.includes('promote db');
     const isGoalOutOfReach = /did not|was not|is running on/.test(right.output) && /^crm (resource|node) /.test(line);
-    if (!(/went as planned|Nothing was left/.test(right.output) || isGoalOutOfReach || lacksScore) || !cluster.isIdle)
+    if (!(/went as planned|Nothing was left/.test(right.output) || isGoalOutOfReach) || !cluster.isIdle)
       found.push(`${line}: ${right.output}`);
     const interrupts = cluster.actions.some((action) => /^(?:stop|demote) /.test(action));
     cluster = new SteppedCluster(top, cib);
