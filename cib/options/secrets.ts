@@ -47,7 +47,7 @@ const EXTENTS: Readonly<Record<string, RegExp>> = {
 };
 const WORD = /(?:\\.|[^\s,;&]|[,;&](?![\w.-]+=))*/y;
 /** In a message, these look like labels: `/etc/htpasswd: No such file`, and MySQL's `(using password: YES)`. */
-const FALSE_LABEL = /(?<=\/)[\w.-]+["']?: [A-Za-z/]+ [a-z]+\b|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
+const FALSE_LABEL = /(?<=\/)[\w.-]+["']?: [A-Za-z/]+ (?:[a-z]+\b|\*{6})|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;
