@@ -8,6 +8,7 @@ const ROWS = [
 ];
 
 t.test('tables have headings only on a terminal', async (t) => {
+  await loadTables({ console: {} } as Session);
   t.equal(table(['A', 'B', 'C'], ROWS), '0.1.0   root       cibadmin -B\n0.12.0  hacluster  crm\n');
   t.equal(table(['A', 'B'], []), '');
   await loadTables({ console: {} } as Session);
