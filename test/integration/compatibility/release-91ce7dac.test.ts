@@ -20,7 +20,7 @@ t.test('the last apply of a saved file', async (t) => {
 
   t.match(await plan(), { code: 0 });
   writeFileSync(file, readFileSync(file, 'utf8').replace('batch-limit=2', 'batch-limit=3'));
-  t.match(await plan(), { code: 2, stderr: /^$/ }, "the file's own change causes no warning");
+  t.match(await plan(), { code: 2, stderr: /^Plan id: .*\n$/ }, "the file's own change causes no warning");
   await configure('property batch-limit=9');
   t.match((await plan()).stderr, /overwrites changes made since it was applied/);
 });
