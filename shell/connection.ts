@@ -4,6 +4,12 @@ import type { Environment, Session } from './session.js';
 
 /** The CIB that an environment names. A live connection reconnects, so that the shell survives the loss of its node. */
 export async function connect(session: Session, env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
+  const client = await openClient(session, env, warnsOfTrials);
+  if (session.options.format === 'text') return client;
+  return (await import('./answer/writes.js')).recordingWrites(session, client);
+}
+
+async function openClient(session: Session, env: Environment, warnsOfTrials: boolean): Promise<CibClient> {
   if (session.outside.cib) return session.outside.cib();
   const { openCib } = await import('../lib/clients/cib/open.js');
   const open = () => openCib(env, 'crm', undefined, { unchecked: true });

@@ -1,5 +1,6 @@
 import type { Element } from '../cib/xml/element.js';
 import type { Goal } from '../lib/editing/live.js';
+import type { Reason } from './answer/reason.js';
 import type { Shape } from './answer/shape.js';
 import type { Grammar } from './grammar/argument.js';
 import type { Word } from './grammar/words.js';
@@ -20,6 +21,8 @@ export interface CommandResult<Value = unknown> {
   readonly value?: Value;
   readonly messages?: readonly Message[];
   readonly failed?: boolean;
+  /** Why it failed, if it did and no reported CibError or tool says so. */
+  readonly reason?: Reason;
   /** The exit status of a single command; by default 0 or 1. */
   readonly status?: number;
   /** The command changed the level, so the previous level is not restored. */
@@ -90,6 +93,8 @@ export interface Command<Input = any, Value = any> {
   /** The shape of its result; absent if it prints none. */
   readonly output?: Shape;
   readonly render?: Render<Value>;
+  /** Corrects the result for JSON and XML if the edit is then rejected, or its commit fails. */
+  ifRejected?(value: Value): Value;
   run(input: Input, session: Session): Promise<CommandResult<Value> | undefined> | CommandResult<Value> | undefined;
 }
 

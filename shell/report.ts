@@ -5,6 +5,7 @@ import type { Session } from './session.js';
 
 /** Print an expected error, prefixed with the command name unless it is a syntax error or names an object. */
 export function report(session: Session, error: CibError): void {
+  session.answer?.failWith(error);
   const plain = error instanceof SyntaxFault || session.command === '' || error.place.object !== undefined;
   session.say('error', `${plain ? '' : `${session.command}: `}${error.located}`);
   for (const detail of error.details) session.say('error', detail);

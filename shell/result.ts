@@ -1,3 +1,4 @@
+import type { Reason } from './answer/reason.js';
 import type { CommandResult, Message } from './level.js';
 import type { Session } from './session.js';
 
@@ -10,6 +11,17 @@ export const failure = (...texts: readonly string[]): CommandResult<never> => ({
   failed: true,
 });
 
+/** Like `failure`, with a more specific reason than `failed`. */
+export const rejection = (reason: Reason, ...texts: readonly string[]): CommandResult<never> => ({
+  ...failure(...texts),
+  reason,
+});
+
+/** Inside `configure`, `changed` refers to the staged edits. */
+export function noteStaged({ answer, previews, wasConfiguring }: Session): void {
+  if (answer && wasConfiguring && !previews) answer.changed = true;
+}
+
 /** A success with informational messages. */
 export const remarks = (...texts: readonly string[]): CommandResult<never> => ({ messages: messages('info', texts) });
 
@@ -18,6 +30,8 @@ export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok 
 
 /** A failure for lack of confirmation. Unlike crmsh, this reports the reason to a script. */
 export const unconfirmed = ({ canAsk, command, options }: Session): CommandResult<never> =>
-  canAsk || options.regression ? { failed: true } : failure(`${command}: confirmation required: use --force`);
+  canAsk || options.regression
+    ? rejection('refused')
+    : rejection('refused', `${command}: confirmation required: use --force`);
 
 export const linesText = (lines: readonly unknown[]): string => lines.map((line) => `${line}\n`).join('');

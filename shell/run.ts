@@ -4,6 +4,7 @@ import { reportSuccess } from '../lib/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
+import { canPreview, isNavigation } from './dry-run/admit.js';
 import { isEditAttempt, noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
@@ -13,8 +14,9 @@ import { entryOf, findEntry, findInOtherLevels, isNamed } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
-import { linesText } from './result.js';
+import { linesText, noteStaged } from './result.js';
 import type { Session } from './session.js';
+import { isReadOnly } from './target.js';
 
 export interface LineResult {
   readonly ok: boolean;
@@ -139,7 +141,11 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   session.mayBeStale = false;
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);
-  if (result?.failed && /\s--follow$/.test(text) && (command?.previews ?? session.level.previews))
+  if (
+    result?.failed &&
+    /\s--follow$/.test(text) &&
+    (command ? canPreview(command, session.level) : session.level.previews)
+  )
     session.say('error', misplacedText('--follow'));
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
@@ -148,6 +154,7 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   if (staged && isConfiguring) {
     const { acceptStaged } = await import('./levels/configure/mistakes.js');
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
+    else noteStaged(session);
   }
   if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitWithheld = 'failed';
   if (!result) return DONE;
@@ -156,6 +163,9 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   // Leave the levels that this line entered, also after an error.
   while (!changedLevel && !quits && session.stack.length > depth)
     ok = (await forceLeave(session, acceptsInterruption)) && ok;
+  const { answer } = session;
+  if (!ok && command?.ifRejected && answer?.value !== undefined)
+    await show(session, command, { value: command.ifRejected(answer.value) });
   return { ok, status: status ?? (ok ? 0 : 1), quits };
 }
 
@@ -221,6 +231,12 @@ const SAFEGUARD = /^--(?:if-plan(?:=.*)?|no-interrupt|rollback-on-failure)$/;
 
 const misplacedText = (option: string): string => `${option} is an option of crm itself: write it before the command`;
 
+/** Also those commands of an editing level that have no preview, such as `resource restart`. */
+const mayEdit = ({ level }: Session, command: Command, words: readonly Word[]): boolean =>
+  (command.previews || level.previews) === true &&
+  !isNavigation(command) &&
+  !isReadOnly({ levels: [], command, words });
+
 async function runCommand(session: Session, command: Command, words: readonly Word[]): Promise<CommandResult> {
   const last = words.at(-1)?.text;
   if (session.answer) session.answer.ran = true;
@@ -228,7 +244,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     await help(session, command, words.slice(1, -1));
     return {};
   }
-  const changesCib = command.previews ?? session.level.previews;
+  if (session.answer && mayEdit(session, command, words)) session.answer.changed ??= false;
+  const changesCib = canPreview(command, session.level);
   // As an argument, it could be taken for a name, and the command would run without its protection.
   const misplaced =
     changesCib && words.find(({ text, start, end }) => SAFEGUARD.test(text) && end - start === text.length);
@@ -267,6 +284,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if (changesCib) change.rerun = (other) => command.run(input, other);
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
+  if (result.failed) session.answer?.failWith(result.reason);
   await show(session, command, result);
   const given = words.slice(1).map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);

@@ -33,7 +33,9 @@ export async function runTool(
 ): Promise<ToolRun> {
   const { runEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  return runEmbedded(embedder(session, name, given), name, args);
+  const run = await runEmbedded(embedder(session, name, given), name, args);
+  if (session.answer) session.answer.toolStatus = run.status;
+  return run;
 }
 
 /**
@@ -49,6 +51,7 @@ export async function askTool(
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
   const { status, elements, errorOutput, errors } = await askEmbedded(embedder(session, name, given), name, args);
+  if (session.answer) session.answer.toolStatus = status;
   const lines = [errorOutput, ...errors].flatMap((text) => text.split('\n'));
   return { status, elements, errorOutput: lines.filter(Boolean) };
 }

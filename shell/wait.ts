@@ -55,6 +55,7 @@ export async function awaitGoals(
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     if (error instanceof WaitTimeout) await onEnd?.(error.cluster, true);
+    session.answer?.failWith(error);
     if (error instanceof NoDc) session.say('warning', error.message);
     else report(session, error);
     return false;

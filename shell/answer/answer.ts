@@ -1,3 +1,4 @@
+import type { CibError } from '../../cib/result/error.js';
 import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { asData } from '../../lib/command/data.js';
@@ -6,6 +7,7 @@ import { exitCode } from '../../lib/command/run.js';
 import { API_VERSION } from '../../lib/command/version.js';
 import type { Message } from '../level.js';
 import { EXIT_FAILED_CHANGE } from '../outcome/change.js';
+import { type Reason, reasonOf, reasonOfExit } from './reason.js';
 import type { Shape } from './shape.js';
 import { valueXml } from './xml.js';
 
@@ -18,6 +20,11 @@ export class Answer {
   elements: readonly Element[] = [];
   /** The line ran a command, as opposed to only entering a level. */
   ran = false;
+  /** The line has changed the CIB or the staged edits. Undefined if its command cannot. */
+  changed: boolean | undefined;
+  /** The exit status of the last tool that the line has run. It explains a failure that has no other cause. */
+  toolStatus = 0;
+  private cause: Reason | undefined;
   private readonly attachments: { name: string; value: object; shape: Shape }[] = [];
 
   /** @param request the command line */
@@ -26,6 +33,15 @@ export class Answer {
   /** Adds a member that an option of crm, rather than the command, gives rise to. */
   attach(name: 'plan' | 'outcome', value: object, shape: Shape): void {
     this.attachments.push({ name, value, shape });
+  }
+
+  /** Records why the line fails. The first cause counts, since later errors tend to follow from it. */
+  failWith(cause: Reason | CibError | undefined): void {
+    this.cause ??= typeof cause === 'object' ? reasonOf(cause) : cause;
+  }
+
+  private statusOf(code: number, ok: boolean): { message: string; reason?: Reason } {
+    return { message: this.messageOf(code, ok), ...(!ok && { reason: this.cause ?? reasonOfExit(this.toolStatus) }) };
   }
 
   /** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
@@ -50,11 +66,12 @@ export class Answer {
     const document = {
       'api-version': API_VERSION,
       request: this.request,
+      changed: this.changed,
       ...(result === undefined ? {} : { result }),
       ...Object.fromEntries(this.attachments.map(({ name, value }) => [name, value])),
       ...(remarks.length === 0 ? {} : { messages: remarks.map(({ level, text }) => ({ level, text })) }),
       ...(findings.length === 0 ? {} : { findings }),
-      status: { code, message: this.messageOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
+      status: { code, ...this.statusOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
     };
     return `${JSON.stringify(document, null, compact ? 0 : 2)}\n`;
   }
@@ -62,13 +79,14 @@ export class Answer {
   xml(code: number, ok: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
     const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: toXmlText(this.request) });
+    if (this.changed !== undefined) root.set('changed', String(this.changed));
     for (const element of this.elements) root.append(element.parent ? element.clone() : element);
     for (const { name, value, shape } of this.attachments) root.append(valueXml(name, value, shape));
     if (remarks.length > 0) {
       const messages = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
       root.append(new Element('messages', {}, messages));
     }
-    const status = root.append(new Element('status', { code: String(code), message: this.messageOf(code, ok) }));
+    const status = root.append(new Element('status', { code: String(code), ...this.statusOf(code, ok) }));
     if (errors.length > 0) {
       const list = errors.map((text) => new Element('error', {}, [new Text(toXmlText(text))]));
       status.append(new Element('errors', {}, list));

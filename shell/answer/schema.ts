@@ -1,5 +1,6 @@
 import { OUTCOME_OUTPUT } from '../outcome/shape.js';
 import { PREVIEW } from '../plan/preview.js';
+import { REASONS } from './reason.js';
 import type { Shape } from './shape.js';
 
 /** A JSON Schema, draft 2020-12. */
@@ -23,6 +24,7 @@ export function documentSchema(command: string, summary: string, output: Shape |
       {
         'api-version': { type: 'string', description: 'Output API version' },
         request: { type: 'string', description: 'The command line' },
+        changed: { type: 'boolean', description: 'Whether an editing command changed the CIB or the staged edits' },
         ...(result && {
           result: { ...result, description: output.about ?? 'Absent if the command fails without a result' },
         }),
@@ -54,6 +56,7 @@ export function documentSchema(command: string, summary: string, output: Shape |
             {
               code: { type: 'integer', description: 'Exit status' },
               message: { type: 'string' },
+              reason: { enum: REASONS, description: 'Why the command failed; absent on success' },
               errors: { type: 'array', items: { type: 'string' } },
             },
             ['code', 'message'],

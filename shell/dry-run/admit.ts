@@ -5,11 +5,11 @@ import { COMMON, UP } from '../levels/common.js';
 import { isReadOnly } from '../target.js';
 import type { Previews } from './previews.js';
 
-const NAVIGATION = [...COMMON, UP].map(({ run }) => run);
+export const isNavigation = (command: Command): boolean => [...COMMON, UP].some(({ run }) => run === command.run);
 
 /** Whether all that a command changes is a CIB, and it does so through the session. */
 export const canPreview = (command: Command, level: Level): boolean =>
-  !NAVIGATION.includes(command.run) && (command.previews ?? level.previews === true);
+  !isNavigation(command) && (command.previews ?? level.previews === true);
 
 /**
  * Let a command start in a dry run.
@@ -18,7 +18,7 @@ export const canPreview = (command: Command, level: Level): boolean =>
  */
 export function admit(previews: Previews, command: Command, level: Level, words: readonly Word[]): void {
   previews.isReading = isReadOnly({ levels: [], command, words });
-  if (previews.isReading || NAVIGATION.includes(command.run)) return;
+  if (previews.isReading || isNavigation(command)) return;
   if (canPreview(command, level)) {
     previews.hasRun ||= command.name !== 'use';
     return;

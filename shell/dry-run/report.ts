@@ -2,7 +2,7 @@
 
 import { liveSource } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import { type Plan, Transaction } from '../../lib/editing/transaction.js';
+import { errorOf, type Plan, Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { impactOfCopy } from '../levels/cib/present.js';
 import { describeEdits } from '../levels/plans.js';
@@ -40,8 +40,9 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   const preview = { changes: [], ...diff, ...(impact && { impact }) };
   // --if-plan admits one commit.
   await show(session, PREVIEW, { value: isSum ? preview : identified(preview) });
-  const problem = refusal?.message ?? (await objectionTo(session, preview));
-  if (problem) session.say('error', `the change would be refused: ${problem}`);
+  const problem = refusal ? errorOf(refusal) : await objectionTo(session, preview);
+  session.answer?.failWith(problem);
+  if (problem) session.say('error', `the change would be refused: ${problem.message}`);
   session.narrate('Dry run: nothing was changed.\n');
   return problem ? { ...result, ok: false, status: 1 } : result;
 }

@@ -105,7 +105,8 @@ export async function planResult(session: Session, plan: Plan<Preview>, at?: num
   const value = at === undefined ? identified(preview) : preview;
   const hasChanges = value.changes.length > 0 || value.schema !== undefined || (impact?.effects.length ?? 0) > 0;
   const objection = refusal ? undefined : await objectionTo(session, value);
-  if (objection) return { value, failed: true, messages: [{ level: 'error', text: objection }] };
+  session.answer?.failWith(objection);
+  if (objection) return { value, failed: true, messages: [{ level: 'error', text: objection.message }] };
   if (!refusal) return { value, status: hasChanges ? EXIT_CHANGES : 0 };
   report(session, errorOf(refusal));
   return { ...(diff && { value }), failed: true };

@@ -92,6 +92,10 @@ export async function commitReviewed(
   const held: Verdict[] = [];
   try {
     return await commitObserved(session, transaction, reviewerFor(session, options, held));
+  } catch (error) {
+    // No caller reports this error.
+    if (error instanceof Declined) session.answer?.failWith(error);
+    throw error;
   } finally {
     showHeld(session, held);
   }

@@ -5,11 +5,10 @@ import { firstOf } from '../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { restrictionWarning } from '../../lib/clients/cib/restricted.js';
 import { doubtOfInterruptions, possibleInterruptions } from '../../lib/editing/impact.js';
-import { canPreview } from '../dry-run/admit.js';
+import { canPreview, isNavigation } from '../dry-run/admit.js';
 import type { Word } from '../grammar/words.js';
 import type { Command } from '../level.js';
 import { withCluster } from '../levels/cib/shadow.js';
-import { COMMON, UP } from '../levels/common.js';
 import { diffKey, identified, interruptionKeys, planId } from '../plan/identity.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
@@ -20,21 +19,23 @@ import { safeguardOf } from './change.js';
 const MAX_NAMED_RESOURCES = 10;
 
 /** Why the safeguards refuse a plan. Force does not override them. */
-export async function objectionTo(session: Session, preview: Preview): Promise<string | undefined> {
+export async function objectionTo(session: Session, preview: Preview): Promise<CibError | undefined> {
   const { ifPlan, noInterrupt } = session.options;
   const id = planId(preview);
-  if (ifPlan !== undefined && id !== ifPlan) return `--if-plan: the plan is now ${id}, not ${ifPlan}`;
+  if (ifPlan !== undefined && id !== ifPlan)
+    return new CibError('ESTALE', `--if-plan: the plan is now ${id}, not ${ifPlan}`);
   if (!noInterrupt || !preview.impact) return undefined;
   const { impact } = preview;
   const names = [...new Set(possibleInterruptions(impact).map(({ subject }) => withoutInstance(subject)))];
   if (names.length > 0) {
     const verb = impact.interrupts ? 'would interrupt' : 'would later interrupt';
-    return `--no-interrupt: the change ${verb} ${firstOf(names, MAX_NAMED_RESOURCES)}`;
+    return new CibError('ECANCELED', `--no-interrupt: the change ${verb} ${firstOf(names, MAX_NAMED_RESOURCES)}`);
   }
   const doubt =
     doubtOfInterruptions(impact) ??
     (await withCluster(session, (client) => restrictionWarning(client, session.env)).catch(ignoreCibError));
-  return doubt && `--no-interrupt: the change might interrupt resources, because ${doubt}`;
+  if (!doubt) return undefined;
+  return new CibError('ECANCELED', `--no-interrupt: the change might interrupt resources, because ${doubt}`);
 }
 
 /** A commit reviews its change again after it has stopped the resources that it removes. */
@@ -55,7 +56,7 @@ export async function admitPlan(session: Session, preview: Preview): Promise<voi
   if (answer) answer.attach('plan', identified(preview), PREVIEW.output);
   else if (change.isDiffShown && preview.impact) session.narrate(impactTextFor(session, preview.impact));
   else session.narrate(PREVIEW.render.text(preview, session));
-  throw new CibError('ECANCELED', `${objection}; nothing was changed`);
+  throw new CibError(objection.code, `${objection.message}; nothing was changed`);
 }
 
 export const cannotGuard = (session: Session): CibError =>
@@ -68,8 +69,7 @@ export const cannotGuard = (session: Session): CibError =>
 export function admitCommand(session: Session, command: Command, words: readonly Word[]): void {
   const { level } = session;
   if (command.name === 'test' && words.some(({ text }) => text === '--live')) throw cannotGuard(session);
-  const isNavigation = [...COMMON, UP].some(({ run }) => run === command.run);
-  if (isNavigation || canPreview(command, level) || isReadOnly({ levels: [], command, words })) return;
+  if (isNavigation(command) || canPreview(command, level) || isReadOnly({ levels: [], command, words })) return;
   // The other commands of `configure` only read or write files.
   const isOperation = level.previews === true && level.name !== 'configure';
   const runsScript = level.name === 'script' && ['run', 'json'].includes(command.name);

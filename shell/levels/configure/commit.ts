@@ -51,6 +51,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
 }
 
 async function reportFailure(session: Session, error: CibError): Promise<void> {
+  session.answer?.failWith(error);
   if (error instanceof Declined) return;
   const { Conflicting } = await import('../../../lib/editing/workspace.js');
   if (!(error instanceof Conflicting)) {

@@ -88,6 +88,6 @@ export const DELETE = command({
         return [];
       });
     }
-    return { messages, failed: !force && unknown.length > 0, acceptsInterruption: force };
+    return { messages, failed: !force && unknown.length > 0, reason: 'not-found', acceptsInterruption: force };
   },
 });

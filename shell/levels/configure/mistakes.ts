@@ -41,6 +41,7 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
     return true;
   }
   workspace.undo();
+  session.answer?.failWith('invalid');
   for (const finding of mistakes) session.say('error', withHint(finding));
   session.say('info', 'the line was not staged; `redo` stages it anyway');
   return false;

@@ -71,6 +71,7 @@ const COMMON = {
     text: ({ selected, changed }: Outcome) =>
       selected === undefined ? '' : `${changed} of ${selected} ${selected === 1 ? 'object' : 'objects'} changed\n`,
   },
+  ifRejected: (outcome: Outcome): Outcome => ({ ...outcome, changed: 0 }),
 } satisfies Partial<Command>;
 
 export const SET = command({

@@ -23,6 +23,10 @@ export const VERIFY = command({
       (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,
     );
     const messages: Message[] = [...violations, ...findings, ...advice];
-    return { messages, failed: !accepted || session.conflict !== undefined };
+    return {
+      messages,
+      failed: !accepted || session.conflict !== undefined,
+      reason: session.conflict ? 'conflict' : 'invalid',
+    };
   },
 });

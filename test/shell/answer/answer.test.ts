@@ -18,6 +18,7 @@ t.test('a command without output reports success', async (t) => {
   t.same(JSON.parse(stdout()), {
     'api-version': '2.42',
     request: 'crm resource stop web',
+    changed: true,
     status: { code: 0, message: 'OK' },
   });
 });

@@ -1,0 +1,52 @@
+/** Finds out whether a line's own requests change the CIB. The version alone would count other clients' changes. */
+import { Cib } from '../../cib/document/cib.js';
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
+import { perform } from '../../cib/operations/perform.js';
+import type { Request } from '../../cib/operations/request.js';
+import { isChange } from '../../cib/operations/table.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
+import { withCall } from '../../lib/clients/cib/forced.js';
+import type { Session } from '../session.js';
+import type { Answer } from './answer.js';
+
+/** Wraps a client so that it sets `changed` in the document of the current line. */
+export const recordingWrites = (session: Session, client: CibClient): CibClient =>
+  withCall(client, (request) => {
+    const { answer } = session;
+    const isWrite = (isChange(request.operation) || request.operation === 'confirm') && !request.options?.dryRun;
+    return answer && isWrite && !answer.changed ? write(answer, client, request) : client.call(request);
+  });
+
+async function write(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
+  // A patch is the difference from the version that it applies to, so a commit needs no further read.
+  const isCertain = request.operation === 'patch' || request.operation === 'confirm';
+  const before = isCertain ? undefined : await client.call({ operation: 'query' }).catch(ignoreCibError);
+  const reply = await client.call(request).catch((error: unknown) => {
+    // The change is in effect, although it is not on disk.
+    if (error instanceof CibError && error.code === 'cib_save') answer.changed = true;
+    throw error;
+  });
+  if (before && isSameVersion(before, reply)) return reply;
+  if (!before?.output || (await hasEffect(request, before.output))) answer.changed = true;
+  return reply;
+}
+
+const isSameVersion = ({ version: a }: Reply, { version: b }: Reply): boolean =>
+  a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
+
+const statusText = (cib: Element): string =>
+  cib
+    .elements('status')
+    .map((each) => serialize(each))
+    .join('');
+
+/** Repeats an accepted request on a copy. If the copy refuses it, the new version has to count as its effect. */
+async function hasEffect(request: Request, before: Element): Promise<boolean> {
+  const copy = new Cib(before.clone());
+  const options = { ...request.options, noModificationTime: true };
+  const result = await perform(copy, { ...request, options }, { now: 0 }).catch(ignoreCibError);
+  return !result || !isSameConfiguration(before, copy.root) || statusText(before) !== statusText(copy.root);
+}
