@@ -18,7 +18,7 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    const filter = /\/(?:checksum|daemon-stream|libc|md5|native|socket-listener|spawn)\.js$/;
+    const filter = /\/(?:checksum|daemon-stream|libc|md5|native|socket-listener|spawn|xmldom)\.js$/;
     build.onResolve({ filter }, ({ path, importer }) =>
       importer.includes('/node_modules/') ? undefined : { path: join(import.meta.dir, basename(path)) },
     );

@@ -1,14 +1,17 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { loadXmldom } from './xmldom.js';
 
 const DECLARATION = /^\s*<\?xml\s[^>]*>/;
 const DOCTYPE = /<!DOCTYPE[^>[]*(?:\[[^\]]*\][^>]*)?>/;
-const VERBATIM = /(<!\[CDATA\[.*?\]\]>|<!--.*?-->)/s;
-const CONTROL_CHARACTER = /[^\P{Cc}\t\r\n]/gu;
-const BARE_AMPERSAND = /&(?!(?:amp|lt|gt|quot|apos|#\d+|#x[\da-fA-F]+);)/g;
-const START_TAG = /(<[\w:-]+\s)((?:"[^"]*"|'[^']*'|[^<>"'])*?)(\/?>)/g;
-const ATTRIBUTE = /([\w:.-]+)(?:\s*=\s*(?:("[^"]*"|'[^']*')|([^\s"']+)))?/g;
+const UNPRINTABLE = /^\uFEFF|[^\P{Cc}\t\r\n]/gu;
+/** Captures a start tag that is outside CDATA and comments. */
+const START_TAG = /<!\[CDATA\[.*?\]\]>|<!--.*?-->|(<[\w:-]+\s(?:"[^"]*"|'[^']*'|[^<>"'])*?)(?=\/?>)/gs;
+const VALUE = /=\s*(?:("[^"]*"|'[^']*')|([^\s"']+))/g;
+const NAMESPACE_PREFIX = /(?<=[<\s"'])(?!xml(?:ns)?:)[\w.-]+(?=:)/g;
+/** xmldom's errors for `&` and `<` in text. After the others it would drop an element, such as a private parameter. */
+const HARMLESS_ERROR = /^entity|^element parse error: Error: (?:invalid tagName|unexpected < in tag name)/i;
 
 /**
  * Parse an agent's metadata. All commands and daemons use this reader, so they accept the same agents. The document
@@ -20,24 +23,38 @@ export function parseAgentXml(text: string): Element {
   try {
     return parseXml(body);
   } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    const parts = body.replace(CONTROL_CHARACTER, '').split(VERBATIM);
-    return parseXml(parts.map((part, at) => (at % 2 === 0 ? repair(part) : part)).join(''));
+    const repaired = error instanceof CibError && body.includes('<') && repair(body);
+    if (!repaired) throw error;
+    return parseXml(repaired);
   }
 }
 
 /** Keeps the line numbers in errors right. */
 const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, '');
 
-/** Shell scripts print their metadata unescaped, and Pacemaker 2 recovers from that. Broken nesting stays an error. */
-function repair(markup: string): string {
-  const quote = (_: string, name: string, quoted?: string, bare = name) =>
-    `${name}=${quoted?.replaceAll('<', '&lt;') ?? `"${bare}"`} `;
-  return markup
-    .replace(BARE_AMPERSAND, '&amp;')
-    .replaceAll(']]>', ']]&gt;')
-    .replace(
-      START_TAG,
-      (_, open: string, inside: string, close: string) => open + inside.replace(ATTRIBUTE, quote) + close,
-    );
+/** xmldom refuses `<` in a value, and a path without quotes. */
+const escapeValues = (match: string, tag?: string): string =>
+  tag?.replace(VALUE, (_, quoted, bare) => `=${quoted?.replaceAll('<', '&lt;') ?? `"${bare}"`}`) ?? match;
+
+/**
+ * Shell scripts print their metadata unescaped, and Pacemaker 2 recovers from that.
+ * @returns undefined if the structure is broken
+ */
+function repair(text: string): string | undefined {
+  const { DOMParser, ParseError, XMLSerializer } = loadXmldom();
+  const parser = new DOMParser({
+    // The strict parser needs no namespace declarations either.
+    xmlns: Object.fromEntries((text.match(NAMESPACE_PREFIX) ?? []).map((name) => [name, name])),
+    normalizeLineEndings: (source) => source.replace(/\r\n?/g, '\n'),
+    onError(level, message) {
+      if (level !== 'warning' && !HARMLESS_ERROR.test(message)) throw new ParseError(message);
+    },
+  });
+  const source = text.replace(UNPRINTABLE, '').replace(START_TAG, escapeValues);
+  try {
+    return new XMLSerializer().serializeToString(parser.parseFromString(source, 'text/xml'));
+  } catch (error) {
+    if (error instanceof ParseError) return undefined;
+    throw error;
+  }
 }

@@ -14,6 +14,9 @@ const CASES: readonly (readonly [text: string, description?: string])[] = [
   [agent('a & b &lt;\x1b<![CDATA[&]]>'), 'a & b <&'],
   [agent('[a]', 'name=key private=1')],
   [agent('[a]', `name="key"private='1' default="<none>" unique`)],
+  [agent('[a]', 'name=key default=/run/a=b private=1 xml:lang=en x:y=z')],
+  [`\uFEFF${agent('&nbsp; ]]> <![CDATA[<a b=c>]]>')}`, '&nbsp; ]]> <a b=c>'],
+  [agent('1 < 2, <root@host>'), '1 < 2, <root@host>'],
 ];
 
 t.test('commands and daemons read the same sloppy metadata', async (t) => {
@@ -25,4 +28,8 @@ t.test('commands and daemons read the same sloppy metadata', async (t) => {
 
 t.test('truncated metadata is refused', async (t) => {
   for (const text of ['', agent().slice(0, -5)]) t.throws(() => parseAgentXml(text), { code: 'bad_xml' });
+});
+
+t.test('a malformed parameter is not dropped', async (t) => {
+  t.throws(() => parseAgentXml(agent('[a]', 'name="key" "private"')), { code: 'bad_xml' });
 });
