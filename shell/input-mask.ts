@@ -1,8 +1,10 @@
 /** Keeps the secrets of crm's lines and files out of its messages. */
 import { secretNamesWith } from '../cib/options/secrets.js';
 import { tryOrUndefined } from '../cib/result/error.js';
+import { escapeAttribute } from '../cib/xml/serialize.js';
 import { glob } from '../lib/command/glob.js';
 import { InputSecrets, type InputWord } from '../lib/command/input-secrets.js';
+import { expanded, mayUseVariables, usesIn, type Variables } from './grammar/variables.js';
 import { logicalLines, scanWords } from './grammar/words.js';
 
 /** `resource secret`, also abbreviated. In another position, a word such as `st` is an ID. */
@@ -20,15 +22,15 @@ export function obscuredNames(option: string): RegExp | undefined {
 
 export class InputMask {
   /** Input is scanned only when there is a message, so a silent command pays nothing. */
-  private readonly inputs: string[] = [];
+  private readonly inputs: { readonly text: string; readonly variables: Variables | undefined }[] = [];
   private scan: { readonly source: string; readonly secrets: InputSecrets; count: number } | undefined;
 
   /** @param names of the secret parameters; undefined turns masking off */
   constructor(private readonly names: () => RegExp | undefined) {}
 
   /** @param text a line, or a file in crm syntax or XML */
-  add(text: string): void {
-    this.inputs.push(text);
+  add(text: string, variables?: Variables): void {
+    this.inputs.push({ text, variables });
   }
 
   hide(message: string): string {
@@ -37,7 +39,11 @@ export class InputMask {
     if (this.scan?.source !== names.source)
       this.scan = { source: names.source, secrets: new InputSecrets(names), count: 0 };
     const { scan, inputs } = this;
-    while (scan.count < inputs.length) addText(scan.secrets, inputs[scan.count++] as string);
+    for (const { text, variables } of inputs.slice(scan.count)) {
+      addText(scan.secrets, text);
+      if (variables && mayUseVariables(text)) addVariables(scan.secrets, text, variables);
+    }
+    scan.count = inputs.length;
     return scan.secrets.hide(message);
   }
 }
@@ -59,6 +65,17 @@ function addText(secrets: InputSecrets, input: string): void {
     if (!isXml && /[<>]/.test(line)) secrets.addMarkup(line);
     if (scanned.at(-1)?.open && (!isOneLine || line === input)) secrets.addUnclosed(line);
   }
+}
+
+/** A value is a secret by the place where it is used, or by the name of its variable. */
+function addVariables(secrets: InputSecrets, input: string, variables: Variables): void {
+  for (const { text } of tryOrUndefined(() => logicalLines(input)) ?? [])
+    if (mayUseVariables(text))
+      secrets.addWords(scanWords(text).map((word) => ({ text: expanded(word.text, variables) })));
+  for (const { name = '' } of usesIn(input))
+    if (secrets.isSecretName(name.toLowerCase())) secrets.addValue(name, { text: variables.get(name) ?? '' });
+  if (input.includes('<'))
+    secrets.addMarkup(expanded(input, new Map([...variables].map(([name, value]) => [name, escapeAttribute(value)]))));
 }
 
 /** The commands that take `set NAME VALUE`. The name can also be a path, or an XPath with an attribute. */

@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { unescaped } from './variables.js';
 import type { LogicalLine, Word } from './words.js';
 
 /** A syntax error in a command, with the position of the offending word. */
@@ -19,6 +20,12 @@ export class SyntaxFault extends CibError {
   get offset(): number {
     return this.words[this.at]?.start ?? this.words.at(-1)?.end ?? 0;
   }
+}
+
+/** The same fault, but quoting the words as they were before their variables were replaced. */
+export function asWritten(fault: SyntaxFault, written: readonly Word[]): SyntaxFault {
+  const at = written.findIndex(({ end }) => end > fault.offset);
+  return new SyntaxFault(unescaped(fault.problem), written, at < 0 ? written.length : at, fault.context);
 }
 
 /** Format the message as crmsh does. */

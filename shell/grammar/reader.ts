@@ -2,6 +2,8 @@ import { type Expectation, free, literal } from './expectation.js';
 import { SyntaxFault } from './fault.js';
 import type { Word } from './words.js';
 
+export const KEYWORD_FROM_VARIABLE = 'A variable cannot stand for a keyword';
+
 const anchored = new WeakMap<RegExp, RegExp>();
 
 /** Anchor a pattern so that it matches a whole word. */
@@ -73,6 +75,7 @@ export class Reader {
     }
     const lower = next.toLowerCase();
     if (!names.includes(lower)) return undefined;
+    if (this.words[this.position]?.isSubstituted) this.fail(KEYWORD_FROM_VARIABLE);
     this.position++;
     return lower;
   }

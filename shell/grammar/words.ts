@@ -9,6 +9,8 @@ export interface Word {
   readonly end: number;
   /** The quote that is still open at the end of the line, if any. */
   readonly open?: '"' | "'";
+  /** The text has the value of a variable, so its offsets are not those of the line. */
+  readonly isSubstituted?: boolean;
 }
 
 export const plainWords = (texts: readonly string[]): Word[] => {
@@ -65,7 +67,7 @@ export function scanWords(line: string): Word[] {
 }
 
 /** Characters that are invalid in XML: most control characters, and unpaired surrogates. */
-const UNPRINTABLE = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
+export const UNPRINTABLE = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /** @throws CibError if a quote is not closed, or there are characters that no configuration can hold */
 export function splitWords(line: string): Word[] {

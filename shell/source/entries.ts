@@ -2,6 +2,7 @@
 import { addTo } from '../../cib/order/lists.js';
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import { idOf, isOptions, NODE, type ObjectKind, objectsOf, type PlacedDraft } from '../../lib/editing/objects.js';
+import { expanded, type Variables } from '../grammar/variables.js';
 import { scanWords } from '../grammar/words.js';
 import { draftsOfXml } from '../levels/configure/statements.js';
 import type { ParseContext } from '../syntax/kind.js';
@@ -11,6 +12,8 @@ import { parseStatements, type Statement, splitStatements } from '../syntax/read
 export interface Source {
   readonly file: string;
   readonly text: string;
+  /** The values for `${NAME}`. Without them, that is ordinary text. */
+  readonly variables?: Variables | undefined;
 }
 
 export interface Entry {
@@ -42,14 +45,16 @@ export class Entries {
   constructor(sources: readonly Source[], context: ParseContext) {
     const statements = sources.flatMap((source) => (isXml(source) ? [] : this.attempt(() => splitStatements(source))));
     const { drafts, errors } = parseStatements(statements, context);
-    const objects = sources.filter(isXml).flatMap(({ text, file }) => this.attempt(() => draftsOfXml(text, file)));
+    const objects = sources
+      .filter(isXml)
+      .flatMap(({ text, file, variables }) => this.attempt(() => draftsOfXml(text, file, variables)));
     const byLine = new Map(drafts.map((draft) => [`${draft.line} ${draft.file}`, draft]));
     const failed = new Set(errors.map(({ place }) => `${place.line} ${place.file}`));
     for (const statement of statements) {
       const { file = '', line: logical } = statement;
       const { line } = logical.place(0);
       const draft = byLine.get(`${line} ${file}`);
-      const head = draft ? headOf(draft) : guessHead(logical.text);
+      const head = draft ? headOf(draft) : guessHead(statement);
       const isBroken = !draft && linesOf(statement).some((each) => failed.has(`${each} ${file}`));
       this.add({ file, line, statement, ...head, isBroken });
     }
@@ -111,10 +116,11 @@ function headOf({ kind, element }: PlacedDraft): Head {
 }
 
 /** The id is the second word of most statements. */
-function guessHead(text: string): Head {
-  const [keyword = '', second = ''] = scanWords(text).map((word) => word.text);
+function guessHead({ line: { text }, variables }: Statement): Head {
+  const [keyword = '', second = ''] = scanWords(text).map((word) => expanded(word.text, variables));
   const kind = syntaxOfWord(keyword.toLowerCase())?.kind;
-  if (keyword.toLowerCase() === 'xml') return { kind, ids: /\bid=["']([^"']+)/.exec(text)?.slice(1) ?? [] };
+  if (keyword.toLowerCase() === 'xml')
+    return { kind, ids: /\bid=["']([^"']+)/.exec(expanded(text, variables))?.slice(1) ?? [] };
   const isUnnamed = kind?.defaultId !== undefined && !(isOptions(kind) && /^\$id=|:$/.test(second));
   const id = isUnnamed ? kind.defaultId : /^(?:\$?id=)?([^\s:]*)/.exec(second)?.[1];
   return { kind, ids: id ? [id] : [] };

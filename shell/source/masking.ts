@@ -17,7 +17,7 @@ export class Masking {
     private readonly sources: readonly Source[],
     private readonly secret: RegExp | undefined,
   ) {
-    for (const { text } of sources) this.mask.add(text);
+    for (const { text, variables } of sources) this.mask.add(text, variables);
   }
 
   messageOf({ message }: Diagnostic): string {

@@ -4,6 +4,7 @@ import { Element } from '../../cib/xml/element.js';
 import type { CheckFinding } from '../../lib/editing/checks.js';
 import { isValidId, NODE, TEMPLATE } from '../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../lib/editing/workspace.js';
+import { expanded } from '../grammar/variables.js';
 import { type Entry, isMonitor } from './entries.js';
 import { NAME } from './places.js';
 
@@ -24,7 +25,7 @@ export class StandIns {
   /** A primitive can stand in for any object but a template, since only its id is looked up. */
   add(editor: ConfigurationEditor, entry: Entry): void {
     const { kind, statement, ids } = entry;
-    const text = statement?.line.text ?? '';
+    const text = expanded(statement?.line.text ?? '', statement?.variables);
     for (const name of [...ids, ...(text.match(kind === NODE ? NAME : VALUE) ?? [])]) this.mayBeDefined.add(name);
     this.mayDisableFencing ||= !statement || FENCING_SWITCH.test(text);
     if (kind === NODE || kind?.defaultId !== undefined || isMonitor(entry)) return;

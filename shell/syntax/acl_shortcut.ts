@@ -1,4 +1,5 @@
 import { moveIds } from '../../cib/references/relocation.js';
+import { unescaped } from '../grammar/variables.js';
 
 const withPair = (set: string, at: number): string[] => [set, `${set}/nvpair[@name='%${at}']`];
 
@@ -24,6 +25,8 @@ export const isShortcut = (name: string): boolean => Object.hasOwn(SHORTCUTS, na
 
 /** The XPath; undefined if a value is empty, or there are too few or too many. */
 export function expandShortcut(name: string, value: string | undefined): string | undefined {
+  // The value of a variable must not extend the XPath.
+  if (value !== undefined && unescaped(value) !== value) return undefined;
   const values = value?.split(':') ?? [];
   const template = SHORTCUTS[name]?.find((each) => valueCount(each) === values.length);
   return values.includes('') ? undefined : template?.replace(PLACEHOLDER, (_, at) => values[at] as string);

@@ -1,6 +1,7 @@
 import { Element } from '../../cib/xml/element.js';
 import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
+import { unescaped } from '../grammar/variables.js';
 import type { ParseContext } from './kind.js';
 import { IDSPEC, SCORE } from './patterns.js';
 import { numericScore, readRules, writeRule } from './rule.js';
@@ -140,6 +141,8 @@ function readPair(reader: Reader, nonEmpty: boolean, bare: boolean): Element | u
     if (nonEmpty && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
     return nvpair({ name, value });
   }
+  if (bare && unescaped(next).includes('=') && equals < 0)
+    reader.fail('A variable cannot stand for a whole attribute: write NAME= before it');
   const match = bare ? reader.take(NAME_ONLY, NO_COMPLETION) : undefined;
   return match && nvpair({ name: match[1] });
 }

@@ -8,7 +8,8 @@ export const readName = (reader: Reader, expectation: Expectation = free('<id>')
 
 /** Store an optional `description=<text>`. */
 export function readDescription(reader: Reader, element: Element): void {
-  const match = reader.take(/description=(.+)/i, free('description=<text>'));
+  const pattern = reader.words[reader.at]?.isSubstituted ? /description=(.*)/i : /description=(.+)/i;
+  const match = reader.take(pattern, free('description=<text>'));
   if (!match) return;
   reader.beginClause();
   element.set('description', match[1] as string);

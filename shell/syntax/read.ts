@@ -14,8 +14,16 @@ import {
   PRIMITIVE,
   RSC_DEFAULTS,
 } from '../../lib/editing/objects.js';
-import { located, SyntaxFault } from '../grammar/fault.js';
-import { Reader } from '../grammar/reader.js';
+import { asWritten, located, SyntaxFault } from '../grammar/fault.js';
+import { KEYWORD_FROM_VARIABLE, Reader } from '../grammar/reader.js';
+import {
+  mapAttributes,
+  mayUseVariables,
+  substituteAttributes,
+  substituteWords,
+  unescaped,
+  type Variables,
+} from '../grammar/variables.js';
 import { type LogicalLine, logicalLines, splitWords, type Word } from '../grammar/words.js';
 import { storedComment } from './comment.js';
 import { refuseDetached, type SourceLine, withoutDetached } from './detached.js';
@@ -38,7 +46,7 @@ export function readObject(words: readonly Word[], context: ParseContext, reader
 }
 
 /** The layout does not depend on the cluster, so any node and provider will do. */
-const ANY_CLUSTER: ParseContext = {
+export const ANY_CLUSTER: ParseContext = {
   vocabulary: vocabularyOf(undefined),
   provider: () => 'heartbeat',
   nodes: () => ['node'],
@@ -94,6 +102,8 @@ export interface SourceText {
   readonly text: string;
   /** The name to use in errors. */
   readonly file?: string | undefined;
+  /** The values for `${NAME}`. Without them, that is ordinary text. */
+  readonly variables?: Variables | undefined;
 }
 
 /** @throws CibError with line and column; its details list the errors in other lines */
@@ -133,13 +143,15 @@ export function parseStatements(
       refuseDetached(statement.line);
       const words = wordsOf(statement.line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
-        const element = addMonitor(primitives, words, context);
+        const { element } = withValues(statement, words, (each) => ({
+          element: addMonitor(primitives, each, context),
+        }));
         if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, ...place, isImplied: true });
         primitives.set(element.id, element);
         monitored.add(element);
         continue;
       }
-      const { kind, element } = readObject(words, withNewNodes);
+      const { kind, element } = withValues(statement, words, (each) => readObject(each, withNewNodes));
       for (const [at, comment] of statement.comments.entries()) element.insert(new Comment(storedComment(comment)), at);
       // Levels without a target also apply to the nodes that the text adds.
       const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > context.nodes().length;
@@ -161,6 +173,31 @@ export interface Statement {
   readonly comments: readonly string[];
   readonly line: SourceLine;
   readonly file?: string | undefined;
+  readonly variables?: Variables | undefined;
+}
+
+/** Runs a grammar on the words of a statement, with its variables replaced. @throws CibError */
+function withValues<T extends { readonly element: Element }>(
+  { line, variables }: Statement,
+  written: readonly Word[],
+  read: (words: readonly Word[]) => T,
+): T {
+  if (!variables || !written.some(({ text }) => mayUseVariables(text))) return read(written);
+  if (written[0]?.text.toLowerCase() === 'xml') {
+    const result = read(written);
+    substituteAttributes(result.element, variables, (use) => ({ column: Math.max(0, line.text.indexOf(use)) + 1 }));
+    return result;
+  }
+  const words = substituteWords(line.text, written, variables);
+  if (words[0]?.isSubstituted) throw new SyntaxFault(KEYWORD_FROM_VARIABLE, written, 0, '');
+  try {
+    const result = read(words);
+    mapAttributes(result.element, unescaped);
+    return result;
+  } catch (error) {
+    if (error instanceof SyntaxFault) throw asWritten(error, written);
+    throw error instanceof CibError ? new CibError(error.code, unescaped(error.message), error.place) : error;
+  }
 }
 
 const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
@@ -169,19 +206,19 @@ const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
 export const linesIn = ({ text, file }: SourceText): SourceLine[] =>
   withoutDetached(file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text)));
 
-export function splitStatements({ text, file }: SourceText): Statement[] {
+export function splitStatements({ text, file, variables }: SourceText): Statement[] {
   const statements: Statement[] = [];
   const comments: string[] = [];
   for (const line of linesIn({ text, file })) {
     if (line.text.startsWith('#')) comments.push(line.text);
-    else statements.push({ line, file, comments: isMonitor(line) ? [] : comments.splice(0) });
+    else statements.push({ line, file, variables, comments: isMonitor(line) ? [] : comments.splice(0) });
   }
   return statements;
 }
 
 /** Ignores indentation and line continuations. */
-function isSameText({ comments, line }: Statement, current: string | undefined): boolean {
-  if (current === undefined) return false;
+function isSameText({ comments, line, variables }: Statement, current: string | undefined): boolean {
+  if (current === undefined || (variables && mayUseVariables(line.text))) return false;
   const unindented =
     comments.length === 0
       ? current
@@ -193,9 +230,12 @@ function isSameText({ comments, line }: Statement, current: string | undefined):
 }
 
 function declaredNodes(statements: readonly Statement[], context: ParseContext): string[] {
-  return statements.flatMap(({ line }) => {
+  return statements.flatMap((statement) => {
+    const { text } = statement.line;
     try {
-      const draft = /^(node|xml)\s/i.test(line.text) ? readObject(wordsOf(line.text), context) : undefined;
+      const draft = /^(node|xml)\s/i.test(text)
+        ? withValues(statement, wordsOf(text), (words) => readObject(words, context))
+        : undefined;
       return (draft?.kind === NODE && draft.element.get('uname')) || [];
     } catch (error) {
       // `readText` reports the error when it reaches this statement.

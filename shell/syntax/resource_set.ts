@@ -48,11 +48,10 @@ export function readResourceSets(words: readonly Word[], qualifier: Qualifier, c
 
 /** Splits brackets into separate tokens. They may adjoin an id, or be part of a shell-quoted argument. */
 export const separateBrackets = (words: readonly Word[]): Word[] =>
-  words.flatMap(({ text, start }) =>
+  words.flatMap(({ text, start, end, isSubstituted }) =>
     [...text.matchAll(/[()[\]{}]|[^()[\]{}\s]+/g)].map(({ 0: part, index }) => ({
       text: part,
-      start: start + index,
-      end: start + index + part.length,
+      ...(isSubstituted ? { start, end, isSubstituted } : { start: start + index, end: start + index + part.length }),
     })),
   );
 

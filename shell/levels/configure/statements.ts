@@ -7,6 +7,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { OnForceable } from '../../../lib/editing/edits.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
+import { substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
 import { misjoinsOf } from '../../syntax/continuations.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
@@ -17,6 +18,7 @@ interface Source {
   readonly file?: string;
   /** The objects that the text lacks are deleted. */
   readonly replaces?: boolean;
+  readonly variables?: Variables | undefined;
 }
 
 /** Refuses a text for its errors, or with --force warns of them. */
@@ -55,10 +57,10 @@ export async function readSources(
   workspace: Workspace,
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
-  for (const { text } of sources) session.mask.add(text);
+  for (const { text, variables } of sources) session.mask.add(text, variables);
   checkContinuations(session, sources);
   const drafts = [
-    ...sources.flatMap(({ xml, text, file }) => (xml ? draftsOfXml(text, file) : [])),
+    ...sources.flatMap(({ xml, text, file, variables }) => (xml ? draftsOfXml(text, file, variables) : [])),
     ...readTexts(
       sources.filter(({ xml }) => !xml),
       await session.parseContextOf(workspace),
@@ -71,11 +73,13 @@ export async function readSources(
 }
 
 /** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
-export function draftsOfXml(text: string, file?: string): PlacedDraft[] {
-  if (file !== undefined) return inFile(file, () => draftsOfXml(text)).map((draft) => ({ ...draft, file }));
+export function draftsOfXml(text: string, file?: string, variables?: Variables): PlacedDraft[] {
+  if (file !== undefined)
+    return inFile(file, () => draftsOfXml(text, undefined, variables)).map((draft) => ({ ...draft, file }));
   checkXmlLimits(text);
   const root = parseXml(text);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB');
+  if (variables) substituteAttributes(root.child('configuration') ?? root, variables, (_, { line }) => ({ line }));
   const objects = objectsOf(normalized(root)).filter(({ element }) => !resourceView(element).parent);
   return objects.map(({ kind, element }) => ({ kind, element: element.clone(), line: element.line }));
 }
