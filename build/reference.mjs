@@ -1,5 +1,6 @@
 // @ts-check
-/** npm run reference: rewrites docs/reference/ from the command tables. */
+/** npm run reference: rewrites docs/reference/ and the library's result types from the command tables. */
+import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { at, bootstrap } from './bootstrap.mjs';
 import { buildJs } from './typescript.mjs';
@@ -7,5 +8,6 @@ import { buildJs } from './typescript.mjs';
 bootstrap();
 buildJs();
 /** @type {typeof import('../completions/main.js')} */
-const { writeReference } = await import(pathToFileURL(at('dist', 'js', 'completions', 'main.js')).href);
+const { libraryTypes, writeReference } = await import(pathToFileURL(at('dist', 'js', 'completions', 'main.js')).href);
 await writeReference(at('docs', 'reference'));
+writeFileSync(at('shell', 'library', 'results.ts'), libraryTypes());

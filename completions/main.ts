@@ -53,3 +53,5 @@ function replaceDirectory(directory: string, files: Readonly<Record<string, stri
     writeFileSync(join(directory, file), text);
   }
 }
+
+export { libraryTypes } from './library-types.js';

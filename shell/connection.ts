@@ -12,7 +12,9 @@ export async function connect(session: Session, env: Environment, { warnsOfTrial
 async function openClient(session: Session, env: Environment, warnsOfTrials: boolean): Promise<CibClient> {
   if (session.outside.cib) return session.outside.cib();
   const { openCib } = await import('../lib/clients/cib/open.js');
-  const open = () => openCib(env, 'crm', undefined, { unchecked: true });
+  const warn = (text: string): void => session.console.err(text);
+  const open = () =>
+    openCib(env, 'crm', undefined, { unchecked: true, warn, commandLine: session.outside.commandLine });
   const first = await open();
   if (first.backend !== 'live') return first;
   const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');

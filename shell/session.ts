@@ -83,8 +83,10 @@ export interface ShellOptions {
   readonly settings?: readonly (readonly [name: string, value: string])[];
 }
 
-/** Replacements for external dependencies, for tests. */
+/** Replacements for external dependencies, for the library and for tests. */
 export interface Outside {
+  /** For the journal. */
+  readonly commandLine?: string;
   readonly cib?: () => Promise<CibClient>;
   readonly runner?: Runner;
   readonly sleep?: Sleep;

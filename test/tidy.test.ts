@@ -217,7 +217,10 @@ t.test('clock and randomness are injected', async (t) => {
 t.test('no file is dead', async (t) => {
   // An import by a test does not count.
   const main = { path: 'main.ts', text: readFileSync(join(root, 'main.ts'), 'utf8') };
-  const used = new Set([main, ...all].flatMap(imports)).add('completions/main.ts').add('web/page/main.tsx');
+  const used = new Set([main, ...all].flatMap(imports))
+    .add('completions/main.ts')
+    .add('shell/library/index.ts')
+    .add('web/page/main.tsx');
   t.same(pathsOf(all.filter(({ path }) => !path.endsWith('.d.ts') && !used.has(path))), []);
 });
 

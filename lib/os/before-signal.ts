@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
 import { writeAll } from './stdio.js';
 
@@ -14,12 +15,18 @@ function ignoresHangup(): boolean {
 
 const ignore = (): void => {};
 
+const isEmbedded = new AsyncLocalStorage<true>();
+
+/** For a library, whose process belongs to its caller: within the action, `beforeSignal` does nothing. */
+export const withoutSignalHandlers = <T>(action: () => T): T => isEmbedded.run(true, action);
+
 /**
  * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once, except a second SIGHUP:
  * when a terminal closes, both the shell and the kernel send one.
  * @returns a function that removes the handlers
  */
 export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
+  if (isEmbedded.getStore()) return ignore;
   const stopListening = (): void => {
     for (const signal of SIGNALS) process.off(signal, onSignal);
   };

@@ -71,6 +71,10 @@ export const planOfCopy = (session: Session, shadow: Shadow, words: CommitWords)
     planFor(session, await commitOfCopy(session, shadow, client, words), describeEdits),
   );
 
+/** The plan of `commit` alone, also in a shadow copy. */
+export const planOfCommit = async (session: Session, staged: Edits, options: ReviewOptions): Promise<Plan<Preview>> =>
+  planFor(session, Transaction.of(await session.cib(), staged, await planSettings(session, options)), describeEdits);
+
 /** In a shadow copy, this is the plan of `cib commit` after `commit`, if the copy's cluster is within reach. */
 export async function planOfStaged<Diff>(
   session: Session,

@@ -20,7 +20,10 @@ const STDIN = '<stdin>';
 
 /** @throws CibError if a file cannot be read, since the others would get errors for its objects */
 export async function checkFiles(session: Session, paths: readonly string[]): Promise<Finding[]> {
-  const sources = await Promise.all(sourceFiles(paths).map(readSource));
+  return checkSources(session, await Promise.all(sourceFiles(paths).map(readSource)));
+}
+
+export async function checkSources(session: Session, sources: readonly Source[]): Promise<Finding[]> {
   const { diagnostics, entries } = await diagnose(sources, await emptySurroundings(session));
   const first = sources.find(({ file }) => !isTestFile(file));
   const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;

@@ -1,5 +1,12 @@
 import type { CibClient, ClientEnvironment, Log } from './client.js';
 
+interface OpenOptions {
+  readonly unchecked?: boolean;
+  readonly warn?: (text: string) => void;
+  /** For the journal, instead of the arguments of this process. */
+  readonly commandLine?: string | undefined;
+}
+
 /**
  * Connect to the CIB that the environment selects: the shadow copy `CIB_shadow`, else the file `CIB_file`, else the
  * daemon. `program` names the client in logs and `update-client`, and `log` receives this process's traces. A file that
@@ -11,7 +18,7 @@ export async function openCib(
   env: ClientEnvironment,
   program: string,
   log?: Log,
-  { warn, ...options }: { readonly unchecked?: boolean; readonly warn?: (text: string) => void } = {},
+  { warn, commandLine, ...options }: OpenOptions = {},
 ): Promise<CibClient> {
   if (env.CIB_shadow) {
     const { shadowFile } = await import('./shadow.js');
@@ -21,7 +28,7 @@ export async function openCib(
   const { openLive } = await import('./live.js');
   const [first, ...rest] = process.argv.slice(2);
   const words = first === program ? rest : [first, ...rest];
-  const client = await openLive(env, program, { command: [program, ...words].join(' ').trim() });
+  const client = await openLive(env, program, { command: commandLine ?? [program, ...words].join(' ').trim() });
   const comment = env.CIB_comment;
   return comment ? (await import('./comment.js')).commenting(client, comment, program, warn) : client;
 

@@ -22,6 +22,8 @@ export interface FollowOptions {
   readonly isDetailed?: boolean | undefined;
   /** Masks the secrets of the present configuration. After a CibError, the previous mask stays in use. */
   readonly currentMask?: () => Promise<TextMask>;
+  /** An earlier start than the first iteration, on the monotonic clock. */
+  readonly since?: number;
   readonly clock?: Clock;
 }
 
@@ -84,7 +86,7 @@ class Follower {
     private readonly options: FollowOptions,
   ) {
     this.clock = options.clock ?? systemClock;
-    this.began = this.clock.monotonic();
+    this.began = options.since ?? this.clock.monotonic();
     this.stopping = new Wakeup(this.clock);
     this.arrivals = new Wakeup(this.clock);
   }

@@ -7,7 +7,6 @@ import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
 import { identified } from '../../plan/identity.js';
 import { impactTextFor } from '../../plan/impact-text.js';
-import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
@@ -24,12 +23,13 @@ import {
   transactionSettings,
 } from '../review.js';
 import { warnIfRestricted } from '../schedule.js';
-import { maskAsInSnapshot, secretNames } from '../secrets.js';
+import { secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
+import { readDesired, stageDesired } from './desired.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
 import { selectExisting } from './selection.js';
-import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
+import { unlessForced } from './statements.js';
 
 interface Applied extends Pick<Preview, 'changes' | 'impact' | 'plan_id'> {
   /** What operators have stopped, moved, or put in standby or maintenance, and the files lack. */
@@ -106,30 +106,17 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
-  const sources = await Promise.all(files.map(sourceOf));
+  const sources = await Promise.all(files.map(async (file) => ({ file, text: await contentOf(file) })));
   // A generator that fails leaves an empty file.
   const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
-  const drafts = await readSources(session, workspace, sources);
-  await maskAsInSnapshot(session, workspace.base, drafts);
-  refuseEmpty(session, drafts, paths.join(', '));
+  const drafts = await readDesired(session, workspace, sources, paths.join(', '));
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
-  await warnOfOrder(session, workspace, drafts);
-  const { cancelledRemovals, declare } = await import('../../plan/declare.js');
-  const unstated = unstatedAttributes(workspace, drafts);
-  const statedClusterName = clusterNameIn(drafts);
   const selected = selectExisting(workspace, selectors);
-  const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
-  for (const id of cancelledRemovals(workspace))
-    session.say('warning', `this cancels the deletion or rename of ${id}, which another command has begun`);
+  const { operations, statedClusterName } = await stageDesired(session, workspace, drafts, selected, keepsOperations);
   const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
   for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));
-  if (unstated.length > 0)
-    session.say(
-      'warning',
-      `node attributes that the files lack stay, since an agent may have set them: ${unstated.join(', ')}`,
-    );
   const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   if (!changed) {
@@ -163,11 +150,6 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   if (result.value?.applied && selectors.length === 0)
     for (const each of files) await rememberApplied(session, each, workspace.cib);
   return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
-}
-
-async function sourceOf(file: string): Promise<{ file: string; text: string; xml: boolean; replaces: true }> {
-  const text = await contentOf(file);
-  return { file, text, xml: /^\s*</.test(text), replaces: true };
 }
 
 const unknownIds = (workspace: Workspace, selectors: readonly string[], drafts: readonly PlacedDraft[]): string[] =>

@@ -12,8 +12,9 @@ import { command } from '../../level.js';
 import { updateKeepingState } from '../../plan/declare.js';
 import { clusterState, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
+import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
-import { readStatements, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
+import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 
 interface Load {
   readonly xml: boolean;
@@ -89,15 +90,15 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
   if (!session.options.regression) warnOfOverwritten(session, file, { ...saved, applied: undefined }, workspace);
 }
 
-async function applyText(
+export async function applyText(
   session: Session,
   workspace: Workspace,
-  load: Load,
+  load: Omit<Load, 'resolution'> & Pick<SourceText, 'variables'>,
   text: string,
   keepsState: boolean,
 ): Promise<void> {
-  const { xml, method, file } = load;
-  const drafts = await readStatements(session, workspace, text, { xml, file, replaces: method !== 'update' });
+  const { xml, method, file, variables } = load;
+  const drafts = await readSources(session, workspace, [{ text, xml, file, variables, replaces: method !== 'update' }]);
   await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') {
     refuseEmpty(session, drafts, file);

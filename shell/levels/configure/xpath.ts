@@ -1,4 +1,4 @@
-import { HIDDEN, hasMaskedPart, maskedCopy } from '../../../cib/options/secrets.js';
+import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
@@ -6,7 +6,6 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tokenize } from '../../../cib/xpath/diagnose.js';
-import { isPlain, loadEngine, select } from '../../../cib/xpath/select.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import {
   addByXpath,
@@ -27,7 +26,7 @@ import { type Expectation, free } from '../../grammar/expectation.js';
 import { scanWords, type Word } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { secretNames } from '../secrets.js';
+import { evaluateScalar, pathTo, shownMatches } from './xpath-matches.js';
 
 const ACTIONS = ['show', 'set', 'delete', 'edit', 'add'] as const;
 
@@ -120,24 +119,10 @@ export const XPATH = command({
   edits: ([action]) => action !== 'show',
   async run(request, session) {
     const { action, expression } = request;
-    if (!isPlain(expression)) await loadEngine();
     const workspace = await session.workspace();
-    const secret = await secretNames(session);
-    const scalar = await evaluateScalar(workspace.cib, expression, secret);
-    if (scalar !== undefined) {
-      if (action !== 'show') throw new CibError('EINVAL', `cannot ${action} ${expression}: it is a value, not a path`);
-      return { value: { action, count: 1, matches: [{ path: expression, text: scalar }] } };
-    }
-    const found = matchesOf(workspace.cib, expression);
-    const matches = found.map((match) => ({
-      path: pathTo(match),
-      ...(action === 'show' && { text: renderMatch(match, secret) }),
-    }));
-    if (action !== 'show') {
-      if (action !== 'add') checkEditable(found);
-      await checkAttributeNames(workspace.cib, found, [...request.attributes.keys()]);
-      await change(session, workspace, request);
-    }
+    const matches = await (action === 'show'
+      ? shownMatches(session, workspace.cib, expression)
+      : changeMatches(session, workspace, request));
     return { value: { action, count: matches.length, matches } };
   },
   output: object({
@@ -158,15 +143,20 @@ export const XPATH = command({
   },
 });
 
-/** The value of an expression such as `count(//op)`, in a configuration whose secrets are masked. */
-async function evaluateScalar(
-  cib: Element,
-  expression: string,
-  secret: RegExp | undefined,
-): Promise<string | undefined> {
-  if (isPlain(expression) || select(cib, expression).length > 0) return undefined;
-  const masked = maskedCopy(cib, secret);
-  return (await import('../../../cib/xpath/engine.js')).scalarOf(masked, expression);
+async function changeMatches(
+  session: Session,
+  workspace: Workspace,
+  request: XpathRequest,
+): Promise<XpathResult['matches']> {
+  const { action, expression } = request;
+  if ((await evaluateScalar(workspace.cib, expression, undefined)) !== undefined)
+    throw new CibError('EINVAL', `cannot ${action} ${expression}: it is a value, not a path`);
+  const found = matchesOf(workspace.cib, expression);
+  const matches = found.map((match) => ({ path: pathTo(match) }));
+  if (action !== 'add') checkEditable(found);
+  await checkAttributeNames(workspace.cib, found, [...request.attributes.keys()]);
+  await change(session, workspace, request);
+  return matches;
 }
 
 /** Reject unknown attribute names now, because schema errors at commit time would not identify the typo. */
@@ -186,17 +176,6 @@ async function checkAttributeNames(
     const hint = near === undefined ? `expected ${allowed.join(', ') || 'none'}` : `did you mean ${near}?`;
     throw new CibError('EINVAL', `invalid attribute '${invalid}' for <${element}> (${hint})`);
   }
-}
-
-function pathTo(match: XpathMatch): string {
-  if (match.kind === 'element') return pathOf(match);
-  return `${pathOf(elementOfMatch(match))}/${match.kind === 'attribute' ? `@${match.name}` : `${match.kind}()`}`;
-}
-
-function renderMatch(match: XpathMatch, secret: RegExp | undefined): string {
-  if (match.kind === 'comment' || match.kind === 'text') return maskedCopy(match, secret).text;
-  const copy = maskedCopy(match.kind === 'element' ? match : match.element.cloneShallow(), secret);
-  return match.kind === 'element' ? serializePretty(copy).trimEnd() : (copy.get(match.name) ?? '');
 }
 
 async function change(

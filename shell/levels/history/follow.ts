@@ -4,9 +4,9 @@ import type { TextMask } from '../../../cib/options/secret-text.js';
 import { CibError } from '../../../cib/result/error.js';
 import { withClient } from '../../../lib/clients/with-client.js';
 import { requireLive } from '../../../lib/history/live/access.js';
-import { followEvents } from '../../../lib/history/live/follow.js';
+import { type FollowOptions, followEvents } from '../../../lib/history/live/follow.js';
 import { configurationMask } from '../../../lib/history/live/quote.js';
-import { eventLine } from '../../../lib/history/timeline/describe.js';
+import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import { onCancel } from '../../interruption.js';
 import type { Session } from '../../session.js';
 import { secretNames } from '../secrets.js';
@@ -20,9 +20,15 @@ async function currentMask(session: Session): Promise<TextMask> {
   return configurationMask(output, await secretNames(session));
 }
 
+export const liveEvents = (session: Session, options: FollowOptions): AsyncIterable<DescribedEvent> =>
+  followEvents(
+    { ...session.daemons('crm'), env: session.env },
+    { ...options, currentMask: () => currentMask(session) },
+  );
+
 /** Prints events until Ctrl-C, or until the reader of the output has gone. */
 export async function streamEvents(session: Session): Promise<void> {
-  const { console, env, options } = session;
+  const { console, options } = session;
   if (options.format === 'xml') throw new CibError('ENOTSUP', '--follow has only text and JSON output');
   const explorer = hasSource(session) ? await explorerOf(session) : undefined;
   if (explorer && !explorer.live)
@@ -38,11 +44,7 @@ export async function streamEvents(session: Session): Promise<void> {
   onCancel(async () => ending.abort());
   void console.untilClosed(signal).then(() => ending.abort());
   try {
-    const events = followEvents(
-      { ...session.daemons('crm'), env },
-      { signal, isDetailed: Boolean(explorer?.detail), currentMask: () => currentMask(session) },
-    );
-    for await (const event of events)
+    for await (const event of liveEvents(session, { signal, isDetailed: Boolean(explorer?.detail) }))
       console.out(`${options.format === 'json' ? JSON.stringify(event) : eventLine(event)}\n`);
   } finally {
     ending.abort();

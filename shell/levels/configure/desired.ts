@@ -1,0 +1,48 @@
+/** Stages texts as the desired configuration, for `apply` and the library. */
+import type { ConfiguredObject, PlacedDraft } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
+import { cancelledRemovals, declare } from '../../plan/declare.js';
+import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
+import type { Session } from '../../session.js';
+import type { SourceText } from '../../syntax/read.js';
+import { maskAsInSnapshot } from '../secrets.js';
+import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
+
+/** @param name of all the sources, for errors */
+export async function readDesired(
+  session: Session,
+  workspace: Workspace,
+  sources: readonly SourceText[],
+  name: string,
+): Promise<PlacedDraft[]> {
+  const replacing = sources.map((source) => ({ ...source, xml: /^\s*</.test(source.text), replaces: true }));
+  const drafts = await readSources(session, workspace, replacing);
+  await maskAsInSnapshot(session, workspace.base, drafts);
+  refuseEmpty(session, drafts, name);
+  return drafts;
+}
+
+/**
+ * @param selected the objects to delete unless the drafts have them
+ * @returns `operations` as `declare` does
+ */
+export async function stageDesired(
+  session: Session,
+  workspace: Workspace,
+  drafts: readonly PlacedDraft[],
+  selected: readonly ConfiguredObject[],
+  keepsOperations: boolean,
+): Promise<{ operations: string[]; statedClusterName: string | undefined }> {
+  await warnOfOrder(session, workspace, drafts);
+  const unstated = unstatedAttributes(workspace, drafts);
+  const statedClusterName = clusterNameIn(drafts);
+  const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
+  for (const id of cancelledRemovals(workspace))
+    session.say('warning', `this cancels the deletion or rename of ${id}, which another command has begun`);
+  if (unstated.length > 0)
+    session.say(
+      'warning',
+      `node attributes that the files lack stay, since an agent may have set them: ${unstated.join(', ')}`,
+    );
+  return { operations, statedClusterName };
+}

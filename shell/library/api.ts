@@ -1,0 +1,110 @@
+/** The library's public types. They must import nothing internal. */
+import type { ClusterEvent, Outcome, Plan, Rows } from './results.js';
+
+export type Value = string | number | boolean;
+
+/** The values of `${NAME}` in crm syntax, or of `$NAME` in XPath. */
+export type Variables = Readonly<Record<string, Value>>;
+
+export interface Message {
+  readonly level: 'error' | 'warning' | 'info';
+  readonly text: string;
+}
+
+/** A problem that verification has found. */
+export interface Finding extends Message {
+  readonly code: string;
+  /** The id of the object at fault. */
+  readonly object?: string;
+}
+
+export interface Remarks {
+  /** Warnings and information. */
+  readonly messages: readonly Message[];
+  readonly findings: readonly Finding[];
+}
+
+/** The members of the document that `crm -o json` prints. */
+export interface Answer extends Remarks {
+  /** As `crm schema COMMAND` describes it. */
+  readonly result?: unknown;
+  /** Something was written. */
+  readonly changed: boolean;
+  /** With `follow` or `rollbackOnFailure`, on a live cluster. */
+  readonly outcome?: Outcome;
+}
+
+/** Give at most one of `shadow`, `file` and `xml`. Without any, the environment selects the CIB, as for crm. */
+export interface OpenOptions {
+  /** The name of an existing shadow copy. */
+  readonly shadow?: string;
+  /** The path of a CIB file or a snapshot. */
+  readonly file?: string;
+  /** A CIB, which is changed only in memory. */
+  readonly xml?: string;
+  /** Overrides variables of `process.env`, such as `CIB_user`. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+}
+
+/** The options of crm that have these names. */
+export interface CommitOptions {
+  /** Change nothing unless the plan still has this id. */
+  readonly ifPlan?: string;
+  /** Change nothing if a running resource would be interrupted. */
+  readonly noInterrupt?: boolean;
+  /** Wait for the outcome, and throw if the change did not work. */
+  readonly follow?: boolean;
+  /** Like `follow`, and roll such a change back. */
+  readonly rollbackOnFailure?: boolean;
+  /** Override errors of verification, and a lack of quorum. */
+  readonly force?: boolean;
+  /** For `crm cib log`. */
+  readonly comment?: string | undefined;
+  /** Ends a wait. What was written by then stays. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface Cluster {
+  /** The rows of `crm get`. Ids of resources, tags or nodes select among them. */
+  get<Table extends keyof Rows>(table: Table, ...ids: string[]): Promise<Rows[Table][]>;
+  /** Searches the whole CIB. `text` is an element's XML, an attribute's value, or the value of the expression. */
+  xpath(expression: string, options?: { readonly vars?: Variables }): Promise<{ path: string; text: string }[]>;
+  /** The whole CIB. Unlike other results, it includes passwords. */
+  xml(): Promise<string>;
+  /** The events of all nodes, from this call on. The signal or `close` ends the iteration without an error. */
+  events(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterable<ClusterEvent>;
+  /** Runs one command of crm, such as `['node', 'standby', name]`. Each item stays one word. */
+  run(words: readonly Value[], options?: CommitOptions): Promise<Answer>;
+  /** Reads the configuration, to stage edits of it. */
+  transaction(): Promise<Transaction>;
+  /** Ends all waits and iterations. Staged edits are discarded. */
+  close(): Promise<void>;
+}
+
+/** Staged edits. One that fails stages nothing, and nothing is written before `commit`. */
+export interface Transaction {
+  /** Adds or replaces the objects that these statements define, as `configure load update` does. */
+  update(statements: string, options?: { readonly vars?: Variables }): Promise<Remarks>;
+  /** Makes these statements the configuration, and deletes what they lack, as `configure apply` does. */
+  apply(
+    statements: string,
+    options?: {
+      readonly vars?: Variables;
+      /** Delete only among these: ids, patterns, `tag:NAME` or `type:KIND`. An empty list deletes nothing. */
+      readonly selectors?: readonly string[];
+      /** Leave stops, moves, standby and maintenance in place. */
+      readonly keepOperations?: boolean;
+    },
+  ): Promise<Remarks>;
+  /** @param path as in `configure show flat`, such as `vip.params.ip` */
+  set(path: string, value: Value): Promise<Remarks>;
+  unset(path: string): Promise<Remarks>;
+  /** Deletes an object, and the constraints on it. `recursive` includes the members of a group or clone. */
+  delete(id: string, options?: { readonly recursive?: boolean }): Promise<Remarks>;
+  /** Checks the whole configuration, with the edits. */
+  verify(): Promise<Remarks & { readonly accepted: boolean }>;
+  /** The diff and the actions of `commit`. Throws if that would be refused. */
+  plan(options?: Pick<CommitOptions, 'force' | 'signal'>): Promise<Plan & Remarks & { readonly plan_id: string }>;
+  /** Merges the edits with concurrent changes, verifies the result, and writes it as one change. */
+  commit(options?: CommitOptions): Promise<Answer>;
+}

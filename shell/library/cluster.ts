@@ -1,0 +1,101 @@
+/** A handle on one CIB. */
+
+import { resolve } from 'node:path';
+import { CibError, fromFileError } from '../../cib/result/error.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
+import { NO_DAEMONS } from '../../lib/command/daemons.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+import { COLUMNS } from '../../lib/status/rows/columns.js';
+import { reasonOf } from '../answer/reason.js';
+import type { Outside, Session } from '../session.js';
+import type { Cluster, OpenOptions } from './api.js';
+import { COMMIT_OPTIONS, checkOptions, documentOf, invalid, textOf, variablesOf } from './arguments.js';
+import { asCommand, Calls } from './calls.js';
+import { MetronomeError } from './error.js';
+import type { ClusterEvent, Rows } from './results.js';
+
+/** @param outside for tests */
+export async function openCluster(options: OpenOptions, outside?: Outside): Promise<Cluster> {
+  checkOptions(options, { shadow: 'name', file: 'name', xml: 'name', env: 'record' });
+  const { shadow, file, xml } = options;
+  if ([shadow, file, xml].filter(Boolean).length > 1) throw invalid('expected only one of shadow, file and xml');
+  const env = { ...process.env, ...options.env };
+  if (shadow ?? file ?? xml) env['CIB_shadow'] = shadow;
+  if (file ?? xml) env['CIB_file'] = file && resolve(file);
+  const calls = new Calls(
+    env,
+    xml === undefined ? outside : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
+  );
+  await query(calls, async (session) => {
+    // The daemon refuses a user only at the first request.
+    await (await session.cib()).call({ operation: 'query', options: { noChildren: true } });
+  });
+  return handleOf(calls, xml !== undefined);
+}
+
+function rethrow(thrown: unknown): never {
+  const error = fromFileError(thrown);
+  throw new MetronomeError(reasonOf(error), [error.located, ...error.details].join('\n'));
+}
+
+async function inMemory(xml: string, user: string | undefined): Promise<Outside> {
+  const client = (await import('../../lib/clients/cib/memory.js')).memoryClient(xml, 'crm', user);
+  return { cib: async () => client, daemons: NO_DAEMONS };
+}
+
+async function query<Result>(calls: Calls, read: (session: Session) => Promise<Result>): Promise<Result> {
+  return (await calls.run(asCommand(async (session) => ({ value: await read(session) })))).result as Result;
+}
+
+const handleOf = (calls: Calls, isInMemory: boolean): Cluster => ({
+  async get(name, ...given) {
+    if (!Object.hasOwn(COLUMNS, name)) throw invalid(`expected one of ${Object.keys(COLUMNS).join(', ')}`);
+    const ids = given.map((id) => textOf(id, 'id'));
+    const { GET } = await import('../levels/root/get.js');
+    const { result } = await calls.run(asCommand((session) => GET.run({ name, ids, hasHeader: false }, session)));
+    return result as Rows[typeof name][];
+  },
+  async xpath(expression, options = {}) {
+    checkOptions(options, { vars: 'record' });
+    const [text, variables] = [textOf(expression, 'expression'), variablesOf(options.vars)];
+    return query(calls, async (session) => {
+      const { withVariables } = await import('../../cib/xpath/variables.js');
+      const { shownMatches } = await import('../levels/configure/xpath-matches.js');
+      const cib = await queryCib(await session.cib());
+      return shownMatches(session, cib, withVariables(text, variables ?? new Map())).catch((error: unknown) => {
+        if (error instanceof CibError && error.code === 'ENXIO') return [];
+        throw error;
+      });
+    });
+  },
+  xml: () => query(calls, async (session) => (await session.cib()).queryText({ operation: 'query' })),
+  events(options = {}) {
+    checkOptions(options, { signal: 'signal' });
+    return eventsOf(calls, options.signal, systemClock.monotonic());
+  },
+  async run(words, options = {}) {
+    checkOptions(options, COMMIT_OPTIONS);
+    if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
+    const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
+    const { commandOf } = await import('./command.js');
+    return calls.run(await commandOf(texts, isInMemory), options, calls.session(texts.join(' ')));
+  },
+  transaction: async () => (await import('./transaction.js')).beginTransaction(calls),
+  close: () => calls.close(),
+});
+
+async function* eventsOf(calls: Calls, signal: AbortSignal | undefined, since: number): AsyncGenerator<ClusterEvent> {
+  const { ending, release } = calls.scope(signal);
+  const session = calls.session();
+  try {
+    const { requireLive } = await import('../../lib/history/live/access.js');
+    await requireLive(session).finally(() => session.disconnect());
+    const { liveEvents } = await import('../levels/history/follow.js');
+    for await (const event of liveEvents(session, { signal: ending.signal, since }))
+      yield JSON.parse(JSON.stringify(event));
+  } catch (error) {
+    rethrow(error);
+  } finally {
+    release();
+  }
+}

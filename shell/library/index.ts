@@ -1,0 +1,45 @@
+/** What `import … from 'metronome'` gives. Every name is a released interface. */
+import type { Cluster, OpenOptions, Variables } from './api.js';
+import { checkOptions, documentOf, variablesOf } from './arguments.js';
+import { asCommand, Calls } from './calls.js';
+import { openCluster } from './cluster.js';
+import type { Diagnostic } from './results.js';
+
+export type { Answer, Cluster, CommitOptions, Finding, OpenOptions, Transaction } from './api.js';
+export { type ErrorCode, MetronomeError } from './error.js';
+export type { ClusterEvent, Diagnostic, Outcome, Plan, Rows } from './results.js';
+
+/** Opens the live cluster, a shadow copy, a file or XML text. */
+export const open = (options: OpenOptions = {}): Promise<Cluster> => openCluster(options);
+
+const FILE_NAME = '<text>';
+
+/** Checks a configuration in crm syntax without a cluster, as `crm check` does. Faults of the text are its result. */
+export async function check(
+  text: string,
+  options: {
+    readonly vars?: Variables;
+    /** The path of a snapshot, which supplies the agents, the nodes and the schema. */
+    readonly snapshot?: string;
+  } = {},
+): Promise<Diagnostic[]> {
+  checkOptions(options, { vars: 'record', snapshot: 'name' });
+  const source = { file: FILE_NAME, text: documentOf(text), variables: variablesOf(options.vars) };
+  const { checkSources } = await import('../source/check.js');
+  const calls = new Calls({ ...process.env, ...(options.snapshot && { CIB_file: options.snapshot }) });
+  const { result } = await calls.run(asCommand(async (session) => ({ value: await checkSources(session, [source]) })));
+  return result as Diagnostic[];
+}
+
+/** Lays out crm syntax as `crm fmt` does. */
+export async function format(text: string): Promise<string> {
+  const before = documentOf(text);
+  const { formatText } = await import('../source/format.js');
+  const { result } = await new Calls({ ...process.env }).run(
+    asCommand((session) => {
+      session.mask.add(before);
+      return { value: formatText(before, FILE_NAME) };
+    }),
+  );
+  return result as string;
+}

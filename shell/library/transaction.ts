@@ -1,0 +1,153 @@
+/** A session's staged edits, and the steps of `configure` on them. Each call waits for the one before it. */
+
+import { CibError } from '../../cib/result/error.js';
+import { markEditAttempt } from '../../lib/clients/cib/shadow.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
+import { shellLine } from '../../lib/os/processes/shell-line.js';
+import type { Request } from '../levels/configure/paths/stage.js';
+import type { ReviewOptions } from '../levels/review.js';
+import type { Session } from '../session.js';
+import type { Answer, CommitOptions, Remarks, Transaction, Value } from './api.js';
+import { COMMIT_OPTIONS, checkOptions, documentOf, textOf, variablesOf } from './arguments.js';
+import { asCommand, type Calls } from './calls.js';
+
+export async function beginTransaction(calls: Calls): Promise<Transaction> {
+  const session = calls.session();
+  await calls.run(
+    asCommand(async () => void (await session.workspace())),
+    {},
+    session,
+  );
+  return new StagedEdits(calls, session);
+}
+
+type Options<Method extends 'update' | 'apply' | 'delete'> = NonNullable<Parameters<Transaction[Method]>[1]>;
+
+const FILE_NAME = '<statements>';
+
+/** The fields are private at run time too, since printing the object would otherwise show the CIB and its passwords. */
+class StagedEdits implements Transaction {
+  readonly #calls: Calls;
+  readonly #session: Session;
+  #last: Promise<unknown> = Promise.resolve();
+  #statedClusterName: string | undefined;
+
+  constructor(calls: Calls, session: Session) {
+    this.#calls = calls;
+    this.#session = session;
+  }
+
+  async update(statements: string, options: Options<'update'> = {}): Promise<Remarks> {
+    checkOptions(options, { vars: 'record' });
+    const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
+    return this.#edit(async (session, workspace) => {
+      const { applyText } = await import('../levels/configure/load.js');
+      await applyText(session, workspace, { method: 'update', xml: false, file: FILE_NAME, variables }, text, false);
+    });
+  }
+
+  async apply(statements: string, options: Options<'apply'> = {}): Promise<Remarks> {
+    checkOptions(options, { vars: 'record', selectors: 'names', keepOperations: 'flag' });
+    const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
+    const { selectors, keepOperations = false } = options;
+    return this.#edit(async (session, workspace) => {
+      const { readDesired, stageDesired } = await import('../levels/configure/desired.js');
+      const drafts = await readDesired(session, workspace, [{ file: FILE_NAME, text, variables }], 'the text');
+      const { selectExisting } = await import('../levels/configure/selection.js');
+      const selected = selectors?.length === 0 ? [] : selectExisting(workspace, selectors ?? []);
+      const { operations, statedClusterName } = await stageDesired(
+        session,
+        workspace,
+        drafts,
+        selected,
+        keepOperations,
+      );
+      if (operations.length > 0 && !keepOperations)
+        session.say('warning', `this ends ${operations.join(', ')}; keepOperations prevents that`);
+      this.#statedClusterName = statedClusterName ?? this.#statedClusterName;
+    });
+  }
+
+  async set(path: string, value: Value): Promise<Remarks> {
+    return this.#assign([textOf(path, 'path'), textOf(value, `the value of ${path}`)]);
+  }
+
+  async unset(path: string): Promise<Remarks> {
+    return this.#assign([textOf(path, 'path')]);
+  }
+
+  async delete(given: string, options: Options<'delete'> = {}): Promise<Remarks> {
+    checkOptions(options, { recursive: 'flag' });
+    const id = textOf(given, 'id');
+    return this.#edit(async (session, workspace) => {
+      // The command would take a pattern or an option too.
+      if (!workspace.find(id)) throw new CibError('ENXIO', `object ${id} does not exist`);
+      const { DELETE } = await import('../levels/configure/delete.js');
+      const result = await DELETE.run(options.recursive ? ['--recursive', id] : [id], session);
+      for (const message of result?.messages ?? []) session.tell(message);
+    });
+  }
+
+  async verify(): ReturnType<Transaction['verify']> {
+    const { result, messages, findings } = await this.#call(async (session) => {
+      const { VERIFY } = await import('../levels/configure/verify.js');
+      session.mayBeStale = true;
+      const verdict = await VERIFY.run(undefined, session);
+      return { ...verdict, value: !verdict?.failed, failed: session.conflict !== undefined };
+    });
+    return { accepted: result === true, messages, findings };
+  }
+
+  async plan(options: Pick<CommitOptions, 'force' | 'signal'> = {}): ReturnType<Transaction['plan']> {
+    checkOptions(options, { force: 'flag', signal: 'signal' });
+    const { result, messages, findings } = await this.#call(async (session) => {
+      const { planOfCommit, planResult } = await import('../levels/plans.js');
+      return planResult(session, await planOfCommit(session, await session.workspace(), this.#review()));
+    }, options);
+    return { ...(result as Awaited<ReturnType<Transaction['plan']>>), messages, findings };
+  }
+
+  async commit(options: CommitOptions = {}): Promise<Answer> {
+    checkOptions(options, COMMIT_OPTIONS);
+    return this.#call(async (session) => {
+      const { commitEdits } = await import('../levels/configure/commit.js');
+      const { commitNothing } = await import('../levels/review.js');
+      if (!session.openWorkspace?.isChanged) await commitNothing(session, await session.cib());
+      else if (!(await commitEdits(session, this.#review()))) return { failed: true };
+      session.dropWorkspace();
+      this.#statedClusterName = undefined;
+      return undefined;
+    }, options);
+  }
+
+  #review(): ReviewOptions {
+    const { options, env } = this.#session;
+    return { force: options.force, isShadow: Boolean(env['CIB_shadow']), statedClusterName: this.#statedClusterName };
+  }
+
+  #assign(assignment: Request['assignments'][number]): Promise<Remarks> {
+    return this.#edit(async (session, workspace) => {
+      const { stage } = await import('../levels/configure/paths/stage.js');
+      session.mask.add(shellLine(['set', assignment[0], assignment[1] ?? '']));
+      await stage(session, workspace, { selectors: [], assignments: [assignment] });
+    });
+  }
+
+  async #edit(edit: (session: Session, workspace: Workspace) => Promise<void>): Promise<Remarks> {
+    const { messages, findings } = await this.#call(async (session) => {
+      if (session.env['CIB_shadow']) markEditAttempt(session.env);
+      const workspace = await session.workspace();
+      await workspace.atomically(() => edit(session, workspace));
+      // Only then does the undo data expire.
+      workspace.checkpoint('');
+      return undefined;
+    });
+    return { messages, findings };
+  }
+
+  #call(run: Parameters<typeof asCommand>[0], options?: CommitOptions): Promise<Answer> {
+    const answer = this.#last.then(() => this.#calls.run(asCommand(run), options, this.#session));
+    this.#last = answer.catch(() => undefined);
+    return answer;
+  }
+}

@@ -1,0 +1,89 @@
+/** Each test is a program on a lab. It has to end by itself, and to print only what it means to. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { startLab } from '../../../harness/lab-shell.js';
+
+const { directory, sh } = await startLab(t, 1);
+const gate = join(directory, 'gate');
+
+writeFileSync(
+  join(directory, 'Server'),
+  `#!/bin/sh
+state=${directory}/$OCF_RESOURCE_INSTANCE.state
+case $1/$OCF_RESKEY_config in
+  meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions/></resource-agent>';;
+  start/bad) echo 'unknown directive' >&2; exit 1;;
+  start/*) touch "$state";;
+  stop/lazy) cat ${gate}; rm -f "$state";;
+  stop/*) rm -f "$state";;
+  monitor/*) [ -e "$state" ] || exit 7;;
+esac
+`,
+  { mode: 0o755 },
+);
+t.match(
+  await sh(`mkfifo ${gate}; mkdir $OCF_ROOT/resource.d/own; cp $T/Server $OCF_ROOT/resource.d/own
+    crm configure property fencing-enabled=false; crm configure op_defaults timeout=300s
+    crm --follow configure primitive web ocf:own:Server params config=good`),
+  { status: 0 },
+);
+
+async function program(body: string): Promise<string> {
+  writeFileSync(
+    join(directory, 'program.mjs'),
+    `import * as fs from 'node:fs/promises';
+    process.on('newListener', (name) => /^(SIG|exit)/.test(name) && console.log('listens to', name));
+    const { open } = await import('${new URL('../../../../shell/library/index.js', import.meta.url)}');
+    const cluster = await open();
+    const transaction = await cluster.transaction();
+    ${body}
+    await cluster.close();`,
+  );
+  return (await sh(`${process.execPath} $T/program.mjs --token=Example42`)).output;
+}
+
+t.test('a commit has an outcome, and its events are not missed', async (t) => {
+  const output = await program(`const events = cluster.events();
+    await transaction.set('web.config', 'bad');
+    const refused = await transaction.commit({ noInterrupt: true }).catch((error) => error);
+    console.log(refused.code, refused.changed, refused.plan.impact.effects[0].what);
+    const { code, changed, outcome } = await transaction.commit({ rollbackOnFailure: true }).catch((error) => error);
+    console.log(code, changed, outcome.failures[0].output[0], outcome.trial.state);
+    await transaction.set('web.config', 'lazy');
+    console.log((await transaction.commit({ follow: true, comment: 'release 7' })).outcome.verdict);
+    for await (const { event } of events) if (event?.failed) { console.log(event.action); break; }`);
+  t.equal(output, 'refused false Restart\nfailed true unknown directive rolled-back\nas-planned\nstart\n');
+  const { output: log } = await sh('crm -o json cib log');
+  for (const text of [/release 7/, /from program.mjs/]) t.match(log, text);
+  t.notMatch(log, /Example42/);
+});
+
+t.test('an aborted deletion lets the resource start again', async (t) => {
+  const output = await program(`const aborting = new AbortController();
+    await transaction.delete('web');
+    const committing = transaction.commit({ signal: aborting.signal }).catch((error) => error.name);
+    const stopping = await fs.open('${gate}', 'w');
+    aborting.abort();
+    console.log(await committing, await cluster.xpath("//nvpair[@name='target-role']"));
+    await stopping.close();
+    await cluster.run(['expect', 'web', 'started']);`);
+  t.equal(output, 'AbortError []\n');
+});
+
+t.test('close ends the waits of its own handle only', async (t) => {
+  const output = await program(`const other = await open();
+    await transaction.set('web.config', 'good');
+    const waits = [
+      transaction.commit({ follow: true }),
+      cluster.run(['expect', 'no', 'quorum', '--timeout', '1h']),
+      (async () => { for await (const event of cluster.events()); })(),
+    ].map((wait) => wait.then(() => 'ended', (error) => error.code));
+    const stopping = await fs.open('${gate}', 'w');
+    const started = other.run(['expect', 'web', 'started']);
+    await cluster.close();
+    console.log(...(await Promise.all(waits)));
+    await stopping.close();
+    console.log((await started).result.holds);`);
+  t.equal(output, 'not-connected not-connected ended\ntrue\n');
+});

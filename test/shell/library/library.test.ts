@@ -1,0 +1,218 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { DOMParser } from '@xmldom/xmldom';
+import t, { type Test } from 'tap';
+import { check, type ErrorCode, format, open } from '../../../shell/library/index.js';
+import { bench, SMALL } from '../harness.js';
+
+const AGENT = `#!/bin/sh
+echo '<resource-agent name="App"><version>1</version><parameters>
+<parameter name="text"><content type="string"/></parameter><parameter name="password"><content type="string"/></parameter>
+</parameters><actions/></resource-agent>'`;
+
+async function setUp(t: Test) {
+  const directory = t.testdir({
+    ocf: { 'resource.d': { own: {} } },
+    'system.conf': '[core]\nignore_missing_metadata = yes\n',
+  });
+  writeFileSync(join(directory, 'ocf/resource.d/own/App'), AGENT, { mode: 0o755 });
+  const shell = bench(directory, { options: { format: 'json' } });
+  await shell.run('configure primitive app ocf:own:App params text=old password=Example42');
+  const env = { ...shell.session.env, CIB_file: undefined, PCMK_cib_socket: join(directory, 'none') };
+  const crm = async (line: string) => {
+    shell.stdout();
+    await shell.run(line);
+    return JSON.parse(shell.stdout());
+  };
+  return { ...shell, directory, env, crm, cluster: await open({ file: shell.file, env }) };
+}
+
+const elements = (xml: string, name: string) => [
+  ...new DOMParser().parseFromString(xml, 'text/xml').getElementsByTagName(name),
+];
+const valuesIn = (xml: string, name: string) =>
+  elements(xml, 'nvpair').flatMap((pair) => (pair.getAttribute('name') === name ? [pair.getAttribute('value')] : []));
+
+t.test("results are crm's JSON", async (t) => {
+  const { cluster, crm } = await setUp(t);
+  for (const table of ['resources', 'services', 'nodes', 'constraints'] as const)
+    t.strictSame(await cluster.get(table), (await crm(`get ${table}`)).result);
+  t.strictSame(await cluster.xpath('//primitive'), (await crm('configure xpath show //primitive')).result.matches);
+  t.strictSame((await cluster.run(['describe', 'vip'])).result, (await crm('describe vip')).result);
+  const transaction = await cluster.transaction();
+  await transaction.set('app.params.text', 'new');
+  const { messages, findings, ...plan } = await transaction.plan();
+  t.strictSame(plan, (await crm('configure set app.params.text new --dry-run')).result);
+});
+
+t.test('a value stays a value', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const values = [
+    'a b',
+    `a"b'c`,
+    'x\nprimitive evil Dummy',
+    'a\\',
+    '# c',
+    'a=b',
+    `\${V}`,
+    "$'a\\n'",
+    '<a&>',
+    "' or '1'='1",
+    '',
+  ];
+  for (const V of values) {
+    const transaction = await cluster.transaction();
+    await transaction.set('app.params.text', V);
+    await transaction.update(`primitive other ocf:own:App params text=\${V}`, { vars: { V } });
+    await transaction.commit();
+    await cluster.run(['configure', 'set', 'alpha.attributes.text', V]);
+    t.strictSame(valuesIn(saved(), 'text'), [V, V, V], JSON.stringify(V));
+    t.equal(elements(saved(), 'primitive').length, 4);
+    t.equal((await cluster.xpath('//nvpair[@value=$V]', { vars: { V } })).length, 3);
+  }
+});
+
+t.test('an error has a code, and changes nothing', async (t) => {
+  const { cluster, saved, env, directory } = await setUp(t);
+  const [before, transaction] = [saved(), await cluster.transaction()];
+  const unchecked = undefined as never;
+  const cases: [ErrorCode, () => Promise<unknown>][] = [
+    ['not-found', () => open({ file: join(directory, 'missing.xml'), env })],
+    ['not-found', () => open({ shadow: 'missing', env })],
+    ['not-found', () => cluster.get('resources', 'missing')],
+    ['not-found', () => transaction.delete('*')],
+    ['not-found', () => transaction.update('primitive new ocf:own:App\ngroup g new missing')],
+    ['not-connected', () => open({ env })],
+    ['invalid', () => open({ file: unchecked, env })],
+    ['invalid', () => open({ xml: '<cib', env })],
+    ['invalid', () => open({ xml: SMALL, shadow: 'a', env })],
+    ['invalid', () => cluster.xpath('//a[')],
+    ['invalid', () => cluster.xpath('//a[@id=$missing]')],
+    ['invalid', () => cluster.run(['cluster', 'status'])],
+    ['invalid', () => cluster.run(['configure'])],
+    ['invalid', () => transaction.set('app.params.text', unchecked)],
+    ['invalid', () => transaction.set('app.params.text', '\u0000')],
+    ['invalid', () => transaction.apply('')],
+    ['invalid', () => transaction.commit({ planId: 'a' } as never)],
+    ['invalid', () => transaction.commit({ ifPlan: unchecked })],
+    ['invalid', () => format('primitive')],
+    ['conflict', () => transaction.commit({ ifPlan: '0123456789ab' })],
+  ];
+  for (const [code, call] of cases)
+    await t.rejects(call(), { name: 'MetronomeError', code, changed: false }, String(call));
+  t.match(await transaction.commit(), { changed: false });
+  await transaction.update('primitive new ocf:own:App params typo=1');
+  t.match(await transaction.verify(), { accepted: false });
+  for (const call of [() => transaction.plan(), () => transaction.commit()])
+    await t.rejects(call(), { code: 'invalid', message: /typo/, findings: [{ object: 'new' }] });
+  t.equal(saved(), before);
+  t.match(await transaction.commit({ force: true }), { changed: true });
+  await transaction.update('primitive new ocf:own:App params other=1');
+  await t.rejects(transaction.commit(), { code: 'invalid' }, 'force was for one call');
+  await cluster.close();
+  await t.rejects(transaction.plan(), { code: 'not-connected' });
+});
+
+t.test('transactions merge, or conflict', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const [a, b, c] = await Promise.all([cluster.transaction(), cluster.transaction(), cluster.transaction()]);
+  await Promise.all([
+    a.set('app.text', 'a'),
+    b.set('app.meta.priority', 5),
+    c.set('app.text', 'c'),
+    b.unset('app.password'),
+  ]);
+  await Promise.all([a.commit(), b.commit()]);
+  for (const call of [() => c.verify(), () => c.plan(), () => c.commit()])
+    await t.rejects(call(), { code: 'conflict' });
+  t.same(
+    ['text', 'priority', 'password'].map((name) => valuesIn(saved(), name)),
+    [['a'], ['5'], []],
+  );
+});
+
+t.test('a shadow copy and XML text leave their source alone', async (t) => {
+  const { cluster, saved, env, file, directory } = await setUp(t);
+  const before = saved();
+  await cluster.run(['cib', 'new', 'draft']);
+  const [copy, text] = [
+    await open({ shadow: 'draft', env: { ...env, CIB_file: file } }),
+    await open({ xml: before, env }),
+  ];
+  for (const [handle, value] of [
+    [copy, 'first'],
+    [copy, 'copy'],
+    [text, 'text'],
+  ] as const) {
+    const transaction = await handle.transaction();
+    await transaction.set('app.text', value);
+    t.match(await transaction.commit({ ifPlan: (await transaction.plan()).plan_id }), { changed: true });
+  }
+  t.same(
+    [readFileSync(join(directory, 'shadow.draft'), 'utf8'), await text.xml()].map((xml) => valuesIn(xml, 'text')),
+    [['copy'], ['text']],
+  );
+  t.equal(saved(), before);
+  await t.rejects(text.run(['cib', 'commit', 'draft']), { code: 'invalid' });
+  await cluster.run(['cib', 'commit', 'draft']);
+  t.same(valuesIn(saved(), 'text'), ['copy']);
+});
+
+t.test('apply deletes only among its selectors, and is idempotent', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const transaction = await cluster.transaction();
+  for (const [selectors, changed, ids] of [
+    [[], true, 'vip web app new'],
+    [['a*'], true, 'vip web new'],
+    [['a*'], false, 'vip web new'],
+  ] as const) {
+    await transaction.apply('\uFEFFprimitive new ocf:own:App\r\n', { selectors });
+    t.match(await transaction.commit(), { changed });
+    t.equal(
+      elements(saved(), 'primitive')
+        .map((each) => each.getAttribute('id'))
+        .join(' '),
+      ids,
+    );
+  }
+});
+
+t.test('ACLs apply', async (t) => {
+  const { run, file, env, saved } = await setUp(t);
+  await run(
+    'configure role reader read cib',
+    'configure acl_target nobody reader',
+    'configure property enable-acl=true',
+  );
+  for (const source of [{ file }, { xml: saved() }]) {
+    const transaction = await (await open({ ...source, env: { ...env, CIB_user: 'nobody' } })).transaction();
+    await transaction.set('app.text', 'new');
+    await t.rejects(transaction.commit(), { code: 'denied' });
+  }
+});
+
+t.test('only xml() shows a password', async (t) => {
+  const { cluster } = await setUp(t);
+  const transaction = await cluster.transaction();
+  await transaction.set('app.password', 'Example43');
+  const broken = transaction.update(`primitive a ocf:own:App params password=\${P} op`, { vars: { P: 'Example44' } });
+  const results = [
+    await broken.catch((error) => error),
+    transaction,
+    await transaction.plan(),
+    await cluster.xpath('/cib'),
+  ];
+  t.notMatch(inspect(results, { depth: 9 }), /Example4/);
+  t.match(await cluster.xml(), /Example42/);
+});
+
+t.test('check and format work on text', async (t) => {
+  t.match(
+    await check(`property fencing-enabled=\${ON}\ngroup g missing\n`, { vars: { ON: false } }).then((all) =>
+      all.filter(({ severity }) => severity === 'error'),
+    ),
+    [{ line: 2, column: 9 }],
+  );
+  t.equal(await format(`group   g  \${A} b`), `group g \${A} b\n`);
+});
