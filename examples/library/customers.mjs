@@ -7,7 +7,7 @@ const CUSTOMERS = Array.from({ length: 10 }, (_, index) => `c${index + 1}`);
 /** The ids begin with `customer-`, which is how this program finds its own. */
 const SERVICE = `
 primitive \${ID}-address ocf:metronome:Dummy op monitor interval=30s
-primitive \${ID}-site ocf:metronome:Dummy params fake=\${TITLE} op monitor interval=30s
+primitive \${ID}-site ocf:metronome:Dummy description=\${TITLE} op monitor interval=30s
 group \${ID} \${ID}-address \${ID}-site
 `;
 
