@@ -4,7 +4,7 @@ import type { Cluster } from '../model/cluster.js';
 import { bundleOf, cloneOf, groupOf, primitivesOf } from '../model/relations.js';
 import type { Primitive, Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
-import { targetRole } from '../target-role.js';
+import { isDisabled, targetRole } from '../target-role.js';
 import { type Instance, instancesWithin, isInService } from './instances.js';
 
 /** Instances by configured service, sorted by node. */
@@ -81,12 +81,16 @@ export function existingOutages(cluster: Cluster, placement: Placement): Outages
 }
 
 export function wantedRole(primitive: Primitive): Role {
-  const governors = governorsOf(primitive);
-  const roles = governors.map(targetRole);
+  const [governors, group] = [governorsOf(primitive), groupOf(primitive)];
+  // A primitive's target-role is inherited from its containers, or overrides theirs.
+  const members: readonly Resource[] = group?.children ?? [primitive];
+  const needed = group?.ordered || group?.colocated ? members.slice(0, members.indexOf(primitive) + 1) : [primitive];
+  const roles = needed.map(targetRole);
   const missing = governors.flatMap(({ tickets }) => tickets).filter(({ ticket }) => !ticket.granted || ticket.standby);
   const clone = cloneOf(primitive);
   if (clone?.cloneMax === 0 || roles.includes(Role.stopped) || missing.some(({ role }) => role !== Role.promoted))
     return Role.stopped;
-  const mayPromote = clone?.promotable && clone.promotedMax > 0 && !roles.includes(Role.unpromoted);
+  // A group is promoted as a whole.
+  const mayPromote = clone?.promotable && clone.promotedMax > 0 && !members.some(isDisabled);
   return mayPromote && missing.length === 0 ? Role.promoted : Role.started;
 }
