@@ -167,7 +167,7 @@ export class Causes {
     for (const differences of replay.causes) {
       const traces: Trace[] = [];
       for (const difference of differences) {
-        const links = replay.decision.links(planned, resourcesIn(difference), EXCLUDING_KINDS.has(difference.kind));
+        const links = linksOf(replay.decision, planned, difference);
         traces.push(
           extend(withSecondCopy(await this.traceDifference(difference, replay), difference, replay), ...links),
         );
@@ -359,3 +359,12 @@ function resourcesIn(difference: Difference): string[] {
   if (difference.kind === 'configuration') return resourcesOf(difference);
   return 'resource' in difference ? [difference.resource] : [];
 }
+
+function nodesIn(difference: Difference): string[] {
+  if (difference.kind !== 'configuration') return 'node' in difference ? [difference.node] : [];
+  return difference.changes.flatMap(({ ancestors }) => ancestors.flatMap((each) => each.get('uname') ?? []));
+}
+
+/** The dependencies through which a difference has led to an action. */
+export const linksOf = (decision: Decision, planned: Planned, difference: Difference): string[] =>
+  decision.links(planned, resourcesIn(difference), EXCLUDING_KINDS.has(difference.kind), nodesIn(difference));

@@ -86,10 +86,16 @@ export class Decision {
 
   /**
    * The dependency chain to an action. It starts at the nearest changed resource in `ids`, or else at the
-   * nearest one that is excluded from its node.
+   * nearest one that is excluded from its node, or whose node has become unavailable.
    * @param mayBeExcluded the cause is one that can exclude a resource from a node
+   * @param nodes those that the cause concerns
    */
-  links({ resource, node }: Planned, ids: readonly string[], mayBeExcluded: boolean): string[] {
+  links(
+    { resource, node }: Planned,
+    ids: readonly string[],
+    mayBeExcluded: boolean,
+    nodes: readonly string[],
+  ): string[] {
     const own = [...this.changes.values()].find(({ primitive, change }) => {
       return loggedName(primitive) === resource && (change.origin === node || change.destination === node);
     });
@@ -101,6 +107,15 @@ export class Decision {
     for (const [{ primitive, change }, links] of mayBeExcluded ? paths : []) {
       const exclusion = change.origin !== undefined && exclusionOf(primitive, change.origin);
       if (exclusion) return [exclusion, ...links];
+    }
+    const unavailable = this.cluster.nodes.filter(
+      ({ name, online, unclean, standby, shutdown }) =>
+        nodes.includes(name) && (!online || unclean || standby || shutdown),
+    );
+    for (const [{ primitive, change }, links] of paths) {
+      if (!unavailable.some(({ name }) => name === change.origin)) continue;
+      const state = change.role === Role.promoted ? 'promoted' : 'running';
+      return links.length > 0 ? [`${loggedName(primitive)} was ${state} on ${change.origin}`, ...links] : [];
     }
     return [];
   }
