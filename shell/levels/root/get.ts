@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../../lib/command/suggest.js';
-import { COLUMNS, type Column, type TableName } from '../../../lib/status/rows/columns.js';
+import { COLUMNS, type Column, type Row, type TableName } from '../../../lib/status/rows/columns.js';
 import { either, list, object, orNull, type Shape } from '../../answer/shape.js';
 import { type Grammar, word } from '../../grammar/argument.js';
 import { type Expectation, existingId, fromSources, oneOf } from '../../grammar/expectation.js';
@@ -106,9 +106,16 @@ export const GET = command<Query, Rows | string>({
     const secret = name === 'attributes' ? await (await import('../secrets.js')).secretNames(session) : undefined;
     const rows: Rows = rowsOf(await clusterFor(session, name === 'services'), name, ids, secret);
     if (session.options.format !== 'text') return { value: rows };
-    const { rowsTable, tabSeparated } = await import('./rows-text.js');
+    const { constraintsTable, rowsTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);
     if (!session.isOnTerminal) return { value: tabSeparated(columns, rows, hasHeader) };
-    return { value: rows.length === 0 ? `No ${name}\n` : rowsTable(columns, rows, session.console.paint) };
+    if (rows.length === 0) return { value: `No ${name}\n` };
+    const { paint } = session.console;
+    return {
+      value:
+        name === 'constraints'
+          ? constraintsTable(rows as Row<'constraints'>[], paint)
+          : rowsTable(columns, rows, paint),
+    };
   },
 });

@@ -1,5 +1,6 @@
 /** The rows of `get` as text. */
-import type { Cell } from '../../../lib/status/rows/columns.js';
+import { scoreText } from '../../../cib/number/score.js';
+import type { Cell, Row } from '../../../lib/status/rows/columns.js';
 import type { Paint } from '../../syntax/paint.js';
 
 export type Rows = readonly Readonly<Record<string, Cell>>[];
@@ -35,4 +36,34 @@ export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): str
     .map(lineOf)
     .map((line, at) => (ALARMING_STATES.includes(rows[at]?.['state']) ? paint.state.error(line) : line));
   return `${[lineOf(headings), ...lines].join('\n')}\n`;
+}
+
+const withRole = (id: string, role: string | null): string => (role === null ? id : `${id}:${role}`);
+
+function constraintPhrase(row: Row<'constraints'>): string {
+  const { type, resource, role, target, score, kind, set, rule, expires } = row;
+  const isNegative = (score ?? 0) < 0;
+  const verbs: Readonly<Record<string, string>> = {
+    location: isNegative ? 'avoids' : 'on',
+    colocation: isNegative ? 'apart from' : 'with',
+    order: 'after',
+    ticket: 'needs ticket',
+  };
+  return [
+    withRole(resource, role),
+    set && `in ${type} set ${set}`,
+    target ? `${verbs[type]} ${withRole(target, row.target_role)}` : rule && `by rule ${rule}`,
+    type === 'ticket' && kind && `(loss-policy=${kind})`,
+    expires && `until ${expires}`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** The eleven columns of constraints are too wide for a terminal. */
+export function constraintsTable(rows: readonly Row<'constraints'>[], paint: Paint): string {
+  const scoreOf = ({ type, kind, score }: Row<'constraints'>): string | null =>
+    (type === 'order' && kind) || (score === null ? null : scoreText(score));
+  const compact = rows.map((row) => ({ id: row.id, score: scoreOf(row), constraint: constraintPhrase(row) }));
+  return rowsTable(['id', 'score', 'constraint'], compact, paint);
 }

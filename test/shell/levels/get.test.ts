@@ -101,6 +101,16 @@ t.test('a terminal gets a table', async (t) => {
   t.equal(stdout(), 'ID     GRANTED  STANDBY\nnever  false    false\nNo failures\n');
 });
 
+t.test('a terminal gets each constraint as a phrase', async (t) => {
+  const { run, stdout } = bench(t.testdir(), { cib: CIB, now, rows: 24 });
+  await run('get constraints');
+  const text = stdout();
+  t.notMatch(text, /.{81}/);
+  t.match(text, /near +INFINITY +web with pings\n/);
+  t.match(text, /Optional +idle:stop in order set 2\n/);
+  t.match(text, /-INFINITY +idle avoids n2 until 2030-01-01T00:00:00Z\n/);
+});
+
 t.test('mistakes are errors with a suggestion', async (t) => {
   const { run, output } = bench(t.testdir(), { cib: CIB, now });
   for (const [line, error] of [
