@@ -1,6 +1,5 @@
 /** Stages edits of a configuration and merges them. */
 
-export { constraintFacts } from './effects/facts.js';
 export { replacing } from './transaction/change.js';
 export {
   type Chooser,

@@ -75,7 +75,7 @@ export function sideEffects(
     const isMoved = now.isPrimitive && oldIds.join() !== ids.join();
     return [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
-      ...(isNamed ? hiddenOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
+      ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
       ...(isMoved ? constraintDifferences([old, now], before, after, named) : []),
     ].map((difference) => ({ ...difference, subject: now.element }));
   });
@@ -111,16 +111,20 @@ function differences(before: Iterable<Fact>, after: Iterable<Fact>, sources?: re
   });
 }
 
-/** A primitive's operation hides all of its template's that have the same name and role, whatever their interval. */
-function hiddenOperations([old, now]: Versions): Difference[] {
-  const ids = now.template
+/**
+ * A primitive loses a template's operations when it leaves the template. Its own operation also hides those that have
+ * the same name and role, whatever their interval.
+ */
+function lostTemplateOperations([old, now]: Versions): Difference[] {
+  const { template } = old.template?.id === now.template?.id ? now : old;
+  const ids = template
     ?.child('operations')
     ?.elements('op')
     .map(({ id = '' }) => id);
   const found = ids ? differences(operationFacts(old), operationFacts(now), ids) : [];
   return found
     .filter(({ change }) => change === 'no longer applies')
-    .map(({ label, change }) => ({ label: `${label} of template ${now.template?.id}`, change }));
+    .map(({ label, change }) => ({ label: `${label} of template ${template?.id}`, change }));
 }
 
 /**

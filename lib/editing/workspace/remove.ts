@@ -1,6 +1,6 @@
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
-import { hasNoEffect, isConstraint, removeFrom } from '../../../cib/references/constraints.js';
+import { hasNoEffect, isConstraint, isSequential, removeFrom } from '../../../cib/references/constraints.js';
 import { deleteWithDependants } from '../../../cib/references/dependants.js';
 import { referableIds } from '../../../cib/references/tree.js';
 import { clusterOptions, mayBe } from '../../../cib/view/view.js';
@@ -74,6 +74,18 @@ export function removeObjects(
   }
   // Remove containers first, which moves their members to the top level.
   for (const object of inDisplayOrder(found).reverse()) removeWithEmptyParents(editor, object, remark);
+}
+
+/** Remove the orders and colocations that an edit has reduced to one unordered set, which constrains nothing. */
+export function removeLoneSets(editor: ConfigurationEditor, remark: Remark): void {
+  for (const constraint of [...editor.changed].flatMap((id) => editor.findResource(id) ?? [])) {
+    const { element } = constraint;
+    const [set, other] = ['rsc_order', 'rsc_colocation'].includes(element.name) ? element.elements('resource_set') : [];
+    if (!set || other || isSequential(set) || (set.get('kind') ?? element.get('kind')) === 'Serialize') continue;
+    if (editor.referrersOf(set.id ?? '').length > 0) continue;
+    removeOne(editor, constraint, remark);
+    remark(hanging(constraint), constraint);
+  }
 }
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;

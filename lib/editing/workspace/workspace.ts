@@ -7,6 +7,7 @@ import { readCurrent } from './current.js';
 import { Lookup } from './lookup.js';
 import { renamesOfEdit, renamesOfRewrite } from './renames.js';
 import { revert, type Step } from './steps.js';
+import { isGuardId, requireFinished, unfinishedIn } from './unfinished.js';
 
 const MAX_UNDO_STEPS = 100;
 
@@ -57,6 +58,8 @@ export class Workspace extends Configuration {
   private pending: Reversal[] = [];
   private checkpointed: Report | undefined;
   private readonly checkpoints: Checkpoint[] = [];
+  /** A revision without unfinished copies, which saves a search of all constraints for each edit of a script. */
+  private finishedRevision: object | undefined;
   private expiredSteps = 0;
   private readonly undone: Checkpoint[] = [];
 
@@ -155,7 +158,9 @@ export class Workspace extends Configuration {
     if (before.cib === this.base) this.baseConfiguration ??= before;
     const editor = new ConfigurationEditor(before.cib.clone());
     for (const id of change(editor)) editor.changed.add(id);
-    this.lookup = new Lookup(editor.cib);
+    const [unfinished, lookup] = [unfinishedIn(before), new Lookup(editor.cib)];
+    if (unfinished) requireFinished(unfinished, new Configuration(lookup), editor.renamed);
+    this.lookup = lookup;
     this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
   }
 
@@ -166,8 +171,10 @@ export class Workspace extends Configuration {
   editInPlace(change: Change): void {
     if (this.cib === this.base || this.cib === this.resumedCib) this.lookup = new Lookup(this.cib.clone());
     const editor = new ConfigurationEditor(this.lookup);
+    const unfinished = this.finishedRevision === this.revision ? undefined : unfinishedIn(this);
     try {
       for (const id of change(editor)) editor.changed.add(id);
+      if (unfinished) requireFinished(unfinished, editor, editor.renamed);
     } catch (error) {
       revert(this.lookup, editor.log);
       throw error;
@@ -175,6 +182,7 @@ export class Workspace extends Configuration {
       this.lookup.releaseIds();
     }
     if (editor.log.length > 0) this.record(editor.log, editor, renamesOfEdit(editor));
+    if (!unfinished && ![...editor.changed].some(isGuardId)) this.finishedRevision = this.revision;
   }
 
   /** Make several edits, or none if one of them fails. */

@@ -23,7 +23,7 @@ export const COPY = command({
   async run({ from, to, assignments }, session) {
     const workspace = await session.workspace();
     const { stageCopy } = await import('./copy/stage.js');
-    const { guardId } = await import('./copy/guard.js');
+    const { guardId } = await import('../../../lib/editing/edits.js');
     const { remainingSteps } = await import('./copy/remaining.js');
     const { stage } = await import('./paths/stage.js');
     const messages: Message[] = [];

@@ -9,7 +9,6 @@ import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import { isSelector, objectsOf, resourceIds } from '../selector.js';
-import { requireFinished } from './copy/guard.js';
 import { SELECTOR } from './selection.js';
 
 const FORCE = ['-f', '--force'];
@@ -75,16 +74,15 @@ export const DELETE = command({
       ? []
       : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));
     if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
-    const { remove, removeWithMembers } = await import('../../../lib/editing/edits.js');
+    const { remove, removeLoneSets, removeWithMembers } = await import('../../../lib/editing/edits.js');
     if (known.length > 0) {
-      if ((ignored.length === 0 && given.some(isSelector)) || tags.length > 0)
-        messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
-      const doomed = new Set(known);
+      const hasSelector = ignored.length === 0 && given.some(isSelector);
+      if (hasSelector || tags.length > 0) messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
+      const remark = (text: string): unknown => messages.push({ level: 'info', text });
       workspace.editInPlace((editor) => {
-        for (const { element } of isRecursive ? [] : known.flatMap((id) => editor.findResource(id) ?? []))
-          if (element.elements().some(({ name, id = '' }) => RESOURCES.has(name) && !doomed.has(id)))
-            requireFinished(editor, element);
-        (isRecursive ? removeWithMembers : remove)(editor, known, (text) => messages.push({ level: 'info', text }));
+        (isRecursive ? removeWithMembers : remove)(editor, known, remark);
+        // A plain deletion keeps these, as in crmsh: a script may go on to delete them by id.
+        if (isRecursive || hasSelector) removeLoneSets(editor, remark);
         return [];
       });
     }

@@ -7,7 +7,6 @@ import { choice, type Grammar, optional, sequence, word } from '../../grammar/ar
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
-import { requireFinished } from './copy/guard.js';
 import { editLevels, editReferences, type MemberEdit } from './members.js';
 
 const TOPOLOGY = 'fencing_topology';
@@ -65,6 +64,7 @@ export const MODGROUP = command({
   async run(input, session) {
     const { group, action, target, item: primitive, place } = input;
     const workspace = await session.workspace();
+    const warnings: string[] = [];
     workspace.editInPlace((editor) => {
       if (target !== undefined) {
         editLevels(editor, target, input);
@@ -78,7 +78,6 @@ export const MODGROUP = command({
       if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
       if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
       const member = editor.findResource(primitive);
-      requireFinished(editor, found.element);
       if (action === 'remove') {
         if (!member || member.element.parent !== found.element) {
           throw new CibError('EINVAL', `${primitive} is not member of ${group}`);
@@ -100,17 +99,17 @@ export const MODGROUP = command({
         throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}`);
       if (parent?.name !== 'resources')
         throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`, { object: primitive });
-      requireFinished(editor, member.element);
       const sibling = place && editor.findResource(place.member)?.element;
       if (place && sibling?.parent !== found.element) {
         throw new CibError('EINVAL', `${place.member} is not member of ${group}`);
       }
       editor.insert(found.element, member.element, sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0));
       for (const { id } of constraintsOn(editor, primitive)) {
-        session.say('warning', `${id}: resource ${primitive} is grouped, constraints should apply to the group`);
+        warnings.push(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);
       }
       return [group, primitive];
     });
+    for (const text of warnings) session.say('warning', text);
     return undefined;
   },
 });

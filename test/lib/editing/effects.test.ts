@@ -79,6 +79,12 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
     'pcs resource op add p monitor interval=20',
     'side effect on p: operation monitor (interval 10s) of template t no longer applies',
   ],
+  [
+    'rsc_template t ocf:x:y op monitor interval=10; primitive p @t',
+    'crm configure filter "sed s/@t/ocf:x:z/" p',
+    'side effect on p: operation monitor (interval 10s) of template t no longer applies',
+    'this change restarts p',
+  ],
   [TEMPLATE, 'pcs resource op add p monitor interval=10 timeout=5'],
   ...[
     'crm configure set p.password MadeUp2',
@@ -186,4 +192,10 @@ t.test('trace succeeds if ACLs hide the status', async (t) => {
   writeFileSync(`${directory}/acl.xml`, saved());
   const env = { HOME: directory, CIB_file: `${directory}/acl.xml`, CIB_user: 'u' };
   t.match(await runCommandLine('crm resource trace a start', { env }), { code: 0, stdout: /Trace set/ });
+});
+
+t.test('pcs cannot regroup an unfinished copy', async (t) => {
+  const { command } = await running(t.testdir(), 'group g a b; copy g h');
+  for (const line of ['ungroup h', 'group remove h h-a', 'group add h c', 'group add g h-a'])
+    t.match(await command(`pcs resource ${line}`), { code: 1, stderr: /h is an unfinished copy/ }, line);
 });

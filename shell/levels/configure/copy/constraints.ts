@@ -13,10 +13,10 @@ import { isRelocation } from '../../../../cib/references/relocation.js';
 import { plainTree } from '../../../../cib/references/tree.js';
 import { sectionEntries } from '../../../../cib/view/view.js';
 import { Element } from '../../../../cib/xml/element.js';
+import { guardId } from '../../../../lib/editing/edits.js';
 import type { Configuration } from '../../../../lib/editing/workspace.js';
 import { isAgentConstraint } from '../../../plan/maintained.js';
 import { resourceIds } from '../../selector.js';
-import { guardId } from './guard.js';
 
 export interface Copying {
   readonly configuration: Configuration;

@@ -6,13 +6,12 @@ import { isReferable } from '../../../../cib/references/tree.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { nameOfPair, resourceView, sectionEntries } from '../../../../cib/view/view.js';
 import { Element } from '../../../../cib/xml/element.js';
-import { constraintsOn, freeId, setAttribute } from '../../../../lib/editing/edits.js';
+import { constraintsOn, freeId, guardId, setAttribute } from '../../../../lib/editing/edits.js';
 import { enclosingObject, isValidId, noSuchObject, withIds } from '../../../../lib/editing/objects.js';
 import type { Configuration, ConfigurationEditor } from '../../../../lib/editing/workspace.js';
 import { knownState } from '../../../plan/maintained.js';
 import { OF_RESOURCE } from '../../../plan/operations.js';
 import { type Copying, constraintsFor, matchesPattern } from './constraints.js';
-import { guardId } from './guard.js';
 import { idReplacer, stemsOf } from './ids.js';
 
 const TRACE_PARAMETERS = ['trace_ra', 'trace_dir'];

@@ -66,6 +66,19 @@ const EDITS: readonly (readonly [setup: string, line: string, changes: readonly 
   ['copy g h', 'delete h', [], /h-unfinished/],
   ['copy g h', 'modgroup h remove h-a', [], /h-unfinished/],
   ['copy g h', 'modgroup h add vip', [], /h-unfinished/],
+  ['copy a x', 'group k vip x', [], /x is an unfinished copy/],
+  ['copy g h', 'filter "sed s/h-a//" h', [], /h-unfinished/],
+  ['copy g h', 'filter "sed s/h-a/vip/" h', [], /h-unfinished/],
+  ['copy g h', 'delete h-b', ['-primitive h-b Thing', '-group h h-a h-b', '+group h h-a']],
+  ['copy g h', 'delete -r h', H.map((line) => line.replace('+', '-'))],
+  ['copy a x', 'rename -r x y', ['-primitive x Thing', guard('x').replace('+', '-'), '+primitive y Thing', guard('y')]],
+  ['order o g ( vip c )', 'delete -r g*', [...NO_G, '-order o g ( vip c )']],
+  ['colocation o inf: ( vip c ) g', 'delete -r [gab]', [...NO_G, '-colocation o inf: ( vip c ) g']],
+  [
+    'order o Serialize: g ( vip c )',
+    'delete -r g',
+    [...NO_G, '-order o Serialize: g ( vip c )', '+order o Serialize: ( vip c )'],
+  ],
   ['copy a x', 'modgroup g add x', [], /x-unfinished/],
   ['location l g 5: beta', 'copy a x', ['+primitive x Thing', guard('x')], /constraints of g are not copied: l/],
   ['tag t g; order o c t; order own vip g', 'filter "sed /^order/d" related:g', ['-order own vip g']],
@@ -168,4 +181,11 @@ t.test('the prompt routes get and copy', async (t) => {
   t.equal((await routeOf(stack, 'get failures')).depth, 1);
   t.equal((await routeOf(stack, 'get stonith-enabled')).depth, 2);
   t.equal((await routeOf(stack.slice(0, 1), 'copy /etc/hosts')).inferred, 'cluster copy');
+});
+
+t.test('a staged copy is protected, also after its release is undone', async (t) => {
+  const { run } = await configuring(t, 'tag t vip; copy a x');
+  t.notOk(await run('group k vip x'));
+  t.ok(await run('delete x-unfinished', 'group k vip x', 'undo', 'undo'));
+  t.notOk(await run('group k vip x'));
 });

@@ -1,0 +1,56 @@
+/** Keeps the ban of an unfinished copy on exactly the resources of that copy. */
+import { UNFINISHED_SUFFIX } from '../../../cib/references/relocation.js';
+import { CibError } from '../../../cib/result/error.js';
+import { configuredPrimitives, resourceView, sectionEntries } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
+
+export const guardId = (resource: string): string => resource + UNFINISHED_SUFFIX;
+export const isGuardId = (id = ''): boolean => id.endsWith(UNFINISHED_SUFFIX);
+
+/** The state before an edit. It has only ids, because the edit may change the elements. */
+export interface Unfinished {
+  readonly copies: readonly { readonly id: string; readonly guard: string; readonly members: readonly string[] }[];
+  /** All primitives of the configuration. */
+  readonly primitives: ReadonlySet<string>;
+}
+
+/** The primitives of the top-level resource that a guard names. */
+function bannedBy(configuration: Configuration, guard: Element): string[] {
+  const resource = configuration.findResource(guard.get('rsc') ?? '')?.element;
+  if (resource?.parent?.name !== 'resources') return [];
+  return resourceView(resource)
+    .within()
+    .flatMap(({ id, isPrimitive }) => (isPrimitive ? id : []));
+}
+
+export function unfinishedIn(configuration: Configuration): Unfinished | undefined {
+  const { cib } = configuration;
+  const copies = sectionEntries(cib, 'constraints')
+    .filter((each) => isGuardId(each.id) && each.get('resource-discovery') === 'never')
+    .map((each) => ({ id: each.get('rsc') ?? '', guard: each.id ?? '', members: bannedBy(configuration, each) }));
+  return copies.length > 0 ? { copies, primitives: new Set(configuredPrimitives(cib).map(({ id }) => id)) } : undefined;
+}
+
+/**
+ * A member that left an unfinished copy would start, and an existing resource that joined it would stop.
+ * @throws CibError if an edit has done either
+ */
+export function requireFinished(
+  { copies, primitives }: Unfinished,
+  after: Configuration,
+  renamed: ConfigurationEditor['renamed'],
+): void {
+  const newIds = new Map(renamed);
+  const find = (id: string): Element | undefined => after.findResource(newIds.get(id) ?? id)?.element;
+  for (const { id, guard, members } of copies) {
+    const ban = find(guard);
+    const isReleased = !ban && find(id) !== undefined;
+    if (isReleased || members.length === 0) continue;
+    const [kept, banned] = [members.flatMap((each) => find(each)?.id ?? []), ban ? bannedBy(after, ban) : []];
+    const hasJoined = banned.some((each) => primitives.has(each) && !kept.includes(each));
+    if (!hasJoined && kept.every((each) => banned.includes(each))) continue;
+    const advice = `give it its own values and delete ${guard} first, or discard it with \`crm configure delete --recursive ${id}\``;
+    throw new CibError('EINVAL', `${id} is an unfinished copy: ${advice}`);
+  }
+}
