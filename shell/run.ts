@@ -252,6 +252,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if (misplaced) throw new CibError('EINVAL', misplacedText(misplaced.text));
   if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
   else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
+  if (session.previews?.hasRun) session.holdWarnings();
   await noteEditAttempt(session, command, words);
   if (session.options.force)
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session, command, words);
@@ -356,6 +357,7 @@ export async function show(
     const note = command.render?.note?.(value);
     if (note) session.console.err(note);
   } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
+  if (!session.previews?.hasRun) session.releaseWarnings();
 }
 
 async function storeResult(

@@ -115,6 +115,7 @@ export class Session implements SetupContext {
   editor: Editor | undefined;
   /** The errors reported for the line being run. */
   errors: string[] = [];
+  private heldWarnings: string[] | undefined;
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
   commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | 'was not run for them' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
@@ -410,13 +411,25 @@ export class Session implements SetupContext {
       this.answer.messages.push({ level, text });
       return;
     }
+    if (level === 'error') this.releaseWarnings();
     const name = level.toUpperCase();
     const color = { error: 31, warning: 33, info: 32 }[level];
     const label = this.console.color ? `\u001b[${color}m${name}\u001b[0m` : name;
     const line = this.line > 0 ? `${this.line}: ` : '';
     // Informational messages must not mix with output that a program parses.
     if (level === 'info') this.narrate(`${label}: ${line}${text}\n`);
+    else if (this.heldWarnings) this.heldWarnings.push(`${label}: ${line}${text}\n`);
     else this.console.err(`${label}: ${line}${text}\n`);
+  }
+
+  /** On a terminal, delay warnings until after the plan, which could push them off the screen. An error ends the delay. */
+  holdWarnings(): void {
+    if (this.isOnTerminal) this.heldWarnings ??= [];
+  }
+
+  releaseWarnings(): void {
+    for (const text of this.heldWarnings ?? []) this.console.err(text);
+    this.heldWarnings = undefined;
   }
 
   /** Like `say`. JSON also lists a finding with its code. */

@@ -26,7 +26,10 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   const changed = [...previews.copies].filter(
     ([, { base, cib }]) => base.get('epoch') !== cib.get('epoch') || statusChanges(base, cib).length > 0,
   );
-  if (changed.length === 0 && !result.ok) return result;
+  if (changed.length === 0 && !result.ok) {
+    session.releaseWarnings();
+    return result;
+  }
   // If a copy was edited and then committed, the cluster's changes say it all.
   const [shadow = '', copy] = changed.find(([name]) => name === '') ?? changed[0] ?? [];
   const plan = copy && (await planOfCopy(session, copy, shadow));

@@ -25,12 +25,15 @@ import { secretNames } from './secrets.js';
 /** @param known the changes, if the caller has listed them already */
 export async function describeEdits(
   session: Session,
-  { base, cib }: Edits,
+  { base, cib, renames }: Edits,
   known?: Preview['changes'],
 ): Promise<Preview> {
   const schema = cib.get('validate-with');
   const isUpgrade = schema !== undefined && schema !== base.get('validate-with');
-  return { changes: known ?? (await planOf(base, cib, await secretNames(session))), ...(isUpgrade && { schema }) };
+  return {
+    changes: known ?? (await planOf(base, cib, await secretNames(session), renames)),
+    ...(isUpgrade && { schema }),
+  };
 }
 
 /** Unlike a script's commit, a plan always takes the time to look for new single points of failure. */
@@ -102,6 +105,7 @@ export async function planResult(session: Session, plan: Plan<Preview>, at?: num
   if (at !== undefined && session.options.ifPlan !== undefined)
     throw new CibError('EINVAL', '--if-plan cannot be combined with --at, since such a plan has no id');
   const { diff, verdict, warnings, impact, refusal } = plan;
+  session.holdWarnings();
   for (const text of warnings) session.say('warning', text);
   showVerdict(session, verdict);
   if (at !== undefined) session.say('info', `the rules are evaluated at ${momentText(at)}; such a plan has no id`);

@@ -1,3 +1,4 @@
+import type { Renames } from '../../cib/merge/recorded.js';
 import { secretFields, secretsOf } from '../../cib/options/secrets.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import { ownerOf } from '../../lib/editing/edits.js';
@@ -52,7 +53,12 @@ function roughDiff(previous: readonly string[], next: readonly string[]) {
 }
 
 /** How a configuration differs from another, object by object, in the order of `show`. */
-export async function planOf(before: Element, after: Element, secret?: RegExp): Promise<PlannedChange[]> {
+export async function planOf(
+  before: Element,
+  after: Element,
+  secret?: RegExp,
+  recorded?: Renames,
+): Promise<PlannedChange[]> {
   const { diffArrays } = await import('diff');
   const changedLines = (previous: string[], next: string[]): string[] => {
     const parts = diffArrays(previous, next, { maxEditLength: MAX_DIFF_LINES }) ?? roughDiff(previous, next);
@@ -68,7 +74,9 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const isRenamePossible =
     old.objects.some((each) => !kept.has(objectKey(each))) &&
     current.objects.some((each) => !known.has(objectKey(each)));
-  const changes = isRenamePossible ? (await import('../../lib/editing/objects.js')).changedObjects(before, after) : [];
+  const changes = isRenamePossible
+    ? (await import('../../lib/editing/objects.js')).changedObjects(before, after, recorded)
+    : [];
   const renames = renamesAmong(changes, known, kept);
   // Do not report objects whose only change is an updated reference to a renamed object.
   const changedKeys = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;

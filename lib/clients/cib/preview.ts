@@ -1,4 +1,5 @@
 import { Cib } from '../../../cib/document/cib.js';
+import { chainRenames, parseRenames, type Renames } from '../../../cib/merge/recorded.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
@@ -18,6 +19,7 @@ export class PreviewClient implements CibClient {
   /** The number of requests that have changed the copy. */
   writes = 0;
   stops: Stops | undefined;
+  renames: Renames = [];
   private readonly copy: Cib;
 
   /** @param base the whole CIB as it was read */
@@ -58,6 +60,7 @@ export class PreviewClient implements CibClient {
     const options = { ...request.options, noModificationTime: true };
     const { output, version, edits } = await perform(this.copy, { ...request, options }, { ...environment, validate });
     if (edits) this.writes++;
+    if (edits && request.note?.renames) this.renames = chainRenames([this.renames, parseRenames(request.note.renames)]);
     if (edits?.changesConfiguration && !request.options?.withoutQuorum) this.needsQuorum = true;
     return { output: output?.clone(), version, upgrade };
   }

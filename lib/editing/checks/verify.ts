@@ -38,7 +38,7 @@ export async function verify(
   const isChecked = isKnown(cib.get('validate-with'));
   const violations = isChecked ? await violationsIn(workspace) : [];
   const schema = !isChecked ? 'unknown' : violations.length > 0 ? 'refused' : 'valid';
-  const changes = base === cib ? [] : changedObjects(base, cib);
+  const changes = base === cib ? [] : changedObjects(base, cib, workspace.renames);
   const input = { workspace, edits: workspace, client, settings, now, objects, changes };
   const found = await runChecks({ ...input, schema, isWhole: true });
   return verdictOn(violations, found, settings);
@@ -72,7 +72,7 @@ export async function isClearByExcerpt(
   const excerpt = isKnown(edits.cib.get('validate-with')) && excerptOf(edits);
   if (!excerpt || (await violationsIn(excerpt)).length > 0) return false;
   const { base, cib, renames } = excerpt;
-  const [workspace, changes] = [Workspace.resumed(base, cib, [], renames), changedObjects(base, cib)];
+  const [workspace, changes] = [Workspace.resumed(base, cib, [], renames), changedObjects(base, cib, renames)];
   const objects = affectedBy(changes, workspace);
   const scope: Scope = {
     workspace,
@@ -101,7 +101,7 @@ export async function verifyChangeInFull(
 ): Promise<Verdict> {
   const { base, cib } = edits;
   const workspace = edits instanceof Workspace ? edits : Workspace.resumed(base, cib, [], edits.renames);
-  const changes = changedObjects(base, cib);
+  const changes = changedObjects(base, cib, edits.renames);
   const isChecked = isKnown(cib.get('validate-with'));
   const violations = isChecked ? await violationsIn(workspace) : [];
   const earlier = violations.length > 0 ? await violationsIn({ cib: base }) : [];

@@ -1,6 +1,6 @@
 /** Finds the parts of a plan that depend on timing, by playing the commit with other models of the agents. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { OTHER_AGENTS } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf } from './course.js';
@@ -34,7 +34,7 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
   const causes = new Map(effects.map(({ subject, cause }) => [withoutInstance(subject), cause]));
   for (const effect of others.flatMap(({ net }) => [...net.values()].flat()).filter(isInterruption)) {
     if (known.has(interruptionKey(effect))) continue;
-    all.push({ ...effect, cause: causes.get(withoutInstance(effect.subject)) ?? 'depending on timing' });
+    all.push({ ...effect, cause: causes.get(withoutInstance(effect.subject)) ?? timingCause(effect, course) });
     for (const key of impliedKeys(effect)) known.add(key);
   }
   const { after } = course.commit;
@@ -56,6 +56,14 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
     const alternatives = [...new Set(possible)].filter((node) => !planned.includes(node)).sort();
     return alternatives.length > 0 ? { ...effect, alternatives } : effect;
   });
+}
+
+/** The lines of the other members describe the usual course, so a move alone would read as a split of the group. */
+function timingCause({ subject, from, to = from }: Effect, { commit }: Course): string {
+  const resource = commit.after.resourcesById.get(subject);
+  const group = resource && groupOf(resource);
+  const condition = group?.colocated && to !== from ? `only if all of group ${printableId(group)} moves, ` : '';
+  return `${condition}depending on timing`;
 }
 
 const interruptionKey = (effect: Effect): string =>

@@ -1,7 +1,9 @@
 /** Which of the edits lead to each action. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { Renames } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { configurationDifferences } from '../../simulation/causes/configuration.js';
 import { CauseSearch } from '../../simulation/causes/search.js';
@@ -19,6 +21,7 @@ export interface Evidence {
   /** The scheduler's decision after the edits, and before them if that is known. */
   readonly cluster: Cluster;
   readonly earlier: Cluster | undefined;
+  readonly renames?: Renames | undefined;
   effectsOf(cluster: Cluster): readonly Effect[];
 }
 
@@ -61,10 +64,10 @@ export class Causes {
 
   /** The start of a new resource, and the stop of a deleted one, need no replay. */
   private async lifecycleCause(id: string): Promise<string | undefined> {
-    const { primitives, cibs } = this.evidence;
+    const { primitives, cibs, renames } = this.evidence;
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;
-    this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after);
+    this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after, renames);
     if (existed) return this.renames.has(id) ? `renamed to ${this.renames.get(id)}` : 'deleted';
     const former = [...this.renames].find(([, to]) => to === id)?.[0];
     return former === undefined ? 'created' : `renamed from ${former}`;

@@ -2,6 +2,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import type { Renames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { configuredPrimitives } from '../../../cib/view/view.js';
@@ -54,9 +55,10 @@ export async function predict(
   installed?: InstalledScheduler,
   findExposures?: ExposureFinder,
   stop?: OrderedStop,
+  renames?: Renames,
 ): Promise<Impact> {
   try {
-    const runs = await scheduleBoth(given, changed, now);
+    const runs = await scheduleBoth(given, changed, now, renames);
     const { base, after } = runs;
     let scheduled = runs.before;
     const before = (): Cluster => (scheduled ??= schedule(base, { now }));
@@ -100,7 +102,7 @@ function unknownImpact(error: unknown): Impact {
   return { effects: [], interrupts: false, unknown: error.message };
 }
 
-async function scheduleBoth(given: Element, changed: Element, now: number): Promise<Runs> {
+async function scheduleBoth(given: Element, changed: Element, now: number, renames?: Renames): Promise<Runs> {
   const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
   const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
   const after = schedule(cibs.after, { now });
@@ -108,7 +110,7 @@ async function scheduleBoth(given: Element, changed: Element, now: number): Prom
   const before = !stallOf(after) && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
   const alreadyPending = new Set((before ? effectsOf(before) : []).map(keyOf));
   const isNew = (effect: Effect): boolean => !alreadyPending.has(keyOf(effect));
-  const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
+  const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, renames, effectsOf });
   const summary: Effect[] = [];
   for (const effect of wanted) summary.push(isNew(effect) ? withCause(effect, await causes.of(effect)) : effect);
   return { given, changed, base: cibs.before, before, after, summary, effects: summary.filter(isNew) };

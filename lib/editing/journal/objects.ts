@@ -1,5 +1,6 @@
 /** Which objects each change in the journal created, changed or deleted. */
 
+import { parseRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
@@ -38,7 +39,9 @@ export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<
       continue;
     }
     const before = excerpt(cib, words);
-    const objects = changedObjects(before, after).filter((object) => name === undefined || belongsTo(object, name));
+    const objects = changedObjects(before, after, parseRenames(entry.renames)).filter(
+      (object) => name === undefined || belongsTo(object, name),
+    );
     if (name === undefined || objects.length > 0) yield { entry, objects, versions: { before, after } };
     if (name !== undefined) name = objects.find((object) => object.id === name)?.earlier?.id ?? name;
   }

@@ -1,6 +1,7 @@
 import { Alignment, isRenamed } from '../../../cib/merge/alignment.js';
 import { differs } from '../../../cib/merge/aspects.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
+import type { Renames } from '../../../cib/merge/recorded.js';
 import type { Unit, Version } from '../../../cib/merge/unit.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, idOf } from './configured.js';
@@ -13,17 +14,20 @@ export interface ObjectChange extends ConfiguredObject {
 }
 
 /** Matches the elements of two CIBs as the merge does. `after` is the side `mine`. */
-export const alignmentOf = (before: Element, after: Element): Alignment => {
+export const alignmentOf = (before: Element, after: Element, renames: Renames = []): Alignment => {
   const base = configurationOf(before);
-  return new Alignment({ base, mine: configurationOf(after), theirs: base });
+  // Recorded deletions are left out: an object that is deleted and defined again counts as changed.
+  const mine = renames.filter((ids) => !ids.includes(undefined));
+  return new Alignment({ base, mine: configurationOf(after), theirs: base }, { mine });
 };
 
 /**
  * The objects that differ in meaning between two CIBs, ordered by kind, with the deleted ones last. A changed member
  * does not count for its group or clone, nor a rename for the objects that refer to it.
+ * @param renames the recorded ones; others are inferred
  */
-export function changedObjects(before: Element, after: Element): ObjectChange[] {
-  const alignment = alignmentOf(before, after);
+export function changedObjects(before: Element, after: Element, renames?: Renames): ObjectChange[] {
+  const alignment = alignmentOf(before, after, renames);
   const changes = alignment.units.flatMap((unit): ObjectChange[] => {
     if (unit.isUntouched) return [];
     const [earlier, later] = [objectIn(unit, 'base'), objectIn(unit, 'mine')];
@@ -91,8 +95,8 @@ export function withoutEqual(
 export const renamesAmong = (changes: readonly ObjectChange[]): Map<string, string> =>
   new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
 
-export const renamesBetween = (before: Element, after: Element): Map<string, string> =>
-  renamesAmong(changedObjects(before, after));
+export const renamesBetween = (before: Element, after: Element, renames?: Renames): Map<string, string> =>
+  renamesAmong(changedObjects(before, after, renames));
 
 function objectIn(unit: Unit, version: Version): ConfiguredObject | undefined {
   const element = unit.element(version);

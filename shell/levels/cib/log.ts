@@ -1,5 +1,6 @@
 import { noticeTime } from '../../../cib/document/notices.js';
 import { type FailedRollback, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
+import { parseRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
@@ -103,9 +104,11 @@ function toLoggedChange(past: PastChange): LoggedChange {
 }
 
 /** The diff of a change's objects, in crm syntax. */
-async function linesOf({ objects = [], versions }: PastChange, session: Session): Promise<string[]> {
+async function linesOf({ entry, objects = [], versions }: PastChange, session: Session): Promise<string[]> {
   const { planOf } = await import('../../plan/plan.js');
-  const plan = versions ? await planOf(versions.before, versions.after, await secretNames(session)) : [];
+  const plan = versions
+    ? await planOf(versions.before, versions.after, await secretNames(session), parseRenames(entry.renames))
+    : [];
   return plan.filter(({ id }) => objects.some((each) => each.id === id)).flatMap(({ lines }) => lines);
 }
 

@@ -43,7 +43,7 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
       unverifiedSudoUser: shadow.base?.sudoUser,
       cluster: revisionIn(current),
       commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
-      mine: await planOf(base, shadow.cib, secret),
+      mine: await planOf(base, shadow.cib, secret, branch?.base.renames),
       theirs: await planOf(base, current, secret),
       conflicts: branch?.hasEdits ? await branch.reconciler({ secret }).conflicts(current) : [],
     };
@@ -96,10 +96,10 @@ export const STATUS = command({
 /** What committing the copy in use would change in the cluster, in crm syntax. In conflicts the copy wins. */
 export async function commitPreview(session: Session): Promise<string> {
   const shadow = await readShadow(session, undefined);
-  const { base, cib } = await withCluster(session, async (client) =>
+  const { base, cib, renames } = await withCluster(session, async (client) =>
     editsOfCommit(session, client, shadow, await Branch.open(shadow, client)),
   );
-  return planText(await planOf(base, cib, await secretNames(session)), session.console.paint);
+  return planText(await planOf(base, cib, await secretNames(session), renames), session.console.paint);
 }
 
 export const LIST = command({

@@ -23,8 +23,8 @@ async function preview(session: Session, revision: string, isShown: boolean): Pr
     const reason = "this node's history has them as one, and records only the last author";
     session.say('warning', `undoing ${revision} reverts ${count} changes: ${reason}`);
   }
-  const { base, cib } = undoEdits(journal, revision);
-  const plan = planText(await planOf(base, cib, await secretNames(session)), session.console.paint);
+  const { base, cib, renames } = undoEdits(journal, revision);
+  const plan = planText(await planOf(base, cib, await secretNames(session), renames), session.console.paint);
   session.narrate(`The undo makes these changes:\n${plan}`);
   return count;
 }

@@ -137,7 +137,7 @@ async function applyFiles(session: Session, { words, plan, test, keepsOperations
   const found = files.length === 1 && (await findSaved(session, file));
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
-  const changes = await planOf(workspace.base, workspace.cib, await secretNames(session));
+  const changes = await planOf(workspace.base, workspace.cib, await secretNames(session), workspace.renames);
   const options = {
     ...commit,
     force: session.options.force,

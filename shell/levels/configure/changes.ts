@@ -18,10 +18,10 @@ interface Edits {
 /** The staged edits as `diff` prints them. */
 export async function stagedDiff(
   session: Session,
-  { base, cib }: Workspace,
+  { base, cib, renames }: Workspace,
   secret: RegExp | undefined,
 ): Promise<string> {
-  return planText(await planOf(base, cib, secret), session.console.paint);
+  return planText(await planOf(base, cib, secret, renames), session.console.paint);
 }
 
 export const CHANGES = command({
@@ -31,12 +31,12 @@ export const CHANGES = command({
   examples: ['diff', 'diff xml'],
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {
-    const { base, cib } = await (await import('../../following.js')).pendingCommit(session);
+    const { base, cib, renames } = await (await import('../../following.js')).pendingCommit(session);
     const secret = await secretNames(session);
     if (form === 'xml') {
       return { value: { patch: describePatchset(maskedPatch(diff(base, cib, { ignoreVersion: true }), secret)) } };
     }
-    return { value: { changes: await planOf(base, cib, secret) } };
+    return { value: { changes: await planOf(base, cib, secret, renames) } };
   },
   output: object({
     changes: maybe(list('change', PLANNED_CHANGE)),

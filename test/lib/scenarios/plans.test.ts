@@ -121,3 +121,28 @@ t.test('a remote node whose connection stops cleanly is not fenced', async (t) =
   t.match(plan, /Stop +far/);
   t.notMatch(plan, /Fence/);
 });
+
+t.test('previews and the commit agree on the renames of equal members', async (t) => {
+  const site = [POWER, 'primitive w-a ocf:test:Service', 'primitive w-b ocf:test:Service', 'group w w-a w-b'];
+  const cluster = await clusterOf(t.testdir(), site.join('\n'));
+  start(cluster);
+  const { said } = await cluster.step('configure rename -r w z --dry-run');
+  t.match(said, /primitive z-b \(renamed from w-b\).*Stop +w-b .*renamed to z-b/s);
+  const ifPlan = /Plan id: (\w+)/.exec(said)?.[1];
+  await cluster.run('configure', 'rename -r w z');
+  t.match((await cluster.step('plan')).said, `Plan id: ${ifPlan}`);
+  Object.assign(cluster.session.options, { ifPlan });
+  t.match(await cluster.step('commit'), { ok: true });
+});
+
+t.test('a move that depends on timing does not read as a split of the group', async (t) => {
+  const site = [
+    ...[POWER, ...['ip', 'fs', 'app', 'site'].map((id) => service(id)), 'group web fs app site'],
+    ...['rsc_defaults resource-stickiness=100', 'order second Optional: ip app'],
+    ...['location home web 150: node1', 'location away web inf: node3'],
+  ];
+  const cluster = await clusterOf(t.testdir(), site.join('\n'));
+  start(cluster);
+  await cluster.run('configure delete away', 'configure', 'delete ip', 'set app.params.x 2');
+  t.match((await cluster.step('impact')).said, /Move +fs .*\(only if all of group web moves, depending on timing\)/);
+});

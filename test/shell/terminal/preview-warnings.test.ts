@@ -1,0 +1,20 @@
+import t from 'tap';
+import { clusterBench, installAgent } from '../levels/cluster.js';
+
+for (const lines of [['modgroup g remove b', 'plan'], ['modgroup g remove b --dry-run']])
+  for (const isTerminal of [true, false])
+    t.test(
+      `${lines.at(-1)}: warnings ${isTerminal ? 'follow the plan on a terminal' : 'come first in a pipe'}`,
+      async (t) => {
+        const directory = t.testdir();
+        installAgent(directory);
+        const { run, output } = clusterBench(directory, { options: { force: true }, ...(isTerminal && { rows: 24 }) });
+        await run('configure', 'order o g vip', 'commit', ...lines.slice(0, -1));
+        output();
+        await run(...lines.slice(-1));
+        t.same(
+          output().match(/~ group|side effect/g),
+          isTerminal ? ['~ group', 'side effect'] : ['side effect', '~ group'],
+        );
+      },
+    );
