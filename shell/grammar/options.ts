@@ -17,6 +17,8 @@ export interface OptionRow {
   readonly many?: boolean;
   /** The allowed values. */
   readonly choices?: readonly string[];
+  /** Completes the value. */
+  readonly expectation?: Expectation;
   /** Values are whole numbers. */
   readonly number?: boolean;
   readonly nonEmpty?: boolean;
@@ -115,7 +117,7 @@ function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefin
 function storeValue(
   reader: Reader,
   name: string,
-  { value: title, choices, number, many, nonEmpty }: OptionRow,
+  { value: title, choices, number, many, nonEmpty, expectation: given }: OptionRow,
   { flag, attached }: { readonly flag: string; readonly attached: string | undefined },
   values: Map<string, string[]>,
 ): void {
@@ -123,7 +125,10 @@ function storeValue(
     values.set(name, ['']);
     return;
   }
-  const expectation = { title: `<${title.toLowerCase()}>`, complete: () => (choices ?? []).map((text) => ({ text })) };
+  const expectation = given ?? {
+    title: `<${title.toLowerCase()}>`,
+    complete: () => (choices ?? []).map((text) => ({ text })),
+  };
   reader.expect(expectation);
   if (attached === undefined && reader.done) reader.fail(`${flag} needs a value: ${title}`);
   const value = attached ?? reader.any(expectation);

@@ -10,6 +10,7 @@ import { findAgent } from '../../lib/agents/read.js';
 import { resolveAgent } from '../agents/names.js';
 import { complete } from '../complete/complete.js';
 import type { Candidate } from '../grammar/expectation.js';
+import type { Variables } from '../grammar/variables.js';
 import { logicalLines, scanWords, type Word } from '../grammar/words.js';
 import { type Command, isLevel } from '../level.js';
 import { CONFIGURE } from '../levels/configure/configure.js';
@@ -30,9 +31,16 @@ function commandOf(keyword: string): Command | undefined {
   return entry && !isLevel(entry) ? entry : undefined;
 }
 
-export async function completionsAt({ session }: Project, text: string, position: Position): Promise<CompletionList> {
+export async function completionsAt(
+  { session, sources }: Project,
+  text: string,
+  position: Position,
+): Promise<CompletionList> {
   const lines = linesIn(text).slice(0, position.line + 1);
-  const current = lines.pop()?.slice(0, position.character) ?? '';
+  const whole = lines.pop() ?? '';
+  const [current, rest] = [whole.slice(0, position.character), whole.slice(position.character)];
+  const names = variableItems(sources[0]?.variables, current, rest, position);
+  if (names) return { isIncomplete: false, items: names };
   const earlier = lines.slice(lines.findLastIndex((line) => !line.trimEnd().endsWith('\\')) + 1);
   const typed = logicalLines([...earlier, current + CURSOR].join('\n'))[0]?.text.slice(0, -CURSOR.length) ?? '';
   const words = scanWords(typed);
@@ -47,8 +55,39 @@ export async function completionsAt({ session }: Project, text: string, position
   // The candidates depend on the word so far, as in `ocf:heartbeat:` and `target-role=`.
   return {
     isIncomplete: true,
-    items: offered.map((each) => ({ ...itemOf(each), textEdit: { range, newText: each.text } })),
+    items: offered.map((each) => {
+      const newText = last?.open ? requoted(each, typed.slice(last.start), last.open, rest) : each.text;
+      return { ...itemOf(each), ...(last?.open && { filterText: newText }), textEdit: { range, newText } };
+    }),
   };
+}
+
+/**
+ * Keeps the open quote of a word, and closes it unless the editor has.
+ * @param rest the line after the cursor
+ */
+function requoted({ text, open }: Candidate, typed: string, quote: string, rest: string): string {
+  const unquoted = scanWords(typed.slice(0, typed.lastIndexOf(quote)))[0]?.text.length ?? 0;
+  const isClosed = scanWords(quote + rest).at(-1)?.open === undefined;
+  return text.slice(0, unquoted) + quote + text.slice(unquoted) + (isClosed || open ? '' : quote);
+}
+
+/** Shows no values, which may be passwords. @returns undefined unless the cursor is in the name of a variable */
+function variableItems(
+  variables: Variables | undefined,
+  before: string,
+  rest: string,
+  { line, character }: Position,
+): CompletionItem[] | undefined {
+  const partial = /(?<!\$)\$\{(\w*)$/.exec(before)?.[1];
+  if (!variables || partial === undefined) return undefined;
+  const range = {
+    start: { line, character: character - partial.length },
+    end: { line, character: character + (/^\w*\}/.exec(rest)?.[0].length ?? 0) },
+  };
+  return [...variables.keys()]
+    .filter((name) => name.startsWith(partial))
+    .map((label) => ({ label, kind: CompletionItemKind.Variable, textEdit: { range, newText: `${label}}` } }));
 }
 
 function itemOf({ text, about, detail, rank }: Candidate): CompletionItem {

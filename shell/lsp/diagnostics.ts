@@ -11,7 +11,7 @@ import { groupBy } from '../../cib/order/lists.js';
 import type { Sleep } from '../../lib/clients/cib/changes.js';
 import type { Diagnostic } from '../source/diagnostic.js';
 import { rangeOf } from './positions.js';
-import { type Project, type Projects, projectKey } from './projects.js';
+import type { Project, Projects } from './projects.js';
 
 /** Lets the changes that have queued up during a diagnosis arrive, so that only the last one is diagnosed. */
 const DELAY_MS = 10;
@@ -31,10 +31,10 @@ const forClient = (diagnostic: Diagnostic): ClientDiagnostic => ({
 });
 
 export class Publisher {
-  /** A changed file of each project that awaits its diagnosis. */
-  private readonly waiting = new Map<string, string>();
-  /** The documents of each project that have diagnostics. */
-  private readonly marked = new Map<string, readonly string[]>();
+  /** The keys of the projects that await their diagnosis. */
+  private readonly waiting = new Set<string>();
+  /** The documents that have diagnostics, each with the key of the project that published them. */
+  private readonly marked = new Map<string, string>();
   private isRunning = false;
 
   constructor(
@@ -44,33 +44,37 @@ export class Publisher {
     private readonly onError: (error: unknown) => void,
   ) {}
 
-  changed(file: string): void {
-    this.waiting.set(projectKey(file), file);
+  changed(keys: readonly string[]): void {
+    for (const key of keys) this.waiting.add(key);
     if (!this.isRunning) void this.run();
   }
 
   private async run(): Promise<void> {
     this.isRunning = true;
     // The iteration includes the entries that are added meanwhile.
-    for (const [key, file] of this.waiting) {
+    for (const key of this.waiting) {
       await this.sleep(DELAY_MS);
       this.waiting.delete(key);
-      await this.publish(key, file).catch(this.onError);
+      await this.publish(key).catch(this.onError);
     }
     this.isRunning = false;
   }
 
-  private async publish(key: string, file: string): Promise<void> {
+  private async publish(key: string): Promise<void> {
     const { projects } = this;
     const open = projects.openIn(key);
-    const { diagnostics } = open.length > 0 ? await projects.current(file) : { diagnostics: [] };
-    const byUri = groupBy(diagnostics, (each) => projects.uriOf(each.file));
+    const { diagnostics } = open[0] ? await projects.current(open[0]) : { diagnostics: [] };
+    const byUri = groupBy(
+      diagnostics.filter(({ file }) => projects.keyOf(file) === key),
+      (each) => projects.uriOf(each.file),
+    );
     const uris = new Set([
       ...open.map((each) => projects.uriOf(each)),
       ...byUri.keys(),
-      ...(this.marked.get(key) ?? []),
+      ...[...this.marked].flatMap(([uri, owner]) => (owner === key ? uri : [])),
     ]);
-    this.marked.set(key, [...byUri.keys()]);
+    for (const uri of uris) this.marked.delete(uri);
+    for (const uri of byUri.keys()) this.marked.set(uri, key);
     for (const uri of uris)
       await this.connection.sendDiagnostics({ uri, diagnostics: (byUri.get(uri) ?? []).map(forClient) });
   }

@@ -8,7 +8,7 @@ import type { NameKind } from '../../cib/references/table.js';
 import { Element } from '../../cib/xml/element.js';
 import { ACL_TARGET, NODE, REFERENCE } from '../../lib/editing/objects.js';
 import { type Entry, isMonitor } from '../source/entries.js';
-import { headSpan, NAME, type Span, spansOf } from '../source/places.js';
+import { headSpan, NAME, type Span, spansOf, touchesVariable } from '../source/places.js';
 import { parseStatements } from '../syntax/read.js';
 import type { Cursor } from './positions.js';
 import type { Project } from './projects.js';
@@ -33,20 +33,20 @@ export interface Name extends Occurrence {
 /** @returns undefined if the word there names no object or node */
 function occurrenceAt({ surroundings }: Project, entry: Entry, span: Span): Occurrence | undefined {
   const { statement } = entry;
-  if (!statement) return undefined;
+  if (!statement || touchesVariable(entry, span)) return undefined;
   const found = (kind: Occurrence['kind'], defines = false): Occurrence => ({ entry, span, kind, defines });
   if (entry.isBroken) {
     const isHead = headSpan(entry).start === span.start && span.start > 0;
     return isHead ? found(entry.kind === NODE ? 'node' : 'reference', !isMonitor(entry)) : undefined;
   }
-  const { line } = statement;
+  const { line, variables } = statement;
   const text = line.text.slice(0, span.start) + PROBE + line.text.slice(span.end);
   const context = {
     ...surroundings.context,
     nodes: () => ['node'],
     primitive: (id: string) => new Element('primitive', { id }),
   };
-  const [draft] = parseStatements([{ comments: [], line: { ...line, text } }], context).drafts;
+  const [draft] = parseStatements([{ comments: [], variables, line: { ...line, text } }], context).drafts;
   for (const element of draft?.element.walk() ?? []) {
     const isOwn = element === draft?.element;
     if (isOwn && draft.kind === NODE) {
@@ -81,12 +81,16 @@ export function kindsFor({ workspace }: Project, { text, kind }: Name): readonly
 }
 
 /** In the order of the files. */
-export function occurrencesOf(project: Project, name: Name): Occurrence[] {
+export function occurrencesOf(
+  project: Project,
+  name: Name,
+  entries: readonly Entry[] = project.entries.all,
+): Occurrence[] {
   const kinds = kindsFor(project, name);
   // The case of a node's name does not matter.
   const fold = (text: string): string =>
     kinds.includes('node') ? text.replace(/[A-Z]/g, (c) => c.toLowerCase()) : text;
-  return project.entries.all.flatMap((entry) => {
+  return entries.flatMap((entry) => {
     const text = entry.statement?.line.text ?? '';
     const spans = PREFIXES.flatMap((prefix) =>
       spansOf(fold(text), prefix + fold(name.text)).map(({ start, end }) => ({ start: start + prefix.length, end })),

@@ -1,4 +1,6 @@
 /** The language server: its connection, and which module answers each request. */
+import { statSync } from 'node:fs';
+import { resolve as absolute } from 'node:path';
 import {
   CodeActionKind,
   type Connection,
@@ -13,7 +15,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, onFile } from '../../cib/result/error.js';
 import type { Session } from '../session.js';
 import { isTestFile } from '../source/diagnose.js';
 import type { Entry } from '../source/entries.js';
@@ -23,15 +25,16 @@ import { emptySurroundings } from '../source/surroundings.js';
 import { completionsAt, hoverAt } from './completion.js';
 import { Publisher, quickFixes } from './diagnostics.js';
 import { type Name, nameAt, type Occurrence, occurrencesOf } from './names.js';
-import { checkNewId, outlineOf, renamedPlaces } from './navigation.js';
+import { checkNeighbours, checkNewId, outlineOf, renamedPlaces } from './navigation.js';
 import { cursorAt, linesIn, rangeOf } from './positions.js';
 import { fileOf, type Project, Projects } from './projects.js';
 import { occurrencesInSteps, stepsIn } from './test-names.js';
 import { TOKEN_TYPES, Tokenizer } from './tokens.js';
+import { VariableFiles } from './variables.js';
 
 const CAPABILITIES: ServerCapabilities = {
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Full, save: true },
-  completionProvider: { triggerCharacters: [':', '=', '@'] },
+  completionProvider: { triggerCharacters: [':', '=', '@', '{'] },
   hoverProvider: true,
   codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
   definitionProvider: true,
@@ -42,18 +45,30 @@ const CAPABILITIES: ServerCapabilities = {
   semanticTokensProvider: { legend: { tokenTypes: TOKEN_TYPES, tokenModifiers: [] }, full: true },
 };
 
+export interface ServerOptions {
+  /** Files and trees that make one configuration. */
+  readonly paths?: readonly string[];
+  readonly variableFiles?: readonly string[];
+}
+
 /**
  * Serves one client until it exits or closes the input. The library answers a request that throws with an error.
  * @returns whether the client shut the server down first
- * @throws CibError if `CIB_file` cannot be read
+ * @throws CibError if `CIB_file` or a file of the options cannot be read
  */
 export async function serve(
   session: Session,
   input: NodeJS.ReadableStream,
   output: NodeJS.WritableStream,
+  { paths = [], variableFiles = [] }: ServerOptions = {},
 ): Promise<boolean> {
-  const projects = new Projects(session, await emptySurroundings(session));
-  return new Promise((resolve) => {
+  for (const path of paths) onFile(path, () => statSync(path));
+  const [named, variables] = [paths.map((path) => absolute(path)), await VariableFiles.open(variableFiles)];
+  const projects = new Projects(session, await emptySurroundings(session), named, variables);
+  const logError = (error: unknown): void =>
+    session.console.err(`crm lsp: ${error instanceof Error ? error.stack : error}\n`);
+  let stopWatching: (() => void) | undefined;
+  return new Promise<boolean>((resolve) => {
     // The library's own watchdog would end the process.
     const watchdog = { shutdownReceived: false, initialize: () => {}, exit: () => resolve(watchdog.shutdownReceived) };
     const [reader, writer] = [new StreamMessageReader(input), new StreamMessageWriter(output)];
@@ -61,36 +76,43 @@ export async function serve(
     reader.partialMessageTimeout = 0;
     const connection = createConnection((log) => createProtocolConnection(reader, writer, log), watchdog);
     input.on('end', watchdog.exit).on('error', watchdog.exit);
-    connection.onInitialize(() => ({ capabilities: CAPABILITIES, serverInfo: { name: 'crm' } }));
+    connection.onInitialize(({ workspaceFolders, rootUri }) => {
+      const uris = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
+      projects.folders = uris.map((uri) => absolute(fileOf(uri)));
+      return { capabilities: CAPABILITIES, serverInfo: { name: 'crm' } };
+    });
+    const publisher = new Publisher(connection, projects, (ms) => session.sleep(ms), logError);
+    stopWatching = variables.watch(() => publisher.changed(projects.openKeys));
     const tokenizer = new Tokenizer();
-    followDocuments(connection, projects, tokenizer, session);
+    followDocuments(connection, projects, tokenizer, publisher);
     answerOnText(connection, projects, tokenizer);
-    answerOnNames(connection, projects);
+    answerOnNames(connection, projects, publisher);
     connection.listen();
-  });
+  }).finally(() => stopWatching?.());
 }
 
-function followDocuments(connection: Connection, projects: Projects, tokenizer: Tokenizer, session: Session): void {
-  const logError = (error: unknown): void =>
-    session.console.err(`crm lsp: ${error instanceof Error ? error.stack : error}\n`);
-  const publisher = new Publisher(connection, projects, (ms) => session.sleep(ms), logError);
+function followDocuments(connection: Connection, projects: Projects, tokenizer: Tokenizer, publisher: Publisher): void {
   const update = (uri: string, text: unknown): void => {
     if (typeof uri !== 'string' || typeof text !== 'string') return;
     projects.set(uri, text);
-    publisher.changed(fileOf(uri));
+    publisher.changed([projects.keyOf(fileOf(uri))]);
   };
-  connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => update(uri, text));
+  connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => {
+    publisher.changed(projects.regroup());
+    update(uri, text);
+  });
   connection.onDidChangeTextDocument(({ textDocument: { uri }, contentChanges }) =>
     update(uri, contentChanges.at(-1)?.text),
   );
   connection.onDidSaveTextDocument(({ textDocument: { uri } }) => {
+    publisher.changed(projects.regroup());
     projects.expire(fileOf(uri));
-    publisher.changed(fileOf(uri));
+    publisher.changed([projects.keyOf(fileOf(uri))]);
   });
   connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
     projects.close(uri);
     tokenizer.forget(fileOf(uri));
-    publisher.changed(fileOf(uri));
+    publisher.changed([projects.keyOf(fileOf(uri))]);
   });
 }
 
@@ -135,15 +157,17 @@ function formatEdits(text: string, file: string): TextEdit[] {
   return newText === text ? [] : [{ range: { start: { line: 0, character: 0 }, end }, newText }];
 }
 
-function answerOnNames(connection: Connection, projects: Projects): void {
+function answerOnNames(connection: Connection, projects: Projects, publisher: Publisher): void {
   const locationOf = ({ entry, span }: Occurrence): Location => ({
     uri: projects.uriOf(entry.file),
     range: rangeOf(placeOf(entry, span)),
   });
   const onName = <Params extends TextDocumentPositionParams, Result>(
-    answer: (project: Project, name: Name, params: Params, steps: readonly Entry[]) => Result,
+    answer: (project: Project, name: Name, params: Params, steps: readonly Entry[]) => Result | Promise<Result>,
   ) =>
-    handler(async (file, params: Params) => {
+    handler(async (file, params: Params): Promise<Result | null> => {
+      // A rename must reach a directory that another program has just made.
+      publisher.changed(projects.regroup());
       const project = await projects.current(file);
       const cursor = cursorAt(project.entries, file, params.position);
       const name = cursor && nameAt(project, cursor);
@@ -169,9 +193,10 @@ function answerOnNames(connection: Connection, projects: Projects): void {
     ),
   );
   connection.onRenameRequest(
-    onName((project, name, { newName }, steps) => {
+    onName(async (project, name, { newName }, steps) => {
       const changes: Record<string, TextEdit[]> = {};
       const places = renamedPlaces(project, name, steps);
+      checkNeighbours(project, name, await projects.neighboursOf(name.entry.file, name.text));
       checkNewId(project, name, newName);
       for (const { uri, range } of places.map(locationOf)) (changes[uri] ??= []).push({ range, newText: newName });
       return { changes };

@@ -1,6 +1,7 @@
 /** Checks files, and prints the findings as a compiler does. */
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { readText } from '../../lib/os/fs/text.js';
+import type { Variables } from '../grammar/variables.js';
 import { secretNames } from '../levels/secrets.js';
 import type { Session } from '../session.js';
 import { width } from '../terminal/editor/width.js';
@@ -19,8 +20,16 @@ export interface Finding extends Diagnostic {
 const STDIN = '<stdin>';
 
 /** @throws CibError if a file cannot be read, since the others would get errors for its objects */
-export async function checkFiles(session: Session, paths: readonly string[]): Promise<Finding[]> {
-  return checkSources(session, await Promise.all(sourceFiles(paths).map(readSource)));
+export async function checkFiles(
+  session: Session,
+  paths: readonly string[],
+  variables?: Variables,
+): Promise<Finding[]> {
+  const sources = await Promise.all(sourceFiles(paths).map(readSource));
+  return checkSources(
+    session,
+    sources.map((source) => ({ ...source, variables })),
+  );
 }
 
 export async function checkSources(session: Session, sources: readonly Source[]): Promise<Finding[]> {

@@ -1,7 +1,17 @@
 import type { CibError } from '../../cib/result/error.js';
 import type { FindingCode } from '../../lib/editing/checks.js';
 import type { Entries, Entry } from './entries.js';
-import { culpritSpan, headSpan, offsetOf, type Place, placeOf, pointAt, type Span, wordsIn } from './places.js';
+import {
+  culpritSpan,
+  headSpan,
+  offsetOf,
+  type Place,
+  placeOf,
+  pointAt,
+  type Span,
+  touchesVariable,
+  wordsIn,
+} from './places.js';
 
 export interface Diagnostic extends Place {
   readonly code: FindingCode;
@@ -23,7 +33,7 @@ export const diagnosticAt = (
   severity,
   code,
   message,
-  ...(span && replacement !== undefined && { replacement }),
+  ...(span && replacement !== undefined && !touchesVariable(entry, span) && { replacement }),
 });
 
 function codeOf({ code, place }: CibError, entries: Entries | undefined): FindingCode {

@@ -116,7 +116,7 @@ function headOf({ kind, element }: PlacedDraft): Head {
 }
 
 /** The id is the second word of most statements. */
-function guessHead({ line: { text }, variables }: Statement): Head {
+export function guessHead({ line: { text }, variables }: Statement): Head {
   const [keyword = '', second = ''] = scanWords(text).map((word) => expanded(word.text, variables));
   const kind = syntaxOfWord(keyword.toLowerCase())?.kind;
   if (keyword.toLowerCase() === 'xml')

@@ -1,5 +1,5 @@
 /** `configure edit` may show only some objects. A file beside its temporary file tells `crm lsp` of the others. */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { maskedCopy } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -14,7 +14,11 @@ export interface ExcerptContext {
   readonly shown: readonly string[];
 }
 
-const pathBeside = (file: string): string => join(dirname(file), '.edit-context.json');
+const CONTEXT_FILE = '.edit-context.json';
+
+const pathBeside = (file: string): string => join(dirname(file), CONTEXT_FILE);
+
+export const isExcerptDirectory = (directory: string): boolean => existsSync(join(directory, CONTEXT_FILE));
 
 export function writeExcerptContext(file: string, { cib, shown }: ExcerptContext, secret: RegExp | undefined): void {
   writeFileSync(pathBeside(file), JSON.stringify({ cib: serialize(maskedCopy(cib, secret)), shown }), { mode: 0o600 });

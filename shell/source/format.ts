@@ -2,9 +2,10 @@
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { located } from '../grammar/fault.js';
 import { type LogicalLine, physicalLines } from '../grammar/words.js';
+import { clausesOf } from '../syntax/clauses.js';
 import { misjoinsIn } from '../syntax/continuations.js';
 import { refuseDetached } from '../syntax/detached.js';
-import { clausesOf, linesIn } from '../syntax/read.js';
+import { linesIn } from '../syntax/read.js';
 
 const BOM = '\ufeff';
 

@@ -17,10 +17,10 @@ export const sourcesIn = (directory: string): string[] =>
     .sort();
 
 /** Bounds the search below a directory such as the user's home. */
-const MAX_DEPTH = 4;
+export const MAX_DEPTH = 4;
 
 /** The `*.crm` files in the subdirectories of a directory. */
-const sourcesBelow = (directory: string, depth = MAX_DEPTH): string[] =>
+export const sourcesBelow = (directory: string, depth = MAX_DEPTH): string[] =>
   (depth === 0 ? [] : listDirectory(directory))
     .filter((name) => !name.startsWith('.'))
     .map((name) => join(directory, name))
@@ -48,7 +48,7 @@ export function sourceFiles(paths: readonly string[]): string[] {
 }
 
 /** Whoever reads a missing file reports it. */
-function identityOf(file: string): string {
+export function identityOf(file: string): string {
   try {
     return realpathSync(file);
   } catch {

@@ -1,5 +1,6 @@
 /** Finds words in statements. */
 import type { Culprit } from '../../lib/editing/checks.js';
+import { expanded, mayUseVariables, usesIn } from '../grammar/variables.js';
 import { type LogicalLine, scanWords, type Word } from '../grammar/words.js';
 import type { Entry } from './entries.js';
 
@@ -66,10 +67,26 @@ export function wordsIn({ statement }: Entry): readonly Word[] {
   return scanned.get(statement.line) as readonly Word[];
 }
 
+/** Whether a span overlaps or adjoins a `${NAME}`, so that an editor must not replace it. */
+export const touchesVariable = ({ statement }: Entry, { start, end }: Span): boolean =>
+  usesIn(statement?.line.text ?? '').some((use) => use.name !== undefined && use.start <= end && start <= use.end);
+
+/** The first word that has a name only once its variables are replaced. */
+function substitutedWord(entry: Entry, name: string, from: number): Word | undefined {
+  const variables = entry.statement?.variables;
+  const gains = (text: string): boolean => spansOf(expanded(text, variables), name).length > spansOf(text, name).length;
+  return variables && wordsIn(entry).find(({ text, end }) => end > from && mayUseVariables(text) && gains(text));
+}
+
+const earlier = (a: Span | undefined, b: Span | undefined): Span | undefined =>
+  a && b && b.start < a.start ? b : (a ?? b);
+
 /** The statement's id, or its keyword if it has none. */
 export function headSpan(entry: Entry): Span {
   const [keyword = { start: 0, end: 0 }] = wordsIn(entry);
-  return spansFrom(entry.statement?.line.text ?? '', entry.ids[0] ?? '', keyword.end).next().value ?? keyword;
+  const [id = ''] = entry.ids;
+  const written = spansFrom(entry.statement?.line.text ?? '', id, keyword.end).next().value;
+  return earlier(written, substitutedWord(entry, id, keyword.end)) ?? keyword;
 }
 
 /** Where a statement has the word at fault, if it does. */
@@ -80,7 +97,7 @@ export function culpritSpan(entry: Entry, { word, after = [] }: Culprit): Span |
   const next = (name: string, from: number): Span | undefined => {
     // A description or a path may contain the word by chance.
     for (const span of spansFrom(text, name, from)) if (standsAlone(text, wordsIn(entry), span)) return span;
-    return spansFrom(text, name, from).next().value;
+    return substitutedWord(entry, name, from) ?? spansFrom(text, name, from).next().value;
   };
   const from = after.reduce((at: number, name) => next(name ?? '', at)?.end ?? at, head.end);
   return next(word, from) ?? next(word, head.end) ?? next(word, head.start);

@@ -9,6 +9,7 @@ import { agentOf, checkObjects, defaultChecks, nearestAgent } from '../../lib/ed
 import { type ConfiguredObject, PRIMITIVE, TEMPLATE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { expanded } from '../grammar/variables.js';
 import { type Diagnostic, diagnosticAt } from './diagnostic.js';
 import type { Entries } from './entries.js';
 import { wordsIn } from './places.js';
@@ -45,7 +46,7 @@ export async function uncheckedAgents(
         message: `${name}: not checked, because ${reason} (${meant ? `did you mean ${meant}?` : remedy})`,
       } as const;
       const word = wordsIn(entry)[2];
-      const span = word?.text.endsWith(agent.type) ? word : undefined;
+      const span = expanded(word?.text ?? '', entry.statement?.variables).endsWith(agent.type) ? word : undefined;
       diagnostics.push(diagnosticAt(entry, span, problem, meant));
     }
   }

@@ -1,8 +1,9 @@
 /** Backslashes that join lines as in crmsh, but probably not as intended. */
 import { CibError, tryOrUndefined } from '../../cib/result/error.js';
 import { type Joint, type LogicalLine, scanWords } from '../grammar/words.js';
+import { clausesOf } from './clauses.js';
 import { CLAUSE_START, isStatementStart } from './detached.js';
-import { clausesOf, linesIn, type SourceText } from './read.js';
+import { linesIn, type SourceText } from './read.js';
 
 export interface Misjoin {
   readonly code: 'comment-continued' | 'words-merged';

@@ -53,18 +53,6 @@ export const ANY_CLUSTER: ParseContext = {
   isOperationDefaults: () => false,
 };
 
-/** The words of a statement, in the lines that `configure show` would give them. @throws CibError */
-export function clausesOf(statement: string, context: ParseContext = ANY_CLUSTER): Word[][] {
-  const words = wordsOf(statement);
-  const reader = new Reader(words);
-  if (reader.keyword('monitor')) {
-    readMonitor(reader, context.vocabulary);
-    reader.finish();
-  } else readObject(words, context, reader);
-  const starts = [...new Set([0, ...reader.clauses])];
-  return starts.map((start, at) => words.slice(start, starts[at + 1]));
-}
-
 function readXml(words: readonly Word[], context: ParseContext): DraftObject {
   if (words.length < 2) throw new SyntaxFault('Expected XML data', words, 1);
   const text = words

@@ -10,6 +10,7 @@ import { isDirectory } from '../../../lib/os/fs/kinds.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE, free, literal } from '../../grammar/expectation.js';
+import type { Reader } from '../../grammar/reader.js';
 import { sourcesIn } from '../../source/paths.js';
 import { type CommitWords, readTimer } from '../commit-words.js';
 import { readRuleTime } from '../rule-time.js';
@@ -22,41 +23,64 @@ export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'
   readonly keepsOperations: boolean;
   /** A file of failover tests that the result must pass. */
   readonly test: string | undefined;
+  readonly variableFiles: readonly string[];
+  /** The file to plan against, instead of the cluster. */
+  readonly snapshot: string | undefined;
 }
 
 const FLAGS = ['--plan', '--keep-operations'];
 /** A file such as 10-web.crm is no time. */
 const MINUTES = /\d+(?:\.\d+)?[a-z]*/;
 
+const readFileName = (reader: Reader): string => reader.need(/(?!--).+/s, 'Expected <file>', FILE)[0];
+
 export const APPLY_GRAMMAR: Grammar<Apply> = {
   usage:
-    '<path> [<path> ...] [--plan [--at <time>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
+    '<path> [<path> ...] [--vars <file>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
   read(reader, session) {
     const words: string[] = [];
     const flags = new Set<string>();
+    const variableFiles: string[] = [];
+    let snapshot: string | undefined;
     let test: string | undefined;
     const commit: Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> = {};
     while (!reader.done) {
       if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
       else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      else if (reader.keyword('--vars')) variableFiles.push(readFileName(reader));
+      else if (reader.keyword('--snapshot')) snapshot = readFileName(reader);
       else if (reader.keyword('--at')) commit.at = readRuleTime(reader, session);
       else if (reader.keyword('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
       else if (reader.keyword('--comment')) commit.note = { comment: reader.any(free('<text>')) };
       // As a selector, a mistyped --plan would match nothing, and the file would be committed.
       else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
         reader.fail(
-          'Expected --plan, --keep-operations, --test <file>, --confirm, --comment <text>, a path or a selector',
+          'Expected --plan, --keep-operations, --vars <file>, --snapshot <file>, --test <file>, --confirm, --comment <text>, a path or a selector',
         );
       else words.push(reader.any(FILE));
     }
-    const options = [...FLAGS, '--test', '--confirm', '--comment', ...(flags.has('--plan') ? ['--at'] : [])].map(
-      (flag) => literal(flag),
-    );
+    const options = [
+      ...FLAGS,
+      '--vars',
+      '--test',
+      '--confirm',
+      '--comment',
+      ...(flags.has('--plan') ? ['--at', '--snapshot'] : []),
+    ].map((flag) => literal(flag));
     for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
     if (words.length === 0) return reader.fail('Expected <file>');
     if (commit.at !== undefined && !flags.has('--plan'))
       reader.fail('--at requires --plan: a commit cannot be scheduled');
-    return { words, plan: flags.has('--plan'), keepsOperations: flags.has('--keep-operations'), test, ...commit };
+    if (snapshot !== undefined && !flags.has('--plan')) reader.fail('--snapshot requires --plan');
+    return {
+      words,
+      variableFiles,
+      snapshot,
+      plan: flags.has('--plan'),
+      keepsOperations: flags.has('--keep-operations'),
+      test,
+      ...commit,
+    };
   },
 };
 

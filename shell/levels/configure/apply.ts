@@ -11,6 +11,7 @@ import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
+import { readVariables } from '../../source/variable-files.js';
 import { reportDeadline } from '../commit-words.js';
 import { isAtPrompt } from '../edits.js';
 import {
@@ -39,6 +40,7 @@ interface Applied extends Pick<Preview, 'changes' | 'impact' | 'plan_id'> {
   readonly applied: boolean;
 }
 
+type Request = Omit<Apply, 'snapshot'>;
 type Result = CommandResult<Applied>;
 
 export const APPLY = command({
@@ -54,7 +56,9 @@ export const APPLY = command({
     'leaves them in place, and lists them.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
     'With --at, it evaluates the rules at another time, as `plan` does. ' +
+    'With --snapshot, it plans against the file that `snapshot` saved, and needs no cluster. ' +
     'With --test, the result must also pass the failover tests in that file.\n\n' +
+    `With --vars, \${NAME} stands for its value in that .env file, as for \`check\`. It is repeatable, and the later file wins.\n\n` +
     'With --confirm, the cluster rolls the change back unless `confirm` follows within that many minutes (default: 10). `cib log` shows the --comment.',
   examples: [
     'apply cluster.crm',
@@ -66,7 +70,8 @@ export const APPLY = command({
   grammar: APPLY_GRAMMAR,
   skill: 'administrator',
   edits: (words) => !words.includes('--plan'),
-  async run(request, session) {
+  async run({ snapshot, ...request }, session) {
+    if (snapshot !== undefined) return planOnSnapshot(session, snapshot, request);
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
     try {
@@ -102,11 +107,28 @@ export const APPLY = command({
 const endingText = (operations: readonly string[]): string =>
   `ends ${operations.join(', ')}; --keep-operations prevents that`;
 
-async function applyFiles(session: Session, { words, plan, test, keepsOperations, ...commit }: Apply): Promise<Result> {
+async function planOnSnapshot(session: Session, snapshot: string, request: Request): Promise<Result> {
+  const offline = session.fork();
+  offline.env['CIB_file'] = snapshot;
+  delete offline.env['CIB_shadow'];
+  offline.answer = session.answer;
+  offline.command = session.command;
+  offline.errors = session.errors;
+  offline.line = session.line;
+  try {
+    return await applyFiles(offline, request);
+  } finally {
+    await offline.close();
+  }
+}
+
+async function applyFiles(session: Session, request: Request): Promise<Result> {
+  const { words, plan, test, keepsOperations, variableFiles, ...commit } = request;
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
-  const sources = await Promise.all(files.map(async (file) => ({ file, text: await contentOf(file) })));
+  const variables = await readVariables(variableFiles);
+  const sources = await Promise.all(files.map(async (file) => ({ file, text: await contentOf(file), variables })));
   // A generator that fails leaves an empty file.
   const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);

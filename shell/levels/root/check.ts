@@ -8,17 +8,28 @@ export const SNAPSHOT_OPTION = {
   flags: ['--snapshot'],
   value: 'FILE',
   nonEmpty: true,
+  expectation: FILE,
   summary: "Take the agents' metadata, the nodes and the schema from this snapshot",
+} as const;
+
+export const VARS_OPTION = {
+  flags: ['--vars'],
+  value: 'FILE',
+  many: true,
+  nonEmpty: true,
+  expectation: FILE,
+  summary: `Replace \${NAME} by its value in this .env file; repeatable, and the later file wins`,
 } as const;
 
 const OPTIONS = {
   strict: { flags: ['--strict'], summary: 'Fail for warnings too' },
   snapshot: SNAPSHOT_OPTION,
+  vars: VARS_OPTION,
 } as const;
 const WORDS = withOptions(OPTIONS, FILE);
 
 const GRAMMAR: Grammar<GivenOptions<typeof OPTIONS>> = {
-  usage: '[--strict] [--snapshot <file>] <path> [<path> ...]',
+  usage: '[--strict] [--snapshot <file>] [--vars <file>] <path> [<path> ...]',
   options: OPTIONS,
   read(reader, session) {
     const given = WORDS.read(reader, session);
@@ -38,6 +49,8 @@ export const CHECK = command({
     "It needs no cluster and no root, and runs nothing but agents' meta-data action. An agent that is not installed " +
     'is named as not checked. With --snapshot, or with CIB_file set, the agents, the nodes and the schema are those of ' +
     'a `snapshot`, and an agent or a Pacemaker option that its cluster lacks is a warning. The names of nodes are checked only if the snapshot or the files define nodes.\n\n' +
+    `With --vars, \${NAME} in a word stands for its value in a file of NAME=value lines, and $\${ for a literal \${. ` +
+    'A value cannot add words or be a keyword, and an undefined name is an error.\n\n' +
     'For a running cluster, see `verify`, `configure verify` and `cluster health`.',
   examples: [
     'check cluster.crm',
@@ -62,9 +75,10 @@ export const CHECK = command({
   ),
   async run({ options, words }, session) {
     const { checkFiles, findingsText } = await import('../../source/check.js');
+    const { readVariables } = await import('../../source/variable-files.js');
     const offline = session.fork();
     if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
-    const findings = await checkFiles(offline, words);
+    const findings = await checkFiles(offline, words, await readVariables(options.vars));
     const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
     if (session.options.format !== 'text') return { value: findings, failed };
     session.console.out(findingsText(findings, session));

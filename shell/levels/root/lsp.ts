@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
+import { FILE } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { SNAPSHOT_OPTION } from './check.js';
+import { SNAPSHOT_OPTION, VARS_OPTION } from './check.js';
 
 export const LSP = command({
   name: 'lsp',
@@ -11,16 +12,22 @@ export const LSP = command({
   help:
     'An editor starts this command, and speaks the Language Server Protocol on its standard input and output. It ' +
     'gives the findings of `check` while you type, completion, descriptions, corrections, definitions, references, ' +
-    'renaming, an outline, the layout of `fmt`, and colours. The *.crm files of a directory make one configuration. ' +
+    'renaming, an outline, the layout of `fmt`, and colours. ' +
     'A file named *.test gets the syntax errors of its failover tests.\n\n' +
-    'It needs no cluster. --snapshot and CIB_file work as for `check`.',
+    'The *.crm files of a directory and of its subdirectories make one configuration, except for a subdirectory that ' +
+    'looks like another cluster. Files and directories that are given as arguments always make one configuration.\n\n' +
+    'It needs no cluster. --vars, --snapshot and CIB_file work as for `check`.',
   examples: ['lsp', 'lsp --snapshot cluster.xml'],
-  grammar: withOptions({
-    snapshot: SNAPSHOT_OPTION,
-    // Some editors always pass it.
-    stdio: { flags: ['--stdio'], summary: 'Use standard input and output, as by default' },
-  }),
-  async run({ options }, session) {
+  grammar: withOptions(
+    {
+      snapshot: SNAPSHOT_OPTION,
+      vars: VARS_OPTION,
+      // Some editors always pass it.
+      stdio: { flags: ['--stdio'], summary: 'Use standard input and output, as by default' },
+    },
+    FILE,
+  ),
+  async run({ options, words }, session) {
     if (session.line > 0 || session.options.format !== 'text' || isTerminal(0))
       throw new CibError('EINVAL', 'this command is for an editor to start; to check files, use `check`');
     const [{ serve }, { Writable }] = await Promise.all([import('../../lsp/server.js'), import('node:stream')]);
@@ -32,7 +39,7 @@ export const LSP = command({
         done();
       },
     });
-    const isShutDown = await serve(offline, process.stdin, output);
+    const isShutDown = await serve(offline, process.stdin, output, { paths: words, variableFiles: options.vars });
     process.stdin.destroy();
     return { failed: !isShutDown };
   },

@@ -1,4 +1,5 @@
-import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the variables of crm syntax
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { pathToFileURL } from 'node:url';
@@ -13,13 +14,21 @@ import { Client } from './client.js';
 
 const NO_FENCING = 'property stonith-enabled=false\n';
 
-async function start(t: Test, files: Record<string, string> = { 'z.crm': NO_FENCING }) {
-  const directory = t.testdir(files);
-  const { session, output } = withAgent(directory, { env: { CIB_file: '' } });
+async function start(t: Test, files: Record<string, string> = { 'z.crm': NO_FENCING }, paths: string[] = []) {
+  const directory = t.testdir();
+  const pathOf = (name: string): string => join(directory, name);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(pathOf(name)), { recursive: true });
+    writeFileSync(pathOf(name), text);
+  }
+  const variableFiles = Object.keys(files)
+    .filter((name) => name.endsWith('.env'))
+    .map(pathOf);
+  const { session, output } = withAgent(directory, { env: { CIB_file: '', HOME: pathOf('home') } });
   const [input, replies] = [new PassThrough(), new PassThrough()];
-  const ended = serve(session, input, replies);
+  const ended = serve(session, input, replies, { paths: paths.map(pathOf), variableFiles });
   const client = new Client(input, replies);
-  await client.request('initialize', { processId: null, rootUri: null, capabilities: {} });
+  await client.request('initialize', { processId: null, rootUri: pathToFileURL(directory).href, capabilities: {} });
   t.teardown(() => void input.end());
   const uriOf = (name: string): string => pathToFileURL(join(directory, name)).href;
   /** Opens a.crm, and sends a request at the position of the ‸ in it. */
@@ -70,6 +79,9 @@ t.test('completion', async (t) => {
     ['primitive a Web meta target-role=Sto‸', 'primitive a Web meta target-role=Stopped'],
     ['primitive a Web\n\norder o Mandatory: a ot‸', 'primitive a Web\n\norder o Mandatory: a other'],
     ['primitive a Web\ngroup g a ot‸', 'primitive a Web\ngroup g a other'],
+    ['primitive a Web meta target-role="Sto‸"', 'primitive a Web meta target-role="Stopped"'],
+    ['primitive a Web meta target-role="Sto‸ a="b"', 'primitive a Web meta target-role="Stopped" a="b"'],
+    ["primitive a Web meta 'target-role=Sto‸'", "primitive a Web meta 'target-role=Stopped'"],
     ['clone c ‸\ngroup g other', 'clone c g\ngroup g other'],
   ] as const) {
     const { items } = await ask('completion', marked);
@@ -207,4 +219,65 @@ t.test('no input ends the server or makes it fail', async (t) => {
   await client.request('shutdown');
   client.notify('exit');
   t.equal(await ended, true);
+});
+
+const DB = 'primitive db Web\n';
+const USER = 'clone c db\n';
+
+for (const [title, files, renamed, paths = []] of [
+  ['a subdirectory', { 'a.crm': DB + NO_FENCING, 'apps/web/b.crm': USER }, ['a.crm', 'apps/web/b.crm']],
+  ['a parent', { 'x/a.crm': DB, 'y/b.crm': USER, 'c.crm': NO_FENCING }, ['x/a.crm', 'y/b.crm']],
+  ['siblings', { 'x/a.crm': DB + NO_FENCING, 'y/b.crm': USER }, ['x/a.crm']],
+  ['named siblings', { 'x/a.crm': DB, 'y/b.crm': USER + NO_FENCING }, ['x/a.crm', 'y/b.crm'], ['x', 'y']],
+  [
+    'two clusters below a stray file',
+    { 'x/a.crm': DB + NO_FENCING, 'x/w/b.crm': USER, 'y/a.crm': DB, 'y/w/b.crm': USER, 'c.crm': 'bad' },
+    ['x/a.crm', 'x/w/b.crm'],
+  ],
+  ['the home directory', { 'home/x/a.crm': DB + NO_FENCING, 'home/b.crm': USER }, ['home/x/a.crm']],
+  ['a copy', { 'a.crm': DB + NO_FENCING, 'old/a.crm': DB + NO_FENCING + USER }, ['a.crm']],
+  ['another repository', { 'a.crm': DB + NO_FENCING, 'x/.git': '', 'x/b.crm': USER }, ['a.crm']],
+  ['a base of two clusters', { 'a.crm': DB + NO_FENCING, 'x/b.crm': USER, 'y/b.crm': USER }, /x\/b.crm:1 names it too/],
+] as [string, Record<string, string>, string[] | RegExp, string[]?][]) {
+  t.test(`the extent of a configuration: ${title}`, async (t) => {
+    const { client, uriOf } = await start(t, files, paths);
+    const [name = '', text = ''] = Object.entries(files)[0] ?? [];
+    t.same(await client.open(uriOf(name), text), []);
+    const place = { textDocument: { uri: uriOf(name) }, position: { line: 0, character: 11 } };
+    const { changes, error } = await client.request('textDocument/rename', { ...place, newName: 'pg' });
+    if (renamed instanceof RegExp) t.match(error, renamed);
+    else t.same(Object.keys(changes).sort(), renamed.map(uriOf));
+  });
+}
+
+t.test('a rename follows generated ids, and keeps variables', async (t) => {
+  const { ask, uriOf } = await start(t, { 'z.crm': NO_FENCING, 'v.env': 'db=b\nN=db\nS=10' });
+  for (const template of [
+    'primitive ‸% Web params state=1\nprimitive b Web params $id-ref=%-instance_attributes',
+    'primitive ‸% Web params state=1\nprimitive b Web params @%-instance_attributes-state',
+    'group ‸% db-a\nprimitive db-a Web params state=1\nprimitive b Web params $id-ref=db-a-instance_attributes',
+    'primitive ‸% Web params state=${N}\nprimitive b Web\ncolocation c ${S}: ( % ${db} )',
+  ]) {
+    const text = template.replaceAll('%', 'db');
+    const { changes } = await ask('rename', text, { newName: 'pg' });
+    t.equal(edited(text.replace('‸', ''), changes[uriOf('a.crm')]), template.replace('‸', '').replaceAll('%', 'pg'));
+  }
+  for (const text of ['primitive ‸db Web\nclone c ${N}', 'primitive ${N}-a Web\nclone c ‸db-a'])
+    t.match(await ask('rename', text, { newName: 'pg' }), { error: /through a variable/ });
+  t.equal(await ask('rename', 'primitive ${‸N} Web', { newName: 'pg' }), null);
+});
+
+t.test('variables follow their file', async (t) => {
+  const { client, ask, uriOf, directory } = await start(t, { 'z.crm': NO_FENCING, 'v.env': 'NAME=stat' });
+  t.same(await ask('codeAction', 'primitive a Web params ‸${NAME}=1'), []);
+  const { items } = await ask('completion', 'primitive ${N‸} Web');
+  t.equal(edited('primitive ${N} Web', [items[0].textEdit]), 'primitive ${NAME} Web');
+  t.match(await client.change(uriOf('a.crm'), 'primitive ${ID} Web'), [{ message: /ID is not defined/ }]);
+  writeFileSync(join(directory, 'v.env'), '\nID=a\n', { flag: 'a' });
+  // The watcher does not keep the process alive.
+  const timer = setInterval(() => {}, 1000);
+  t.teardown(() => clearInterval(timer));
+  t.same(await client.diagnostics(uriOf('a.crm')), []);
+  writeFileSync(join(directory, 'v.env'), 'bad', { flag: 'a' });
+  t.match(await client.diagnostics(uriOf('a.crm')), [{ message: /v.env:3: invalid line/ }]);
 });

@@ -1,0 +1,114 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the variables of crm syntax
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { formatText } from '../../../shell/source/format.js';
+import { parseVariables } from '../../../shell/source/variable-files.js';
+import { SMALL } from '../harness.js';
+import { withAgent } from './fixtures.js';
+
+const NO_FENCING = '\nproperty stonith-enabled=false\n';
+
+function start(t: Test, files: Record<string, string>) {
+  const directory = t.testdir(files);
+  const { run, output, saved } = withAgent(directory);
+  return { directory, output, saved, run: (line: string) => run(line.replaceAll('./', `${directory}/`)) };
+}
+
+t.test('.env files', async (t) => {
+  for (const text of [
+    'A=x y\nB=',
+    '\ufeffA=x y\r\n\r\nB=\r\n',
+    '# c\nexport  A="x y" # c\n  export B=\'\'',
+    'B= # c\nA=1\nA = x y  # c',
+  ])
+    t.same(Object.fromEntries(await parseVariables(text, 'f')), { A: 'x y', B: '' }, JSON.stringify(text));
+  t.same([...(await parseVariables("A='#\r\n$B\\'\nB='\"'", 'f')).values()], ['#\n$B\\', '"']);
+  for (const bad of ['hunter2', 'A: hunter2', 'A-B=1', 'A="hunter2', 'A="a" hunter2', 'A=hunter2#x', 'A=#x', '=1'])
+    await t.rejects(
+      parseVariables(`Z="1\n2"\n${bad}\nY="3"\n`, 'f'),
+      { message: /^invalid(?!.*hunter)/, place: { line: 3 } },
+      bad,
+    );
+});
+
+t.test('apply takes the later value, and is idempotent', async (t) => {
+  const { run, output, saved } = start(t, {
+    'a.crm': `primitive a Web params state=\${S}${NO_FENCING}`,
+    'b.xml': '<cib><configuration><tags><tag id="${T}"><obj_ref id="a"/></tag></tags></configuration></cib>',
+    '1.env': 'S=1\nT=all',
+    '2.env': 'S="two words\\nop stop"',
+  });
+  t.ok(await run('configure apply ./a.crm'));
+  t.match(saved(), 'value="${S}"');
+  const line = 'configure apply ./a.crm ./b.xml --vars ./1.env --vars ./2.env';
+  t.ok(await run(line));
+  t.match(saved(), /value="two words&#\w+;op stop".*<tag id="all"/s);
+  await run(line);
+  t.match(output(), 'Nothing to change');
+});
+
+t.test('findings have the positions of the file', async (t) => {
+  const { run, output } = start(t, {
+    'a.crm': `primitive \${A} Web params stat=1\nprimitive \${A}2 Web port=\${NONE}\ngroup g \${A}2 \${A}-missing${NO_FENCING}`,
+    'v.env': 'A=a-very-long-name',
+  });
+  t.notOk(await run('check --vars ./v.env ./a.crm'));
+  t.same(output().match(/\d+:\d+(?=: error)/g), ['1:27', '2:26', '3:15']);
+});
+
+for (const text of [
+  'primitive a Web params password=${X}',
+  'clone c a : password=${X}',
+  'order o Mandatory: a b c password=${X}',
+  'primitive a Web params password ${X}',
+  'primitive a Web params ${DB_PASSWORD}',
+  'primitive a Web op start timeout=${DB_PASSWORD}',
+]) {
+  t.test(`no message has the secret of ${text}`, async (t) => {
+    const { run, output } = start(t, {
+      'a.crm': text + NO_FENCING,
+      'v.env': 'X="Hunter2 Hunter3"\nDB_PASSWORD=Hunter4',
+    });
+    for (const command of ['check', 'configure apply']) await run(`${command} ./a.crm --vars ./v.env`);
+    t.match(output(), /^(?!.*Hunter).+$/s);
+  });
+}
+
+t.test('a plan masks a secret parameter', async (t) => {
+  const { run, output } = start(t, {
+    'a.crm': `primitive a Web params password=\${X}${NO_FENCING}`,
+    'v.env': 'X=Hunter2',
+  });
+  await run('configure apply ./a.crm --vars ./v.env --plan');
+  t.match(output(), /^(?!.*Hunter).*password=/s);
+});
+
+t.test('fmt needs no values', async (t) => {
+  for (const text of [
+    'primitive ${ID} ${AGENT} \\\n\tparams ${N}="${V}" \\\n\top monitor interval=${I} role=${R}',
+    'primitive a ${C}:${P}:${T}',
+    'monitor ${ID}:${ROLE} ${I}:${T}',
+    'location ${ID} ${R} ${SCORE}: ${NODE}',
+    'location l { ${A} ${B} } \\\n\trule ${S}: ${A} ${OP} ${V} and date lt ${D}',
+    'colocation c ${S}: ${A}:${R} ${B}:${R}',
+    'colocation c -${S}: ( ${A} ${B} sequential=${Q} ) ${C}:${R}',
+    'order o ${KIND}: ${A}:${X} ${B}:${Y} symmetrical=${S}',
+    'rsc_ticket t ${T}: ${A} loss-policy=${P}',
+    'node ${ID}: ${NAME}',
+    'tag ${T} ${A}',
+    'group ${G} ${A} ${B} \\\n\tmeta a=$${B}',
+  ])
+    t.equal(formatText(text.replaceAll('\\\n', ' ')), `${text}\n`);
+  t.throws(() => formatText('colocation c ${S}: a:Bad b'), /Bad.*\$\{S\}/);
+});
+
+t.test('apply --plan --snapshot plans against that file, and changes nothing', async (t) => {
+  const files = { 'a.crm': `primitive a Web${NO_FENCING}`, 's.xml': SMALL };
+  const { run, output, directory } = start(t, files);
+  await run('configure apply ./a.crm --plan --snapshot ./s.xml');
+  t.match(output(), /^(?=.*\+ primitive a )(?=.*- primitive vip )/s);
+  t.notOk(await run('configure apply ./a.crm --snapshot ./s.xml'));
+  t.match(output(), '--snapshot requires --plan');
+  t.equal(readFileSync(join(directory, 's.xml'), 'utf8'), SMALL);
+});
