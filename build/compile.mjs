@@ -16,6 +16,7 @@ import {
 import { join } from 'node:path';
 import { at, bootstrap, findBun, root, run } from './bootstrap.mjs';
 import { identifyBuild } from './identity.mjs';
+import { buildLibrary } from './library.mjs';
 import { writeLicences } from './package/licences.mjs';
 import { buildPage } from './page.mjs';
 import { step } from './progress.mjs';
@@ -179,6 +180,7 @@ async function compileExecutables(kind) {
     step(`Compiling the executable to ${aot ? 'machine code' : 'bytecode'}`, () =>
       compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot }),
     );
+    step('Bundling the library', () => buildLibrary(bun, identity));
     copyNativeAddon();
     writeLicences(at('dist', 'licences'));
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));

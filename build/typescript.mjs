@@ -7,7 +7,7 @@ import { step } from './progress.mjs';
 const PROJECTS = ['.', 'web/page', 'build', 'build/bun'];
 
 /** @param {string[]} args */
-const tsc = (...args) =>
+export const tsc = (...args) =>
   run(process.execPath, [at('node_modules', 'typescript', 'bin', 'tsc'), ...args], { stdio: ['ignore', 2, 2] });
 
 /** Unlike the modification time, this also advances when a file is moved into place. @param {string} path */

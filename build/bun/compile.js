@@ -5,6 +5,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
+import { substituting } from './substitutes.js';
 
 /**
  * `identity` names the build, `aot` selects machine code instead of bytecode, and `cross` is the target and the Bun
@@ -18,16 +19,10 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    const filter = /\/(?:checksum|daemon-stream|libc|md5|native|socket-listener|spawn|xmldom)\.js$/;
-    build.onResolve({ filter }, ({ path, importer }) =>
-      importer.includes('/node_modules/') ? undefined : { path: join(import.meta.dir, basename(path)) },
+    substituting(['checksum', 'daemon-stream', 'libc', 'md5', 'native', 'socket-listener', 'spawn', 'xmldom']).setup(
+      build,
     );
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
-    // cli-table3 draws no colours for us, and this probe would touch process.stderr (lib/os/stdio.ts).
-    build.onLoad({ filter: /\/@colors\/colors\/lib\/system\/supports-colors\.js$/ }, () => ({
-      contents: 'exports.supportsColor = () => false;',
-      loader: 'js',
-    }));
   },
 };
 

@@ -4,6 +4,7 @@
  * could put an addon.
  */
 import { dirname } from 'node:path';
+import { executablePath } from '../../lib/os/executable.js';
 
 /** See `lib/os/ffi/native.ts`. */
 const STACK_BYTES = 8 * 1024 * 1024;
@@ -15,7 +16,7 @@ export async function loadNative() {
   if (native) return native;
   const addon = { exports: {} };
   /** @param {string} libc */
-  const open = (libc) => process.dlopen(addon, `${dirname(process.execPath)}/koffi/${libc}_${process.arch}/koffi.node`);
+  const open = (libc) => process.dlopen(addon, `${dirname(executablePath())}/koffi/${libc}_${process.arch}/koffi.node`);
   try {
     open('linux');
   } catch (error) {

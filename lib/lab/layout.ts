@@ -19,6 +19,7 @@ import { untrustedReason } from '../clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../corosync/document.js';
 import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 import type { Environment } from '../os/environment.js';
+import { executablePath } from '../os/executable.js';
 import { logFile } from '../os/fs/directories.js';
 import { COPY_FILES } from '../os/lab.js';
 import { isScript } from '../os/processes/subdaemon.js';
@@ -250,6 +251,6 @@ logging {
 
 /** The `dist` directory, or the installation directory. */
 const distribution = (): string =>
-  isScript() ? join(dirname(process.argv[1] ?? ''), '..') : dirname(process.execPath);
+  isScript() ? join(dirname(process.argv[1] ?? ''), '..') : dirname(executablePath());
 const ownAgents = (): string => join(distribution(), 'agents');
 const binDirectory = (): string => join(distribution(), 'bin');

@@ -6,7 +6,7 @@ export interface Build {
   readonly commit: string;
 }
 
-/** Defined by `build/bun/compile.js`. */
+/** Defined by `build/bun/compile.js` and `library.js`. */
 declare const COMPILED_BUILD: Build | undefined;
 
 /** The build that this process runs. */

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { BUILD } from '../build.js';
+import { executablePath } from '../executable.js';
 import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../overcommit.js';
 
 /** How a process ended. */
@@ -14,10 +15,10 @@ export type ProcessEnd =
 type Command = readonly [file: string, ...args: string[]];
 
 /** Whether this runs as JavaScript instead of as the executable. */
-export const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
+export const isScript = (): boolean => /^(?:node|bun)/.test(basename(executablePath()));
 
 /** The name of our `crm` on other nodes. Where metronome-tools is installed, `crm` is crmsh. */
-export const crmOnPeers = (): string => (basename(dirname(process.execPath)) === 'metronome-tools' ? 'mcrm' : 'crm');
+export const crmOnPeers = (): string => (basename(dirname(executablePath())) === 'metronome-tools' ? 'mcrm' : 'crm');
 
 /** The directory next to `PREFIX/lib/metronome` in which the installer keeps each recent build, by build id. */
 export const RETAINED_BUILDS = 'metronome-builds';
@@ -28,7 +29,7 @@ export const RETAINED_BUILDS = 'metronome-builds';
  */
 export function buildDirectory(): string {
   if (isScript()) return join(process.argv[1] ?? '', '..', '..');
-  const own = dirname(process.execPath);
+  const own = dirname(executablePath());
   const retained = join(own, '..', RETAINED_BUILDS, BUILD.id);
   return existsSync(retained) ? retained : own;
 }
@@ -42,10 +43,9 @@ export const installPrefix = (): string | undefined =>
  * link that starts it.
  */
 export function commandFor(name: string): Command {
-  const { execPath, argv } = process;
-  if (isScript()) return [execPath, argv[1] as string, name];
+  if (isScript()) return [executablePath(), process.argv[1] as string, name];
   const link = join(buildDirectory(), 'bin', name);
-  return existsSync(link) ? [link] : [execPath, name];
+  return existsSync(link) ? [link] : [executablePath(), name];
 }
 
 /** The directory of this build's commands, for PATH. When installed, it omits commands that would shadow Corosync's. */

@@ -1,0 +1,95 @@
+/** The library as the npm package has it, without any other package nearby. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { CRM } from '../harness/crm.js';
+import { matchGolden } from '../harness/golden.js';
+import { startLab } from '../harness/lab-shell.js';
+import { testExamples } from '../harness/library-examples.js';
+import { repository } from '../harness/repository.js';
+
+const ROOT = repository(import.meta.dirname);
+const LIBRARY = join(ROOT, 'dist', 'library');
+const needsBun = { skip: !existsSync(join(ROOT, 'dist', 'koffi')) && 'the library is bundled by Bun' };
+
+function createProject(t: Test): string {
+  const cwd = mkdtempSync(join(tmpdir(), 'project-'));
+  t.teardown(() => rmSync(cwd, { recursive: true }));
+  for (const path of ['package.json', 'dist/build.json', 'dist/library', 'dist/koffi'])
+    cpSync(join(ROOT, path), join(cwd, 'node_modules', 'metronome', path), { recursive: true });
+  return cwd;
+}
+
+t.test('the interface is the committed one, and refers to nothing internal', needsBun, async (t) => {
+  const files = readdirSync(LIBRARY).filter((name) => name.endsWith('.d.ts'));
+  const read = (name: string): string => readFileSync(join(LIBRARY, name), 'utf8').replace(/^ *\/\*\*.*?\*\/\n/gms, '');
+  const declarations = files
+    .sort()
+    .map((name) => `// ${name}\n${read(name)}`)
+    .join('\n');
+  const names = Object.keys(await import(join(LIBRARY, 'index.js')));
+  matchGolden(t, 'library-interface.txt', `// index.js exports ${names.join(', ')}\n\n${declarations}`);
+  const imported = declarations.match(/(?<=(?:from |import[ (]|<reference \w+=)['"])[^'"]+/g) ?? [];
+  t.same(
+    imported.filter((path) => !files.includes(path.replace(/^\.\/(.*)\.js$/, '$1.d.ts'))),
+    [],
+  );
+});
+
+t.test("the package's other files resolve, but not the library's chunks", needsBun, async (t) => {
+  const { resolve } = createRequire(join(createProject(t), 'program.js'));
+  for (const path of ['package.json', 'dist/build.json']) t.ok(resolve(`metronome/${path}`));
+  t.throws(() => resolve('metronome/dist/library/index.js'), { code: 'ERR_PACKAGE_PATH_NOT_EXPORTED' });
+});
+
+const SLOPPY_AGENT = `#!/bin/sh
+echo '<resource-agent name=A><longdesc>1 < 2</longdesc><parameters><parameter name=colour /></parameters></resource-agent>'
+`;
+
+/** Running the agent needs koffi, its metadata xmldom, and the invalid CIB libxml2. */
+const PROGRAM = `
+import assert from 'node:assert';
+const state = () => [
+  process.eventNames(), process.cwd(), process.umask(), { ...process.env }, process.exitCode, Error.stackTraceLimit,
+  [globalThis, Reflect, Object.prototype, Array.prototype, String.prototype].map(Object.getOwnPropertyNames),
+];
+await new Promise(setImmediate);
+const before = state();
+const { open } = await import('metronome');
+const cib = (resources) => \`<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+  <crm_config/><nodes/><resources>\${resources}</resources><constraints/></configuration><status/></cib>\`;
+async function create(xml, parameter) {
+  const transaction = await (await open({ xml })).transaction();
+  await transaction.update('property stonith-enabled=false\\nprimitive a ocf:test:A params ' + parameter);
+  await transaction.commit();
+}
+await create(cib(''), 'colour=red');
+await assert.rejects(create(cib(''), 'color=red'), /colour/);
+await assert.rejects(create(cib('<surplus/>'), 'colour=red'), { name: 'MetronomeError', message: /surplus/ });
+assert.deepStrictEqual(state(), before);
+`;
+
+t.test(
+  'the bundle finds what it loads on demand, prints nothing, and leaves the process as it was',
+  needsBun,
+  async (t) => {
+    const cwd = createProject(t);
+    mkdirSync(join(cwd, 'resource.d', 'test'), { recursive: true });
+    writeFileSync(join(cwd, 'resource.d', 'test', 'A'), SLOPPY_AGENT, { mode: 0o755 });
+    writeFileSync(join(cwd, 'program.mjs'), PROGRAM);
+    const env = { HOME: cwd, METRONOME_DIR: cwd, OCF_ROOT: cwd };
+    for (const runtime of [process.execPath, join(ROOT, 'node_modules', '.bin', 'bun')]) {
+      const { status, stdout, stderr } = spawnSync(runtime, ['program.mjs'], { cwd, env, encoding: 'utf8' });
+      t.same({ status, stdout, stderr }, { status: 0, stdout: '', stderr: '' }, runtime);
+    }
+  },
+);
+
+t.test('the examples run on a lab', needsBun, async (t) => {
+  const { env, sh } = await startLab(t, 3);
+  t.match(await sh('crm -w configure primitive power stonith:fence_lab'), { status: 0 });
+  await testExamples(t, { cwd: createProject(t), crm: CRM[0], env });
+});
