@@ -120,8 +120,10 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
   }
   user ??= await question('Username: ', isTerminal(2) ? process.stderr : stderrStream());
   if (password === undefined) {
+    // The terminal must be in raw mode before the prompt appears, or it echoes the first keys.
+    const typed = question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
     context.world.warn('Password: ');
-    password = await question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
+    password = await typed;
     context.world.warn('\n');
   }
   return [user, password];
