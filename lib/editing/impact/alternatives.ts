@@ -1,10 +1,11 @@
 /** Finds the parts of a plan that depend on timing, by playing the commit with other models of the agents. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { OTHER_AGENTS } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf } from './course.js';
-import type { Effect } from './impact.js';
+import type { Doubt, Effect } from './impact.js';
 import { isRoleChange, nameIn, nameOf } from './net.js';
 import { isInterruption } from './summary.js';
 
@@ -94,8 +95,9 @@ export function doubtsAbout(
   course: Course,
   others: readonly Course[],
   unscored: readonly string[],
-): string[] {
-  if (course.isEndless) return ['the cluster may not become idle, because each transition causes another'];
+): Doubt[] {
+  if (course.isEndless)
+    return [{ text: 'the cluster may not become idle, because each transition causes another', mayInterrupt: true }];
   const interrupted = [course, ...others].map(interruptionsIn);
   const uncertain = effects.filter(
     (effect) =>
@@ -113,7 +115,9 @@ export function doubtsAbout(
     firstOf([...new Set(names)], MAX_NAMED_RESOURCES),
   );
   return [
-    ...(clones ? [`the primary of ${clones} depends on when agents set promotion scores`] : []),
-    ...(resources ? [`the interruption of ${resources} depends on timing`] : []),
+    ...(clones
+      ? [{ text: `the primary of ${clones} depends on when agents set promotion scores`, mayInterrupt: false }]
+      : []),
+    ...(resources ? [{ text: `the interruption of ${resources} depends on timing`, mayInterrupt: true }] : []),
   ];
 }

@@ -7,6 +7,15 @@ import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
 /** A symbol, so that it stays out of JSON and XML. */
 export const GROUPS: unique symbol = Symbol('groups');
 
+/** A symbol, so that it stays out of JSON. */
+export const DOUBTS: unique symbol = Symbol('doubts');
+
+export interface Doubt {
+  readonly text: string;
+  /** False for the choice of a first primary. */
+  readonly mayInterrupt: boolean;
+}
+
 /** The actions that a configuration change would cause. */
 export interface Impact {
   /** Until the cluster is idle, in the order of the transition summaries. */
@@ -15,6 +24,8 @@ export interface Impact {
   readonly interrupts: boolean;
   /** Why the prediction is missing or incomplete. */
   readonly unknown?: string;
+  /** The parts of `unknown`, unless that is an error. */
+  readonly [DOUBTS]?: readonly Doubt[];
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
   /** The effects come from the installed Pacemaker's scheduler, because it disagrees with ours. */
@@ -40,9 +51,9 @@ export interface TimedImpact {
 export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Impact): Effect[] =>
   [...effects, ...deferred, ...timed.flatMap((each) => each.effects)].filter(({ interrupts }) => interrupts);
 
-/** Why there may be further interruptions. The choice of a first primary interrupts nothing. */
-export const doubtOfInterruptions = ({ stalled, unknown }: Impact): string | undefined =>
-  stalled ?? unknown?.split('; ').find((doubt) => !/\bpromotion(?: score)?s\b/.test(doubt));
+/** Why there may be further interruptions. */
+export const doubtOfInterruptions = ({ stalled, unknown, [DOUBTS]: doubts }: Impact): string | undefined =>
+  stalled ?? (doubts ? doubts.find(({ mayInterrupt }) => mayInterrupt)?.text : unknown);
 
 /** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;

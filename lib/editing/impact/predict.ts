@@ -17,6 +17,7 @@ import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
+import { DOUBTS, type Doubt } from './impact.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { timedImpacts } from './time-rules.js';
 
@@ -177,14 +178,15 @@ async function deferredEffects(base: Element, after: Cluster, planned: readonly 
 function impactOf(
   effects: readonly Effect[],
   { before, after }: Pick<Runs, 'before' | 'after'>,
-  doubts: readonly string[] = [],
+  doubts: readonly Doubt[] = [],
 ): Impact {
   const stall = stallOf(after);
   if (stall && before && !stallOf(before)) return { effects, interrupts: true, stalled: stall.text };
   const unscored = clonesAwaitingScores(after, effects).join(', ');
   const awaited = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
-  const unknown = [...(unscored ? [awaited] : []), ...doubts].join('; ');
-  return { effects, interrupts: effects.some(isInterruption), ...(unknown && { unknown }) };
+  const all = [...(unscored ? [{ text: awaited, mayInterrupt: false }] : []), ...doubts];
+  const unknown = all.map(({ text }) => text).join('; ');
+  return { effects, interrupts: effects.some(isInterruption), ...(unknown && { unknown, [DOUBTS]: all }) };
 }
 
 /** Those of `effects` whose resource `known` does not interrupt. */
@@ -217,7 +219,8 @@ async function reconcileWithInstalled(ours: Impact, runs: Runs, scheduler: Insta
     return { ...impactOf([...effects, ...later], { before: undefined, after }), byPacemaker: true };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return { ...ours, unknown: `the installed Pacemaker may decide otherwise (${error.message})` };
+    const { [DOUBTS]: _, ...rest } = ours;
+    return { ...rest, unknown: `the installed Pacemaker may decide otherwise (${error.message})` };
   }
 }
 
