@@ -1,11 +1,11 @@
 /** After a rollback: clears the failures that the change caused, and waits for the resources to run again. */
 
-import { whereActive } from '../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
+import { findRoute } from '../clients/controller/route.js';
 import { withClient } from '../clients/with-client.js';
 import { awaitedLines, WaitTimeout } from '../editing/live.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
@@ -122,8 +122,7 @@ async function clean({ context, expected }: Follower, failure: OperationRecord, 
     ...{ name: attributeName(failure, prefix), node: name, remote },
     value: attributeOf(expected.before, failure, prefix),
   }));
-  const host = node?.remote && whereActive(node.remote).node;
-  const route = host ? { node: host.name, remote: name } : { node: name };
+  const route = (node && findRoute(node)) ?? { node: name };
   await withClient(context.controller(), (controller) => controller.forget(historyId, { ...route, failureOnly: true }));
   await withClient(context.attributes(), (attributes) => attributes.update(updates));
 }
