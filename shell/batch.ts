@@ -65,11 +65,12 @@ async function warnOfMisjoins(session: Session, logical: LogicalLine, { linesBef
 
 /** A pipe can fail after some of its lines have run. Their staged edits may be incomplete, and are not committed. */
 async function reportUnreadable(session: Session, file: string | undefined, error: unknown): Promise<number> {
-  const problem = fromFileError(error, file ?? 'standard input').located;
+  const problem = fromFileError(error, file ?? 'standard input');
   const loss = session.openWorkspace?.isChanged ? '; the staged edits were not committed' : '';
   session.line = 0;
   await runImplicit(session, `crm --file ${file}`, async () => {
-    session.say('error', `cannot read ${problem}${loss}`);
+    session.answer?.failWith(problem);
+    session.say('error', `cannot read ${problem.located}${loss}`);
     return { ok: false, status: EXIT_UNREADABLE };
   });
   return EXIT_UNREADABLE;
@@ -94,6 +95,7 @@ async function isHarmless({ level }: Session, line: string): Promise<boolean> {
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {
   session.mask.add(line);
   const { status } = await runImplicit(session, `crm ${line}`, async () => {
+    session.answer?.failWith('refused');
     session.say('error', 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB');
     return { ok: false, status: 1 };
   });

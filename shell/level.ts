@@ -68,6 +68,8 @@ export interface Command<Input = any, Value = any> {
   readonly actsLive?: boolean;
   /** Overrides the level's `previews`. */
   readonly previews?: boolean;
+  /** Whether this invocation acts on hosts although `actsLive` is not set, so that a safeguard must refuse it. */
+  isUnguardable?(words: readonly string[]): boolean;
   /** Its result depends on the status section, which is outdated in a shadow copy. */
   readonly readsStatus?: boolean;
   /** Its words after the first are another program's, so a final `--help` is that program's too. */

@@ -1,5 +1,6 @@
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
+import type { Daemons } from '../lib/command/daemons.js';
 import type { ToolRun } from '../lib/hosts/context.js';
 import type { Embedder } from '../tools/embedded.js';
 import type { Session } from './session.js';
@@ -33,8 +34,8 @@ export async function runTool(
 ): Promise<ToolRun> {
   const { runEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  const run = await runEmbedded(embedder(session, name, given), name, args);
-  if (session.answer) session.answer.toolStatus = run.status;
+  const run = await runEmbedded(await embedder(session, name, given), name, args);
+  session.change.toolStatus = run.status;
   return run;
 }
 
@@ -50,14 +51,24 @@ export async function askTool(
 ): Promise<ToolResult> {
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  const { status, elements, errorOutput, errors } = await askEmbedded(embedder(session, name, given), name, args);
-  if (session.answer) session.answer.toolStatus = status;
+  const { status, elements, errorOutput, errors } = await askEmbedded(await embedder(session, name, given), name, args);
+  session.change.toolStatus = status;
   const lines = [errorOutput, ...errors].flatMap((text) => text.split('\n'));
   return { status, elements, errorOutput: lines.filter(Boolean) };
 }
 
-const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
-  ...session.daemons(name),
+async function daemonsFor(session: Session, program: string): Promise<Daemons> {
+  const daemons = session.daemons(program);
+  if (session.answer?.changed !== false) return daemons;
+  return (await import('./answer/status-writes.js')).recordingStatusWrites(session, daemons);
+}
+
+const embedder = async (
+  session: Session,
+  name: string,
+  { input, cib = () => session.cib() }: ToolInput,
+): Promise<Embedder> => ({
+  ...(await daemonsFor(session, name)),
   env: session.env,
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),

@@ -1,6 +1,7 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
 import { replicatedPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import { failurePattern } from '../../lib/clients/attributes/failures.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 
 /** One node's value of an attribute; undefined once it has been unset. */
@@ -114,14 +115,10 @@ function expandIncrement({ name, value }: SentUpdate, before: string | undefined
   return String(Math.max(-INFINITY_SCORE, Math.min(INFINITY_SCORE, sum + step)));
 }
 
-const escapeRegExp = (text: string): string => text.replace(/[\\^$.[\]|()?*+{}]/g, '\\$&');
-
 /** The updates that delete the matching `fail-count-RSC#OP_INTERVAL` and `last-failure-…` attributes. */
 export function clearedFailures(table: AttributeTable, filter: FailureFilter): SentUpdate[] {
-  const { resource, operation, interval = 0, node } = filter;
-  const resourcePattern = resource === undefined ? '.+' : escapeRegExp(resource);
-  const operationPattern = operation === undefined ? '#.+_[0-9]+' : `#${escapeRegExp(operation)}_${interval}`;
-  const pattern = new RegExp(`^(?:fail-count|last-failure)-${resourcePattern}${operationPattern}$`, 's');
+  const { node } = filter;
+  const pattern = failurePattern(filter);
   const hasValue = (attribute: Attribute) => node === undefined || attribute.values.has(keyOf(attribute, node));
   return [...table.values()]
     .filter((attribute) => pattern.test(attribute.name) && hasValue(attribute))

@@ -7,7 +7,7 @@ import { exitCode } from '../../lib/command/run.js';
 import { API_VERSION } from '../../lib/command/version.js';
 import type { Message } from '../level.js';
 import { EXIT_FAILED_CHANGE } from '../outcome/change.js';
-import { type Reason, reasonOf, reasonOfExit } from './reason.js';
+import { type Reason, reasonOf } from './reason.js';
 import type { Shape } from './shape.js';
 import { valueXml } from './xml.js';
 
@@ -22,9 +22,7 @@ export class Answer {
   ran = false;
   /** The line has changed the CIB or the staged edits. Undefined if its command cannot. */
   changed: boolean | undefined;
-  /** The exit status of the last tool that the line has run. It explains a failure that has no other cause. */
-  toolStatus = 0;
-  private cause: Reason | undefined;
+  private cause: Reason = 'failed';
   private readonly attachments: { name: string; value: object; shape: Shape }[] = [];
 
   /** @param request the command line */
@@ -35,13 +33,13 @@ export class Answer {
     this.attachments.push({ name, value, shape });
   }
 
-  /** Records why the line fails. The first cause counts, since later errors tend to follow from it. */
+  /** Records why the line fails. The first specific cause counts, since later errors tend to follow from it. */
   failWith(cause: Reason | CibError | undefined): void {
-    this.cause ??= typeof cause === 'object' ? reasonOf(cause) : cause;
+    if (cause && this.cause === 'failed') this.cause = typeof cause === 'object' ? reasonOf(cause) : cause;
   }
 
   private statusOf(code: number, ok: boolean): { message: string; reason?: Reason } {
-    return { message: this.messageOf(code, ok), ...(!ok && { reason: this.cause ?? reasonOfExit(this.toolStatus) }) };
+    return { message: this.messageOf(code, ok), ...(!ok && { reason: this.cause }) };
   }
 
   /** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */

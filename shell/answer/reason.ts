@@ -38,7 +38,7 @@ const CODES: Partial<Record<Reason, readonly ErrorCode[]>> = {
   failed: ['EBADF', 'EFAULT', 'ENOSYS', 'cs_internal'],
 };
 
-export const reasonOfExit = (status: number): Reason =>
+export const reasonOfExit = (status: number | undefined): Reason =>
   REASONS.find((reason) => EXITS[reason]?.some((name) => EXIT[name].number === status)) ?? 'failed';
 
 export const reasonOf = (error: CibError): Reason =>

@@ -122,7 +122,11 @@ export function badUsage(
   problem: string,
 ): CommandResult {
   const words = [id, action, attribute, ...(value === undefined ? [] : [value])].join(' ');
-  return { messages: [{ level: 'error', text: `Bad usage: ${problem}, command: '${name} ${words}'` }], failed: true };
+  return {
+    messages: [{ level: 'error', text: `Bad usage: ${problem}, command: '${name} ${words}'` }],
+    failed: true,
+    reason: 'invalid',
+  };
 }
 
 async function isMask(session: Session, id: string, name: string, value: string): Promise<boolean> {

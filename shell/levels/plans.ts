@@ -18,7 +18,7 @@ import { branchToMerge, transactionOn } from './cib/commit.js';
 import { withStaged } from './cib/present.js';
 import { openCluster, readShadow, withCluster } from './cib/shadow.js';
 import type { CommitWords } from './commit-words.js';
-import { impactInShadow, type ReviewOptions, showVerdict, transactionSettings } from './review.js';
+import { impactInShadow, isOnlyRunning, type ReviewOptions, showVerdict, transactionSettings } from './review.js';
 import { exposureFinder, warnIfRestricted } from './schedule.js';
 import { secretNames } from './secrets.js';
 
@@ -116,6 +116,7 @@ export async function planResult(session: Session, plan: Plan<Preview>, at?: num
   session.answer?.failWith(objection);
   if (objection) return { value, failed: true, messages: [{ level: 'error', text: objection.message }] };
   if (!refusal) return { value, status: hasChanges ? EXIT_CHANGES : 0 };
+  if (refusal.isByFindings && isOnlyRunning(verdict)) session.answer?.failWith('refused');
   report(session, errorOf(refusal));
   return { ...(diff && { value }), failed: true };
 }

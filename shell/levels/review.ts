@@ -150,12 +150,13 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]):
       else showVerdict(session, verdict);
       if (!verdict.accepted && (options.force || session.options.force)) session.say('info', 'commit forced');
     },
-    async overrides() {
-      if (session.options.dryRun) throw new Declined('EINVAL', 'verification failed');
+    async overrides(verdict) {
+      const code = isOnlyRunning(verdict) ? 'EBUSY' : 'EINVAL';
+      if (session.options.dryRun) throw new Declined(code, 'verification failed');
       if (await session.ask('Do you still want to commit?')) return true;
       const isSingle = !session.canAsk && !session.answer && session.line === 0;
       if (isSingle && (await session.console.askIfTyped?.('Do you still want to commit (y/n)? '))) return true;
-      throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
+      throw new Declined(code, 'verification failed; nothing was changed (`force` commits anyway)');
     },
     approved: async () => showHeld(session, held),
     alwaysPlans: options.question !== undefined,
@@ -167,14 +168,22 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]):
   };
 }
 
+/** The change is valid, but removes resources that would have to be stopped first. */
+export function isOnlyRunning({ violations, findings }: Verdict): boolean {
+  const errors = [...violations, ...findings].filter(({ level }) => level === 'error');
+  return errors.length > 0 && errors.every(({ code }) => code === 'removes-running');
+}
+
 /** Prints the diff again only if a concurrent change has altered it. */
 function diffPrinter(session: Session): Reviewer['merged'] {
   let shown: string | undefined;
   return async (edits) => {
     const [{ describeEdits }, { PREVIEW }] = await Promise.all([import('./plans.js'), import('../plan/preview.js')]);
-    const text = PREVIEW.render.text(await describeEdits(session, edits), session);
+    const diff = await describeEdits(session, edits);
+    const text = PREVIEW.render.text(diff, session);
     if (text !== shown) session.narrate(text);
     shown = text;
+    session.change.diff = diff;
     session.change.isDiffShown = true;
   };
 }

@@ -14,6 +14,12 @@ export interface LineChange {
   rerun?: ((other: Session) => Promise<CommandResult | undefined> | CommandResult | undefined) | undefined;
   /** The plan that has passed --if-plan and --no-interrupt. */
   admitted?: Preview;
+  /** The exit status of its last tool, which explains a failure that has no other cause. */
+  toolStatus?: number;
+  /** The level of its command, if that was a successful edit, even one without effect. */
+  editedLevel?: string;
+  /** The diff of the edits under review, if the review has needed it. */
+  diff?: Preview;
   isDiffShown?: boolean;
   isPlanShown?: boolean;
   /** Open from just before the change, on a connection of its own. */

@@ -77,6 +77,7 @@ async function follow(session: Session, change: LineChange, log: ResultLog): Pro
     printVerdict(outcome);
   }
   answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
+  if (outcome.verdict === 'timed-out') answer?.failWith('timeout');
   if (answer && !isSuccess(outcome))
     session.say('error', [...verdictLines(outcome), ...(outcome.trial ? trialLines(outcome.trial) : [])].join('\n'));
   return outcome;

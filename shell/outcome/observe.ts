@@ -3,10 +3,11 @@
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import type { Reviewer } from '../../lib/editing/transaction.js';
+import { errorOf, type Reviewer } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
 import { whyNoTrial } from '../../lib/outcome/trial.js';
+import { reasonOfExit } from '../answer/reason.js';
 import { connect } from '../connection.js';
 import { planOfCopy } from '../dry-run/report.js';
 import { statusChanges } from '../dry-run/status-changes.js';
@@ -43,7 +44,7 @@ export async function closeLog({ log }: LineChange): Promise<void> {
 export function observer(session: Session, { backend }: CibClient): Reviewer {
   const { change } = session;
   const admits: Reviewer['admits'] = async (edits, impact) =>
-    admitChange(session, edits, { ...(await describeEdits(session, edits)), impact });
+    admitChange(session, edits, impact, async () => change.diff ?? describeEdits(session, edits));
   return {
     admits: isGuarded(session, backend === 'shadow') && !change.written?.rehearsal ? admits : undefined,
     async approved(edits, impact) {
@@ -80,7 +81,8 @@ async function rehearse(
     const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');
     if (result?.failed || !copy) {
       const errors = [...other.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
-      throw new CibError('EINVAL', errors.trim() || 'the command has no plan; nothing was changed');
+      if (admit) session.answer?.failWith(result?.reason ?? reasonOfExit(other.change.toolStatus));
+      throw new CibError('error', errors.trim() || 'the command has no plan; nothing was changed');
     }
     const { base, cib, stops } = copy;
     session.change.written = { rehearsal: { base, cib, stops } };
@@ -94,15 +96,23 @@ async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {
   const { options, change, env } = session;
   if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0))
     throw noTrial('it is not a single change of the configuration');
-  const { diff, impact } = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
-  await admitChange(session, copy, { changes: [], ...diff, impact });
+  const { diff, impact, refusal } = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
+  // A concurrent edit can conflict with the plan, although the command itself would overwrite it.
+  if (refusal && !impact) throw errorOf(refusal);
+  await admitChange(session, copy, impact, async () => diff ?? { changes: [] });
   change.written = { ...change.written, impact };
 }
 
-async function admitChange(session: Session, edits: Edits, preview: Preview): Promise<void> {
-  const reason = session.options.rollbackOnFailure && whyNoTrial(edits, preview.impact);
+async function admitChange(
+  session: Session,
+  edits: Edits,
+  impact: Preview['impact'],
+  diff: () => Promise<Preview>,
+): Promise<void> {
+  const { rollbackOnFailure, ifPlan, noInterrupt } = session.options;
+  const reason = rollbackOnFailure && whyNoTrial(edits, impact);
   if (reason) throw noTrial(reason);
-  await admitPlan(session, preview);
+  if (ifPlan !== undefined || noInterrupt) await admitPlan(session, { ...(await diff()), impact });
 }
 
 const noTrial = (reason: string): CibError =>

@@ -68,10 +68,9 @@ export const cannotGuard = (session: Session): CibError =>
 /** @throws CibError for a command that acts on hosts or daemons, and so has no plan */
 export function admitCommand(session: Session, command: Command, words: readonly Word[]): void {
   const { level } = session;
-  if (command.name === 'test' && words.some(({ text }) => text === '--live')) throw cannotGuard(session);
+  if (command.isUnguardable?.(words.slice(1).map(({ text }) => text))) throw cannotGuard(session);
   if (isNavigation(command) || canPreview(command, level) || isReadOnly({ levels: [], command, words })) return;
   // The other commands of `configure` only read or write files.
   const isOperation = level.previews === true && level.name !== 'configure';
-  const runsScript = level.name === 'script' && ['run', 'json'].includes(command.name);
-  if ((command.actsLive ?? level.actsLive) || isOperation || runsScript) throw cannotGuard(session);
+  if ((command.actsLive ?? level.actsLive) || isOperation) throw cannotGuard(session);
 }

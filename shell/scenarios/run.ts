@@ -49,7 +49,7 @@ export async function testGate(session: Session, file: string): Promise<NonNulla
     for (const each of results.filter(({ passed }) => passed))
       for (const text of each.warnings ?? []) session.say('warning', `${each.name}: ${text}`);
     for (const each of failed) session.say('error', resultText(each, session.console.paint).trimEnd());
-    if (failed.length > 0) throw new CibError('EINVAL', `${countText(results)}; nothing was changed`, { file });
+    if (failed.length > 0) throw new CibError('ECANCELED', `${countText(results)}; nothing was changed`, { file });
     session.say('info', `${file}: ${countText(results)}`);
   };
 }

@@ -3,7 +3,8 @@
 import { CibError } from '../../cib/result/error.js';
 import { tokenize } from '../../cib/xpath/diagnose.js';
 import type { Level } from '../level.js';
-import { checkSkill, type LineResult } from '../run.js';
+import type { LineResult } from '../run.js';
+import { checkSkill } from '../run-command.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
 import { targetOf } from '../target.js';

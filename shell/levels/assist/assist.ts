@@ -78,7 +78,7 @@ const WEAK_BOND = command({
     session.narrate(
       `Create weak bond / independent colocation\nThe following elements will be created:\n   * Colocation constraint, ID: ${constraint}\n   * Dummy resource, ID: ${dummy}\n`,
     );
-    if (session.canAsk && !(await session.ask('Create resources?'))) return { failed: true };
+    if (session.canAsk && !(await session.ask('Create resources?'))) return { failed: true, reason: 'refused' };
     const statements = [
       ['primitive', dummy, 'ocf:heartbeat:Dummy'],
       ['colocation', constraint, 'inf:', '(', ...ids, ')', dummy],

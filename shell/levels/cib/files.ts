@@ -55,7 +55,7 @@ export const IMPORT = command({
     const store = new ShadowStore(shadow, session.env);
     if (!session.options.force && (await wouldLoseEdits(store, cib))) {
       throw new CibError(
-        'EEXIST',
+        'ECANCELED',
         `shadow copy ${shadow} has been edited: choose another name, or run crm with --force`,
       );
     }
@@ -78,6 +78,6 @@ async function checkCluster(session: Session, base: Element, file: string): Prom
     : 'cannot read the live CIB to check that the copy is from this cluster';
   if (!problem) return;
   if (current && !session.options.force)
-    throw new CibError('EINVAL', `${problem}; to import it anyway, run crm with --force`, { file });
+    throw new CibError('ECANCELED', `${problem}; to import it anyway, run crm with --force`, { file });
   session.say('warning', `${file}: ${problem}`);
 }

@@ -1,6 +1,7 @@
 import { accessSync } from 'node:fs';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { EXIT } from '../../../cib/result/codes.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { shadowFile } from '../../../lib/clients/cib/shadow.js';
@@ -86,7 +87,8 @@ export async function crmShadow(session: Session, args: readonly string[], failu
   const { status, output, errorOutput } = await runTool(session, 'crm_shadow', ['--batch', ...args]);
   if (status !== 0 && !(args.includes('--diff') && status === 1)) {
     const lines = errorOutput.trim().split('\n').filter(Boolean);
-    throw new CibError('error', failure, {}, lines);
+    const needsForce = status === EXIT.CANTCREAT.number && !args.includes('--force');
+    throw new CibError(needsForce ? 'ECANCELED' : 'error', failure, {}, lines);
   }
   return output;
 }

@@ -116,7 +116,7 @@ export const DELETE = command({
   help: DISCARD_HELP,
   grammar: word(SHADOW),
   async run(name, session) {
-    if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EINVAL', `${name} shadow CIB is in use`);
+    if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EBUSY', `${name} shadow CIB is in use`);
     requireShadow(name, session);
     await confirmDiscard(session, name);
     await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);

@@ -1,6 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
+import { reportingOf } from '../../outcome/change.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
+import { commitNothing } from '../review.js';
 import { AUDIT } from '../root/audit.js';
 import { TEST } from '../root/test.js';
 import { secretNames } from '../secrets.js';
@@ -126,6 +128,13 @@ async function askToCommit(session: Session): Promise<boolean> {
   return session.ask('There are changes pending. Do you want to commit them?');
 }
 
+/** A single edit that changes nothing reaches no commit, but --if-plan and --follow still have to answer for it. */
+function isIdleEdit(session: Session): boolean {
+  const { options, change, wasConfiguring, line } = session;
+  if (options.ifPlan === undefined && reportingOf(session) !== 'follow') return false;
+  return change.editedLevel === 'configure' && !wasConfiguring && line === 0;
+}
+
 async function leave(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
   let ok = true;
   if (session.openWorkspace?.isChanged) {
@@ -133,6 +142,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
     if (session.commitWithheld && (!shouldAsk || session.options.force)) {
       ok = session.commitWithheld !== 'failed';
       const problem = `the staged edits were not committed, because \`commit\` ${session.commitWithheld}`;
+      if (!ok) session.answer?.failWith('refused');
       session.say(ok ? 'warning' : 'error', problem);
     } else if (!shouldAsk || (await askToCommit(session))) {
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
@@ -144,7 +154,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
       const { saveEdits } = await import('../../drafts/offer.js');
       await saveEdits(session);
     }
-  }
+  } else if (isIdleEdit(session)) await commitNothing(session, await session.cib());
   session.dropWorkspace();
   return ok;
 }

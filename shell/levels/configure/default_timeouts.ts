@@ -46,7 +46,7 @@ export const DEFAULT_TIMEOUTS = command({
         [...advice].flatMap(([id, metadata]) => (setTimeouts(editor, id, metadata, remark) ? [id] : [])),
       );
     }
-    return { messages, failed: messages.length > 0 };
+    return { messages, failed: messages.length > 0, reason: 'not-found' };
   },
 });
 

@@ -11,7 +11,7 @@ export const EDIT = command({
   grammar: SELECTORS,
   async run(selectors, session) {
     if (!session.console.runInTerminal) {
-      return { messages: [{ level: 'info', text: 'edit not allowed in batch mode' }], failed: true };
+      return { messages: [{ level: 'info', text: 'edit not allowed in batch mode' }], failed: true, reason: 'refused' };
     }
     const workspace = await session.workspace();
     const excerpt = await excerptOf(session, workspace, selectors);

@@ -56,7 +56,7 @@ export const LOAD = command({
     if (at >= 0) session.say('warning', `${file}:${at + 1}: typographic quotes are not treated as quotes: use " or '`);
     if (method === 'replace' && workspace.isChanged && session.canAsk) {
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
-        return { failed: true };
+        return { failed: true, reason: 'refused' };
     }
     await stage(session, workspace, load, text);
     return undefined;

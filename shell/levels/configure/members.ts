@@ -16,6 +16,7 @@ export interface MemberEdit {
   readonly place: { readonly where: 'after' | 'before'; readonly member: string } | undefined;
 }
 
+const missing = (text: string): CibError => new CibError('ENXIO', text);
 const invalid = (text: string): CibError => new CibError('EINVAL', text);
 
 const PLAIN_ORDER = ['first', 'then', 'first-action', 'then-action'];
@@ -54,7 +55,7 @@ export function editReferences(
     lists.flatMap((list) => list.elements(name)).filter((each) => each.id === id);
   if (action === 'remove') {
     const references = referencesTo(item);
-    if (references.length === 0) throw invalid(`${item} is not member of ${owner.id}`);
+    if (references.length === 0) throw missing(`${item} is not member of ${owner.id}`);
     for (const reference of references) {
       if (isTag) editor.detach(reference);
       else dropReference(editor, reference);
@@ -72,7 +73,7 @@ export function editReferences(
     throw invalid(`${item} is not a resource`);
   if (referencesTo(item).length > 0) throw invalid(`${item} is already a member of ${owner.id}`);
   const [sibling, second] = place ? referencesTo(place.member) : [];
-  if (place && !sibling) throw invalid(`${place.member} is not member of ${owner.id}`);
+  if (place && !sibling) throw missing(`${place.member} is not member of ${owner.id}`);
   if (second || (!sibling && lists.length > 1))
     throw invalid(`${owner.id} has several sets: add \`after\` or \`before\` and a member that is in only one of them`);
   const position = sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0);
@@ -96,7 +97,7 @@ export function editLevels(editor: ConfigurationEditor, given: string, { action,
   const devices = levels.map((each) => each.get('devices'));
   const rankOf = (wanted: string): number => {
     if (devices.includes(wanted)) return devices.indexOf(wanted);
-    throw invalid(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
+    throw missing(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
   };
   if (action === 'remove') {
     const removed = rankOf(item);

@@ -80,7 +80,7 @@ export const MODGROUP = command({
       const member = editor.findResource(primitive);
       if (action === 'remove') {
         if (!member || member.element.parent !== found.element) {
-          throw new CibError('EINVAL', `${primitive} is not member of ${group}`);
+          throw new CibError('ENXIO', `${primitive} is not member of ${group}`);
         }
         if (isOnlyMember(member.element)) {
           throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
@@ -101,7 +101,7 @@ export const MODGROUP = command({
         throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`, { object: primitive });
       const sibling = place && editor.findResource(place.member)?.element;
       if (place && sibling?.parent !== found.element) {
-        throw new CibError('EINVAL', `${place.member} is not member of ${group}`);
+        throw new CibError('ENXIO', `${place.member} is not member of ${group}`);
       }
       editor.insert(found.element, member.element, sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0));
       for (const { id } of constraintsOn(editor, primitive)) {

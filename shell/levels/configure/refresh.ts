@@ -1,5 +1,6 @@
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { noteStaged } from '../../result.js';
 
 export const REFRESH = command({
   name: 'refresh',
@@ -10,8 +11,10 @@ export const REFRESH = command({
   async run(_, session) {
     const { isChanged = false, isResumed = false } = session.openWorkspace ?? {};
     if (isChanged && session.canAsk) {
-      if (!(await session.ask('All changes will be dropped. Do you want to proceed?'))) return { failed: true };
+      if (!(await session.ask('All changes will be dropped. Do you want to proceed?')))
+        return { failed: true, reason: 'refused' };
     }
+    if (isChanged) noteStaged(session);
     session.dropWorkspace();
     if (isResumed) {
       const { discardSavedEdits } = await import('../../drafts/offer.js');

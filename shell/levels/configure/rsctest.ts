@@ -10,7 +10,7 @@ import { type AgentOutcome, runOn, stagedPrimitives } from '../../agents/run.js'
 import { many, word } from '../../grammar/argument.js';
 import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { failure, remarks } from '../../result.js';
+import { rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { resourceIds } from '../selector.js';
 
@@ -32,7 +32,7 @@ export const RSCTEST = command({
       if (!SHELL_STANDARDS.has(agent.class))
         throw new CibError('ENOTSUP', `${xml.id}: agents of class ${agent.class} cannot be executed directly`);
     const tester = new ResourceTester(session, resources);
-    if (!(await tester.areStopped(workspace.nodes))) return failure('Stop all resources before testing!');
+    if (!(await tester.areStopped(workspace.nodes))) return rejection('refused', 'Stop all resources before testing!');
     for (const node of nodes.length > 0 ? nodes : workspace.nodes) {
       if (!(await tester.testOn(node))) return { failed: true };
     }

@@ -41,7 +41,7 @@ export const SAVE = command({
       : await shownText(session, workspace, selectors);
     if (file === '-') return { value: text };
     try {
-      if (!(await mayWrite(session, file))) return { failed: true };
+      if (!(await mayWrite(session, file))) return { failed: true, reason: 'refused' };
       writeDurably(file, text);
     } catch (error) {
       throw fromFileError(error, file);

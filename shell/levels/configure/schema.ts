@@ -16,7 +16,7 @@ export const SCHEMA = command({
     const current = workspace.cib.get('validate-with') ?? '';
     if (name === undefined) return { value: { schema: current } };
     if (name === current) return { messages: [{ level: 'info', text: `already using schema ${name}` }] };
-    if (!isKnown(name)) throw new CibError('EINVAL', `schema ${name} does not exist`);
+    if (!isKnown(name)) throw new CibError('ENXIO', `schema ${name} does not exist`);
     workspace.edit((editor) => {
       editor.cib.set('validate-with', name);
       return [];

@@ -88,7 +88,7 @@ export function draftsOfXml(text: string, file?: string, variables?: Variables):
 export function refuseEmpty({ options }: Session, drafts: readonly PlacedDraft[], source: string): void {
   if (drafts.length > 0 || options.force) return;
   const name = source === '-' ? 'standard input' : source;
-  throw new CibError('EINVAL', `${name} has no statements; to delete the configuration, run crm with --force`);
+  throw new CibError('ECANCELED', `${name} has no statements; to delete the configuration, run crm with --force`);
 }
 
 /** With sorting off, the text shows the order of the resources, so the user may expect a new order to be stored. */

@@ -4,7 +4,7 @@ import { restoreObjects } from '../../../lib/editing/workspace.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
+import { noteStaged, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 
 type Direction = 'undo' | 'redo';
@@ -23,6 +23,7 @@ function nothingStaged({ env }: Session, problem: string, alternative: string): 
 async function step(name: Direction, session: Session): Promise<CommandResult<never>> {
   const label = (await session.workspace())[name]();
   if (label === undefined) throw nothingStaged(session, `no staged edit to ${name}`, `${name} <revision>`);
+  noteStaged(session);
   // The step is restored with its original base, which can create or remove a conflict with the cluster.
   return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
 }

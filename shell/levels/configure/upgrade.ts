@@ -17,7 +17,7 @@ export const UPGRADE = command({
     const workspace = await session.workspace();
     const current = workspace.cib.get('validate-with') ?? '';
     if (!force && !session.options.force && current !== '' && !OBSOLETE_SCHEMAS.test(current)) {
-      throw new CibError('EINVAL', `${current} is still supported: use force to upgrade anyway`);
+      throw new CibError('ECANCELED', `${current} is still supported: use force to upgrade anyway`);
     }
     if (workspace.isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     const isLive = (await session.cib()).backend === 'live';

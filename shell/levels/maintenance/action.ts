@@ -6,7 +6,7 @@ import { SHELL_STANDARDS } from '../../../lib/agents/shell-run.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { type AgentOutcome, MONITOR_STATES, runOn, stagedPrimitives } from '../../agents/run.js';
 import type { CommandResult, Message } from '../../level.js';
-import { failure } from '../../result.js';
+import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { nodeName } from '../node/names.js';
 
@@ -25,11 +25,11 @@ export async function runAction(
 ): Promise<CommandResult<ActionRun>> {
   const [primitive] = resource.name === 'primitive' ? await stagedPrimitives(session, [resource.id ?? '']) : [];
   if (!primitive || !SHELL_STANDARDS.has(primitive.agent.class))
-    return failure(`Calling '${action}' for resource not supported`);
+    return rejection('invalid', `Calling '${action}' for resource not supported`);
   const agent = agentName(primitive.agent.class, primitive.agent.provider, primitive.agent.type);
   const { actions } = await readAgent(agent, session.env);
   if (!['meta-data', 'validate-all', ...actions.map(({ name }) => name)].includes(action))
-    return failure(`action '${action}' not supported by ${agentText(agent)}`);
+    return rejection('invalid', `action '${action}' not supported by ${agentText(agent)}`);
   const intervalMs = action === 'monitor' ? monitorIntervalOf(primitive) : 0;
   const results = await onEach(nodes ?? [session.host], async (node): Promise<ActionRun> => {
     const call = agentCall(primitive, nodes ? node : await nodeName(session), action, intervalMs);

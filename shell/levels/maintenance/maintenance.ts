@@ -147,7 +147,7 @@ const ACTION = command({
       return runAction(found.element, action, session, members.map(({ element }) => element.get('uname') ?? '').sort());
     }
     if (ssh === undefined && !STATELESS_ACTIONS.has(action)) await checkRunsHere(session, id);
-    if (action === 'start' && !(await confirmStart(session, id))) return { failed: true };
+    if (action === 'start' && !(await confirmStart(session, id))) return { failed: true, reason: 'refused' };
     return runAction(found.element, action, session);
   },
 });

@@ -21,6 +21,7 @@ export const MAINTENANCE = command({
     const ok = await editNow(session, async (workspace) => {
       const isRemote = remoteNodesIn(workspace.cib).includes(name);
       if (!workspace.findNode(name) && !isRemote) {
+        session.answer?.failWith('not-found');
         session.say('error', `Node '${name}' not found in CIB`);
         session.say('error', `Failed to update node attributes for ${name}`);
         return false;

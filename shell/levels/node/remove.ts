@@ -7,7 +7,7 @@ import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { safeguardOf } from '../../outcome/change.js';
-import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
+import { failure, rejection, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { beforeRequests, changeByTool, committingCib } from '../edits.js';
@@ -76,7 +76,7 @@ export const CLEARSTATE = command({
     // started only Corosync.
     if (TRUE.test(state?.get('in_ccm') ?? '') && state?.get('expected') !== 'member') {
       const text = `Node is offline according to Pacemaker, but online according to corosync. First shut down node '${name}'`;
-      return { messages: [{ level: 'warning', text }], failed: true };
+      return { messages: [{ level: 'warning', text }], failed: true, reason: 'refused' };
     }
     // The status in a file or shadow copy may be stale, so a running node could be recorded as fenced.
     if ((await session.cib()).backend !== 'live') {
@@ -118,9 +118,10 @@ export const FENCE = command({
     const { currentState } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     // A request that cannot be carried out would leave the node unclean, and fence it whenever fencing is set up.
-    if (!cluster.haveFencing) return failure('fence command requires fence device configured and running');
+    if (!cluster.haveFencing) return rejection('refused', 'fence command requires fence device configured and running');
     if (!isRemote(found) && !cluster.options.fencingEnabled) {
-      return failure(
+      return rejection(
+        'refused',
         `cannot fence ${name}: fencing is disabled (stonith-enabled=false); stonith_admin --reboot works regardless`,
       );
     }

@@ -15,7 +15,7 @@ import { nodeNamed, nodeNamesIn, nodesOf, setAttribute, spelledAsIn } from '../.
 import { many, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { failure, remarks } from '../../result.js';
+import { rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { beforeRequests, committingCib } from '../edits.js';
 import { wholeCib } from '../schedule.js';
@@ -51,7 +51,7 @@ async function editNodes(
 ): Promise<CommandResult> {
   const all = words.includes('--all');
   const named = words.filter((text) => text !== '--all');
-  if (all && named.length > 0) return failure(`node.${verb}: Should either use --all or specific node(s)`);
+  if (all && named.length > 0) return rejection('invalid', `node.${verb}: Should either use --all or specific node(s)`);
   const { changeCib } = await import('../../../lib/editing/workspace.js');
   const client = await session.cib();
   const current = await queryCib(client);
@@ -59,7 +59,7 @@ async function editNodes(
   if (!all && named.length === 0) named.push(await nodeName(session));
   const targets = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
   const unknown = targets.filter((name) => !known.includes(name));
-  if (unknown.length > 0) return failure(`Node "${unknown.join(', ')}" is not in the cluster`);
+  if (unknown.length > 0) return rejection('not-found', `Node "${unknown.join(', ')}" is not in the cluster`);
   const mayChangeTransient = setsTransient || hasTransientStandby(current);
   const planned = client.backend === 'live' && mayChangeTransient ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);

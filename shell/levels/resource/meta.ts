@@ -26,6 +26,7 @@ export const setMeta = (session: Session, ids: readonly string[], name: string, 
     for (const id of ids) {
       const resources = resourcesOf(workspace, id);
       if (resources.length === 0) {
+        session.answer?.failWith('not-found');
         session.say('error', `Resource not found: ${id}`);
         return false;
       }

@@ -5,7 +5,7 @@ import type { CommitEdits } from '../../../lib/editing/workspace.js';
 import { type Grammar, optional, sequence } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { failure, remarks } from '../../result.js';
+import { rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node as nodeArgument, resource } from '../arguments.js';
 import { commitNow } from '../edits.js';
@@ -81,7 +81,10 @@ async function constrain(
     if (action === 'ban' && !session.answer) session.narrate(`${banLines(relocated.ban).join('\n')}\n`);
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'already') throw error;
-    return failure(`${id} already runs on ${node}: nothing was changed (\`force\` creates the constraint anyway)`);
+    return rejection(
+      'refused',
+      `${id} already runs on ${node}: nothing was changed (\`force\` creates the constraint anyway)`,
+    );
   }
   const place = node === undefined ? '' : ` to ${node}`;
   const result = remarks(

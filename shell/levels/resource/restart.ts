@@ -3,7 +3,7 @@ import type { Presence } from '../../../lib/editing/live.js';
 import { many } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { reportingOf } from '../../outcome/change.js';
-import { failure } from '../../result.js';
+import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
 import { resource } from '../arguments.js';
@@ -35,9 +35,10 @@ export const RESTART = command({
     const selected = [...running, ...toStart];
     for (const id of selected) {
       const part = unmanagedPart(cluster, id);
-      if (part !== undefined) return failure(`cannot restart ${id}: ${part === id ? 'it' : part} is unmanaged`);
+      if (part !== undefined)
+        return rejection('refused', `cannot restart ${id}: ${part === id ? 'it' : part} is unmanaged`);
     }
-    if (selected.length === 0) return failure(`cannot restart ${ids.join(', ')}: not running`);
+    if (selected.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
     for (const id of ids.filter((each) => !selected.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }

@@ -4,7 +4,7 @@ import { many, word } from '../../grammar/argument.js';
 import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { reportingOf } from '../../outcome/change.js';
-import { failure } from '../../result.js';
+import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { resource } from '../arguments.js';
@@ -44,7 +44,8 @@ export const STOP = command({
 async function setRole(session: Session, id: string, role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
   const found = workspace.findResource(id);
-  if (!found || !resourceView(found.element).hasPromotedRole) return failure(`${id} is not a promotable resource`);
+  if (!found || !resourceView(found.element).hasPromotedRole)
+    return rejection(found ? 'invalid' : 'not-found', `${id} is not a promotable resource`);
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
   if (!(await changeByTool(session, 'crm_resource', change))) return { failed: true };

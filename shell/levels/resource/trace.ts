@@ -60,6 +60,7 @@ const editPrimitive = (
   editNow(session, (workspace) => {
     const object = workspace.findResource(id);
     if (object?.element.name !== 'primitive') {
+      session.answer?.failWith(object ? 'invalid' : 'not-found');
       session.say('error', object ? `element ${id} is not a primitive resource` : `resource ${id} does not exist`);
       return false;
     }

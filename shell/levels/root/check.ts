@@ -80,7 +80,7 @@ export const CHECK = command({
     if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
     const findings = await checkFiles(offline, words, await readVariables(options.vars));
     const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
-    if (session.options.format !== 'text') return { value: findings, failed };
+    if (session.options.format !== 'text') return { value: findings, failed, reason: 'invalid' };
     session.console.out(findingsText(findings, session));
     return { failed };
   },

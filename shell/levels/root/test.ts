@@ -147,6 +147,7 @@ export const TEST = command({
   name: 'test',
   readsStatus: true,
   previews: false,
+  isUnguardable: (words) => words.includes('--live'),
   summary: 'Test failover scenarios from a file, by simulation, in a lab or live',
   help: HELP,
   examples: [

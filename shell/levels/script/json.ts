@@ -85,6 +85,7 @@ const REQUEST: Grammar<string> = {
 
 export const JSON_COMMAND = command({
   name: 'json',
+  isUnguardable: () => true,
   summary: 'Run a JSON API request',
   help:
     'A request is a JSON array; the response is one JSON object per line. Requests: ["list"], ["show", <name>], ' +

@@ -15,6 +15,7 @@ import { catalogOf } from './catalog.js';
 
 export const RUN = command({
   name: 'run',
+  isUnguardable: () => true,
   summary: 'Run a script',
   help:
     'Runs on all nodes, or on those in nodes=<a>,<b>. dry_run=yes only shows the actions. action=<number> with ' +

@@ -84,3 +84,16 @@ t.test('--rollback-on-failure refuses to manage resources again', async (t) => {
     t.match(await cluster.run(`crm --rollback-on-failure ${resume}`), { status: 1, output: /manage resources again/ });
   }
 });
+
+t.test('--no-interrupt holds if a concurrent edit conflicts with the plan of a tool', async (t) => {
+  for (let at = 0, requests = 1; at < requests; at++) {
+    const cluster = shop(t);
+    requests = 0;
+    const step = async () => {
+      if (requests++ === at) await cluster.run('crm resource meta db set target-role Started');
+    };
+    await cluster.run('crm --no-interrupt resource meta db set target-role Stopped', { step });
+    cluster.finish();
+    t.same(cluster.actions, [], `conflict before request ${at}`);
+  }
+});

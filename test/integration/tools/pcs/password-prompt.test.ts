@@ -13,9 +13,9 @@ for (const [runtime, program] of Object.entries(PROGRAMS)) {
       const terminal = new Terminal([...program, 'host', 'auth', '127.0.0.1', '-u', 'hacluster'], { env, cwd });
       t.teardown(() => terminal.close());
       await terminal.shows('Password:');
-      await terminal.dialogue([key, 'Interrupted']);
+      terminal.type(key);
       t.equal(await terminal.ended, 1);
-      t.notMatch(terminal.raw, 'internal error');
+      t.match(terminal.raw, 'Error: Interrupted');
     });
   }
 }
