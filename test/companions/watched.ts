@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Test } from 'tap';
 import { repository } from '../harness/repository.js';
+import { lastJournalLines } from '../harness/systemd.js';
 import { HOSTS } from './pacemaker.js';
 import { Site } from './site.js';
 
@@ -33,7 +34,11 @@ export class WatchedSite extends Site {
 
   /** Run lines that have to succeed. */
   must(t: Test, node: string, ...lines: readonly string[]): void {
-    for (const line of lines) t.match(this.on(node, `${line} && echo fine`), /fine\n$/, `${node}: ${line}`);
+    for (const line of lines) {
+      const said = this.on(node, `${line} && echo fine`);
+      const journals = said.endsWith('fine\n') ? [] : this.reset.map(lastJournalLines);
+      t.match(journals.join('') + said, /fine\n$/, `${node}: ${line}`);
+    }
   }
 
   /** Make a cluster whose resource `web` likes node3, and then node1. @param sbd options of `crm cluster init` */

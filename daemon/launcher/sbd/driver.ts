@@ -146,7 +146,10 @@ export class SbdDriver {
   private async query(client: QbClient, request: Packet): Promise<void> {
     const health = await this.observer.health();
     const quorate = health.quorate && this.host.isQuorate();
-    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate }, ...this.nodeNames)));
+    // The node is offline once its controller has left. sbd would stop feeding the watchdog at once, while the other
+    // daemons are still stopping. For a pending node it first waits as long as for a lost quorum.
+    const state = health.state === 'offline' && this.host.state() === 'shutting_down' ? 'pending' : health.state;
+    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate, state }, ...this.nodeNames)));
   }
 
   private readonly launcher: QbService = {
