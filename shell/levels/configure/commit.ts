@@ -5,18 +5,20 @@ import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
-import { commitNothing, commitReviewed, Declined, isInteractive, transactionSettings } from '../review.js';
-
-interface CommitRequest extends CommitWords {
-  /** The user has already accepted any interruption of resources. */
-  readonly acceptsInterruption?: boolean;
-}
+import {
+  commitNothing,
+  commitReviewed,
+  Declined,
+  isInteractive,
+  type ReviewOptions,
+  transactionSettings,
+} from '../review.js';
 
 /**
  * Verify and commit the edits. Errors stop the commit unless it is forced, or confirmed on a terminal.
  * @returns whether it succeeded
  */
-export async function commitEdits(session: Session, request: CommitRequest): Promise<boolean> {
+export async function commitEdits(session: Session, request: ReviewOptions): Promise<boolean> {
   const workspace = await session.workspace({ showsConflicts: false });
   if (!workspace.isChanged && request.confirmWithin === undefined) {
     session.say('info', 'apparently there is nothing to commit');
@@ -64,7 +66,7 @@ async function reportFailure(session: Session, error: CibError): Promise<void> {
 
 const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment', 'test'];
 
-const REQUEST: Grammar<CommitRequest> = {
+const REQUEST: Grammar<CommitWords> = {
   usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]] [comment <text>] [test <file>]',
   read: (reader, session) => commitWords(reader, session, WORDS),
 };

@@ -15,7 +15,7 @@ import { readTexts, type SourceText } from '../../syntax/read.js';
 interface Source {
   readonly xml?: boolean;
   /** The name to use in errors. */
-  readonly file?: string;
+  readonly file?: string | undefined;
   /** The objects that the text lacks are deleted. */
   readonly replaces?: boolean;
   readonly variables?: Variables | undefined;

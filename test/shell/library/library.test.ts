@@ -100,12 +100,12 @@ t.test('an error has a code, and changes nothing', async (t) => {
     ['conflict', () => transaction.commit({ ifPlan: '0123456789ab' })],
   ];
   for (const [code, call] of cases)
-    await t.rejects(call(), { name: 'MetronomeError', code, changed: false }, String(call));
+    await t.rejects<unknown>(call(), { name: 'MetronomeError', code, changed: false }, String(call));
   t.match(await transaction.commit(), { changed: false });
   await transaction.update('primitive new ocf:own:App params typo=1');
   t.match(await transaction.verify(), { accepted: false });
   for (const call of [() => transaction.plan(), () => transaction.commit()])
-    await t.rejects(call(), { code: 'invalid', message: /typo/, findings: [{ object: 'new' }] });
+    await t.rejects<unknown>(call(), { code: 'invalid', message: /typo/, findings: [{ object: 'new' }] });
   t.equal(saved(), before);
   t.match(await transaction.commit({ force: true }), { changed: true });
   await transaction.update('primitive new ocf:own:App params other=1');
@@ -125,7 +125,7 @@ t.test('transactions merge, or conflict', async (t) => {
   ]);
   await Promise.all([a.commit(), b.commit()]);
   for (const call of [() => c.verify(), () => c.plan(), () => c.commit()])
-    await t.rejects(call(), { code: 'conflict' });
+    await t.rejects<unknown>(call(), { code: 'conflict' });
   t.same(
     ['text', 'priority', 'password'].map((name) => valuesIn(saved(), name)),
     [['a'], ['5'], []],
