@@ -3,6 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
+import type { Renames } from '../../cib/merge/recorded.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
@@ -24,6 +25,7 @@ export interface ScheduledChange {
   readonly base: Element;
   before(): Cluster;
   readonly after: Cluster;
+  readonly renames?: Renames | undefined;
 }
 
 export const exposureFinder =
@@ -31,7 +33,10 @@ export const exposureFinder =
   async (change: ScheduledChange): Promise<Exposure[]> =>
     addedExposures(change, await votesOf(context, change.after));
 
-export function addedExposures({ base, before, after }: ScheduledChange, votes: QuorumVotes | undefined): Exposure[] {
+export function addedExposures(
+  { base, before, after, renames }: ScheduledChange,
+  votes: QuorumVotes | undefined,
+): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
   const ids = after.options.placementStrategy === 'default' ? relatedIds(base, after.cib) : undefined;
@@ -45,12 +50,14 @@ export function addedExposures({ base, before, after }: ScheduledChange, votes: 
     harmful.map(({ failure }) => failure.node),
   );
   const names = new ResourceNames(after);
+  const newIds = new Map(renames);
   return harmful.flatMap((consequence) => {
     const { failure, stalled, losesQuorum } = consequence;
     const old = earlier.find((each) => each.failure.node === failure.node);
     // Losing this node already cost quorum before the change, so the outage is not new.
     if (losesQuorum && old?.losesQuorum) return [];
-    const resources = outagesIn(consequence).filter((service) => !old || !outagesIn(old).includes(service));
+    const known = new Set(old && outagesIn(old).map((service) => newIds.get(service) ?? service));
+    const resources = outagesIn(consequence).filter((service) => !known.has(service));
     // Compare stalls only for the whole cluster: a restricted CIB may have no resources, and then needs no fencing.
     const isNewStall = !ids && stalled !== undefined && old?.stalled === undefined;
     const reason = stalled ?? (losesQuorum ? 'the cluster has no quorum' : undefined);

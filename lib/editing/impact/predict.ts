@@ -69,7 +69,7 @@ export async function predict(
     if (installed && stop)
       impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
     const deferred = await deferredEffects(base, after, runs.summary);
-    const exposures = await findExposures?.({ base, before, after });
+    const exposures = await findExposures?.({ base, before, after, renames });
     const whole: Impact = {
       ...impact,
       ...(deferred.length > 0 && { deferred }),

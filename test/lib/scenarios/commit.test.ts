@@ -134,3 +134,11 @@ t.test('nodes, quorum and failures follow the events of a scenario', async (t) =
     said: 'monitor of site failed on node1',
   });
 });
+
+t.test('a rename does not make a single point of failure new', async (t) => {
+  const { run, step } = await running(t, {}, `${SITE}\n${PIN}`);
+  await run('configure', 'rename ip address', 'rename job task', 'location new task rule -inf: #uname ne node2');
+  t.same((await step('plan')).said.match(/(?<=new single point of failure: ).*/g), [
+    'if node2 fails, task would not be recovered',
+  ]);
+});
