@@ -427,6 +427,11 @@ export class Session implements SetupContext {
     if (this.isOnTerminal) this.heldWarnings ??= [];
   }
 
+  /** Take over the delayed warnings of a fork whose plan this session prints. */
+  adoptWarnings(fork: Session): void {
+    if (fork.heldWarnings) (this.heldWarnings ??= []).push(...fork.heldWarnings.splice(0));
+  }
+
   releaseWarnings(): void {
     for (const text of this.heldWarnings ?? []) this.console.err(text);
     this.heldWarnings = undefined;

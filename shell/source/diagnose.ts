@@ -16,6 +16,7 @@ import { pointAt } from './places.js';
 import { restatedOptions } from './restated.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
+import { unreplacedVariables } from './unreplaced.js';
 
 export interface Diagnosis {
   /** Sorted by place. */
@@ -52,6 +53,7 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
     loadErrors(loaded),
     restatedOptions(entries, ignoredAdvice(surroundings.env)),
     configuration.flatMap(misjoinedLines),
+    configuration.flatMap(unreplacedVariables),
     await uncheckedAgents(entries, workspace, surroundings),
   ];
   // The scheduler needs a valid configuration, so the statements that violate the schema are left out next time.

@@ -9,6 +9,7 @@ export const CODES = {
   'continuation-missing': ['error', 'A lost backslash or a blank line cuts a statement in two.'],
   'comment-continued': ['error', 'A comment ends in a backslash, and so hides the next statement.'],
   'words-merged': ['warning', 'A backslash without a space before it joins two words.'],
+  'variable-not-replaced': ['note', 'A file seems to use variables, but `--vars` was not given.'],
   'definition-duplicate': ['error', 'An object is defined twice, or two files give an option different values.'],
   'statement-invalid': ['error', 'A statement cannot be added to the configuration.'],
   'agent-not-checked': ['note', "An agent's metadata is not available. A warning if an agent has a similar name."],

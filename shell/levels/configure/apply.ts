@@ -11,6 +11,7 @@ import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
+import { unreplacedVariables } from '../../source/unreplaced.js';
 import { readVariables } from '../../source/variable-files.js';
 import { reportDeadline } from '../commit-words.js';
 import { isAtPrompt } from '../edits.js';
@@ -118,6 +119,7 @@ async function planOnSnapshot(session: Session, snapshot: string, request: Reque
   try {
     return await applyFiles(offline, request);
   } finally {
+    session.adoptWarnings(offline);
     await offline.close();
   }
 }
@@ -132,6 +134,8 @@ async function applyFiles(session: Session, request: Request): Promise<Result> {
   // A generator that fails leaves an empty file.
   const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
+  for (const { file, line, column, message } of sources.flatMap(unreplacedVariables))
+    session.say('warning', `${file}:${line}:${column}: ${message}`);
   const drafts = await readDesired(session, workspace, sources, paths.join(', '));
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));

@@ -112,3 +112,27 @@ t.test('apply --plan --snapshot plans against that file, and changes nothing', a
   t.match(output(), '--snapshot requires --plan');
   t.equal(readFileSync(join(directory, 's.xml'), 'utf8'), SMALL);
 });
+
+t.test('a plan on a snapshot prints its warnings on a terminal too', async (t) => {
+  const directory = t.testdir({ 'a.crm': `primitive a Web op start timeout=1s${NO_FENCING}` });
+  const { run, output, file } = withAgent(directory, { rows: 24 });
+  await run(`configure apply ${directory}/a.crm --plan --snapshot ${file}`);
+  t.match(output(), /\+ primitive a .*WARNING: .*timeout/s);
+});
+
+t.test('forgotten values are reported, and fail nothing', async (t) => {
+  const { run, output } = start(t, {
+    'a.crm': `primitive a Web \\\n params password=x\${Hunter} state=\${Hunter}${NO_FENCING}`,
+    'shell.crm': `# \${A}\nprimitive a Web state="echo \${A}" password=\${HA_RSCTMP}/a op start timeout=20s description=$\${A}${NO_FENCING}`,
+    'v.env': 'Hunter=1',
+  });
+  for (const [command, expected] of [
+    ['check --strict', /a\.crm:2:9: note: .*--vars/],
+    ['configure apply', /WARNING: .*a\.crm:2:9: .*--vars/],
+  ] as const) {
+    t.ok(await run(`${command} ./a.crm`));
+    t.match(output(), expected);
+    for (const words of ['./a.crm --vars ./v.env', './shell.crm']) t.ok(await run(`${command} ${words}`));
+    t.notMatch(output(), '--vars');
+  }
+});

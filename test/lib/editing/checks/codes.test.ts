@@ -60,6 +60,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'syntax-invalid': file('primitve a Web'),
   'continuation-missing': file('primitive a Web\n  op monitor interval=10s'),
   'comment-continued': file('# off \\\nprimitive a Web'),
+  'variable-not-replaced': file(`primitive a Web params state=\${STATE}`),
   'words-merged': file('primitive a Web params state=x\\\n  port=1'),
   'definition-duplicate': file(PAIR + PAIR),
   'statement-invalid': file(`${PAIR}group g a; group h a`),
