@@ -1,9 +1,9 @@
 /** The types of the library's results, from the shapes of crm's JSON. */
 
 import { COLUMNS, type TableName } from '../lib/status/rows/columns.js';
-import { object, type Shape } from '../shell/answer/shape.js';
+import { flag, LINES, maybe, object, type Shape, text } from '../shell/answer/shape.js';
 import { EFFECT_OUTPUT } from '../shell/levels/configure/impact.js';
-import { EVENT_OUTPUT } from '../shell/levels/history/events.js';
+import { EVENT_MEMBERS } from '../shell/levels/history/events.js';
 import { CHECK } from '../shell/levels/root/check.js';
 import { tableShape } from '../shell/levels/root/get.js';
 import { OUTCOME_OUTPUT } from '../shell/outcome/shape.js';
@@ -13,6 +13,19 @@ const SCALARS = { number: 'number', flag: 'boolean', anything: 'unknown' } as co
 
 const itemOf = (shape: Shape): Shape => (shape.kind === 'list' ? shape.of : shape);
 
+const optional = (shape: Shape, ...names: string[]): Record<string, Shape> =>
+  Object.fromEntries(names.map((name) => [name, maybe(shape)]));
+
+/** The fields of events that docs/library.md promises. */
+const EVENT_FIELDS = object(
+  {
+    ...optional(text(), 'resource', 'action', 'target', 'result', 'reason', 'version', 'user', 'comment', 'outcome'),
+    ...optional(flag(), 'failed', 'succeeded', 'quorate', 'lost'),
+    ...optional(LINES, 'changed'),
+  },
+  'Its fields depend on the kind',
+);
+
 /** The text of shell/library/results.ts. */
 export function libraryTypes(): string {
   const tables = Object.keys(COLUMNS) as TableName[];
@@ -20,7 +33,7 @@ export function libraryTypes(): string {
     Rows: object(Object.fromEntries(tables.map((name) => [name, itemOf(tableShape(name))]))),
     Plan: PREVIEW.output,
     Outcome: OUTCOME_OUTPUT,
-    ClusterEvent: EVENT_OUTPUT,
+    ClusterEvent: object({ ...EVENT_MEMBERS, event: maybe(EVENT_FIELDS) }),
     Diagnostic: itemOf(CHECK.output as Shape),
   };
   const shapes = new Map(Object.entries({ ...exported, Effect: EFFECT_OUTPUT }));

@@ -215,8 +215,23 @@ export interface ClusterEvent {
   /** Event description */
   text: string;
   kind: string;
-  /** Structured event data */
-  event?: Record<string, unknown>;
+  /** Its fields depend on the kind */
+  event?: {
+    resource?: string;
+    action?: string;
+    target?: string;
+    result?: string;
+    reason?: string;
+    version?: string;
+    user?: string;
+    comment?: string;
+    outcome?: string;
+    failed?: boolean;
+    succeeded?: boolean;
+    quorate?: boolean;
+    lost?: boolean;
+    changed?: Array<string>;
+  };
 }
 
 export interface Diagnostic {

@@ -43,16 +43,19 @@ const emptyNotice = (found: Entries, names: readonly string[]): Message[] =>
 export const lineOf = (entry: string | DescribedEvent): string =>
   typeof entry === 'string' ? entry : eventLine(entry);
 
-export const EVENT_OUTPUT = object({
+export const EVENT_MEMBERS = {
   time: text('Time on the clock of the first node'),
   nodes: list('node', text(), 'Nodes that logged the event'),
   text: text('Event description'),
   kind: text(),
   event: maybe(byName(anything(), 'Structured event data')),
-});
+};
 
 const asTimeline = {
-  output: either(list('event', EVENT_OUTPUT), { ...LINES, about: 'Log lines, if no structured events are available' }),
+  output: either(list('event', object(EVENT_MEMBERS)), {
+    ...LINES,
+    about: 'Log lines, if no structured events are available',
+  }),
   render: { text: (entries: Entries) => entries.map((one) => `${lineOf(one)}\n`).join('') },
 };
 

@@ -123,6 +123,6 @@ export const EXPECT = command<Input, Verdict>({
     const { problem, why, hasWaited } = unmet;
     session.say('error', `expectation not met${hasWaited ? ` within ${timeout}` : ''}: ${problem}`);
     if (why && session.options.format === 'text') session.console.err(`\n${why}`);
-    return { failed: true, value: { holds: false, problem, why } };
+    return { failed: true, reason: hasWaited ? 'timeout' : 'failed', value: { holds: false, problem, why } };
   },
 });

@@ -141,7 +141,7 @@ t.test('on a running cluster', async (t) => {
     ['--opt core.idle_timeout=5 --follow resource stop web', 'timeout'],
     ['-w resource stop other', 'failed'],
     ['--follow resource stop other', 'failed'],
-    ['expect db stopped --timeout 2s', 'failed'],
+    ['expect db stopped --timeout 2s', 'timeout'],
   ];
   for (const [line, reason] of cases) {
     const cluster = shop(t);
