@@ -95,10 +95,14 @@ export async function answer(
 export async function concluded(session: Session, action: () => Promise<LineResult>): Promise<LineResult> {
   const change: LineChange = {};
   session.change = change;
-  const result = await action();
-  if (!change.hasCommitted || reportingOf(session) === undefined) return result;
-  throwIfInterrupted();
-  return (await import('./outcome/conclude.js')).conclude(session, result);
+  try {
+    const result = await action();
+    if (!change.hasCommitted || reportingOf(session) === undefined) return result;
+    throwIfInterrupted();
+    return await (await import('./outcome/conclude.js')).conclude(session, result);
+  } finally {
+    if (change.log) await (await import('./outcome/observe.js')).closeLog(change);
+  }
 }
 
 /** Run a non-empty line. */

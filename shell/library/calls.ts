@@ -4,6 +4,7 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
 import { basename } from 'node:path';
 import { fromFileError } from '../../cib/result/error.js';
@@ -62,6 +63,8 @@ export const asCommand =
 function abortWith(controller: AbortController, signal: AbortSignal | undefined): () => void {
   const abort = (): void => controller.abort(signal?.reason);
   if (signal?.aborted) abort();
+  // Node prints a warning if more than ten calls share a signal.
+  if (signal) setMaxListeners(0, signal);
   signal?.addEventListener('abort', abort);
   return () => signal?.removeEventListener('abort', abort);
 }

@@ -11,7 +11,7 @@ import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { awaitGoals } from '../wait.js';
 import { EXIT_FAILED_CHANGE, type LineChange, reportingOf } from './change.js';
-import { closeLog, openLog } from './observe.js';
+import { openLog } from './observe.js';
 import { followAtPrompt } from './prompt.js';
 import { followerContext, paintedLines, showPlan } from './reporting.js';
 import { OUTCOME_OUTPUT } from './shape.js';
@@ -33,8 +33,6 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
     if (!(error instanceof CibError)) throw error;
     report(session, error);
     return failed(change.written?.version && reportingOf(session) === 'follow' ? EXIT_FAILED_CHANGE : 1);
-  } finally {
-    await closeLog(change);
   }
 }
 

@@ -78,9 +78,12 @@ export async function readState(reading: CibReader): Promise<State> {
 
 /** Connect for --cleanup, --refresh or --fail. @throws Fault if a daemon is not running */
 export async function connectDaemons(client: CibClient, context: Context): Promise<HistoryDaemons> {
+  let controller: HistoryDaemons['controller'] | undefined;
   try {
-    return { client, controller: await context.controller(), attributes: await context.attributes() };
+    controller = await context.controller();
+    return { client, controller, attributes: await context.attributes() };
   } catch (error) {
+    controller?.close();
     if (!(error instanceof CibError)) throw error;
     throw new Fault('DISCONNECT', 'Error connecting to the controller: Transport endpoint is not connected');
   }

@@ -101,19 +101,25 @@ async function dispatch(command: Command, job: Job): Promise<Exit> {
   const state = await readState({ client, context, report });
   const isLive = command.controller && client.backend === 'live';
   const daemons = isLive ? await connectDaemons(client, context) : undefined;
-  const { findNode } = await import('../../cib/cluster/nodes.js');
-  let node: Node | undefined;
-  if (request.node !== undefined) {
-    node = findNode(state.cluster, request.node);
-    if (!node) throw missing(`Node '${request.node}'`);
+  try {
+    const { findNode } = await import('../../cib/cluster/nodes.js');
+    let node: Node | undefined;
+    if (request.node !== undefined) {
+      node = findNode(state.cluster, request.node);
+      if (!node) throw missing(`Node '${request.node}'`);
+    }
+    const resolved = { ...request, resource: request.resource && actualId(state.cib, request.resource) };
+    const resource =
+      command.match && find(resolved, command, command.match, (id, match) => lookup(state.cluster, id, match));
+    const known = { ...job, request: resolved, client, ...state, node, daemons };
+    if (command.needs === 'cluster') return await (await command.load())({ ...known, resource });
+    if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
+    return await (await command.load())({ ...known, resource });
+  } finally {
+    // An embedding process, such as crm, outlives the command.
+    daemons?.controller.close();
+    daemons?.attributes.close();
   }
-  const resolved = { ...request, resource: request.resource && actualId(state.cib, request.resource) };
-  const resource =
-    command.match && find(resolved, command, command.match, (id, match) => lookup(state.cluster, id, match));
-  const known = { ...job, request: resolved, client, ...state, node, daemons };
-  if (command.needs === 'cluster') return (await command.load())({ ...known, resource });
-  if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
-  return (await command.load())({ ...known, resource });
 }
 
 async function connect(context: Context): Promise<CibClient> {

@@ -87,3 +87,29 @@ t.test('close ends the waits of its own handle only', async (t) => {
     console.log((await started).result.holds);`);
   t.equal(output, 'not-connected not-connected ended\ntrue\n');
 });
+
+t.test('a call closes its connections, wherever it is aborted', async (t) => {
+  const output = await program(`const sockets = [];
+    let aborting, remaining;
+    (await import('node:diagnostics_channel')).subscribe('net.client.socket', ({ socket }) => {
+      sockets.push(socket);
+      if (--remaining === 0) aborting.abort();
+    });
+    for (const line of ['configure set web.meta.priority N', 'resource meta web set priority 1N', 'resource cleanup web'])
+      for (let count = 1; count === 1 || aborting.signal.aborted; count++) {
+        [aborting, remaining] = [new AbortController(), count];
+        await cluster.run(line.replace('N', count).split(' '), { follow: true, signal: aborting.signal })
+          .catch((error) => error.name === 'AbortError' || console.log(error));
+        for (const socket of sockets.splice(0)) {
+          if (socket.writable) console.log('left open:', line, count);
+          socket.destroy();
+        }
+      }`);
+  t.equal(output, '');
+});
+
+t.test('many calls share a signal without a warning', async (t) => {
+  const output = await program(`const { signal } = new AbortController();
+    await Promise.all(Array.from({ length: 12 }, () => cluster.run(['expect', 'quorum'], { signal })));`);
+  t.equal(output, '');
+});
