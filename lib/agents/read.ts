@@ -23,7 +23,10 @@ const END_TAG = '</resource-agent>';
 /** A failure is cached briefly, so that one command does not run a broken agent for each of its resources. */
 const FAILURE_LIFETIME_MS = 10_000;
 
-const metadataCache = new Map<string, { readonly metadata: Promise<AgentMetadata>; expiresAt: number }>();
+const metadataCache = new Map<
+  string,
+  { readonly saved: ReturnType<typeof snapshotAgents>; readonly metadata: Promise<AgentMetadata>; expiresAt: number }
+>();
 
 /**
  * An agent's metadata, cached in memory and on disk.
@@ -34,10 +37,11 @@ export async function readAgent(
   env: Environment,
   timeout = AGENT_TIMEOUT_MS,
 ): Promise<AgentMetadata> {
-  const key = `${snapshotAgents(env) ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)} ${timeout}`;
+  const saved = snapshotAgents(env);
+  const key = `${saved ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)} ${timeout}`;
   const known = metadataCache.get(key);
-  if (known && systemClock.monotonic() < known.expiresAt) return known.metadata;
-  const entry = { metadata: readMetadata(agent, env, timeout).then(parseMetadata), expiresAt: Infinity };
+  if (known && known.saved === saved && systemClock.monotonic() < known.expiresAt) return known.metadata;
+  const entry = { saved, metadata: readMetadata(agent, env, timeout).then(parseMetadata), expiresAt: Infinity };
   metadataCache.set(key, entry);
   try {
     return await entry.metadata;

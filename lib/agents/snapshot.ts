@@ -7,24 +7,34 @@ import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES } from '../os/fs/read.js';
 import { CopyStore } from './stand-ins/store.js';
 
-/** Cached by path, because editing a snapshot does not change its agents. */
-let cached: { readonly file: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
+/** A long-running program may find a newer snapshot at the same path. */
+function revisionOf(file: string): string {
+  try {
+    const { dev, ino, size, ctimeMs } = statSync(file);
+    return `${dev} ${ino} ${size} ${ctimeMs}`;
+  } catch {
+    return file;
+  }
+}
+
+let cached: { readonly key: string; readonly agents: Snapshot['agents'] | undefined } | undefined;
 
 /** @returns undefined if no snapshot is in use */
 export function snapshotAgents(env: Environment): Snapshot['agents'] | undefined {
   const copy = CopyStore.of(env);
   if (copy) {
-    if (cached?.file !== copy.directory) cached = { file: copy.directory, agents: copy.agents };
+    if (cached?.key !== copy.directory) cached = { key: copy.directory, agents: copy.agents };
     return cached.agents;
   }
   const file = env['CIB_file'];
   if (!file) return undefined;
-  if (cached?.file !== file) {
+  const key = revisionOf(file);
+  if (cached?.key !== key) {
     const content = contentOf(file);
     const snapshot = content?.includes(`<${SNAPSHOT_ELEMENT} `)
       ? inFile(file, () => snapshotIn(parseXml(new TextDecoder().decode(content))))
       : undefined;
-    cached = { file, agents: snapshot?.agents };
+    cached = { key, agents: snapshot?.agents };
   }
   return cached.agents;
 }

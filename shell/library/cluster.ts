@@ -1,5 +1,6 @@
 /** A handle on one CIB. */
 
+import { devNull } from 'node:os';
 import { resolve } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
@@ -11,6 +12,7 @@ import type { Outside, Session } from '../session.js';
 import type { Cluster, OpenOptions } from './api.js';
 import { COMMIT_OPTIONS, checkOptions, documentOf, invalid, textOf, variablesOf } from './arguments.js';
 import { asCommand, Calls } from './calls.js';
+import type { Source } from './command.js';
 import { MetronomeError } from './error.js';
 import type { ClusterEvent, Rows } from './results.js';
 
@@ -21,7 +23,9 @@ export async function openCluster(options: OpenOptions, outside?: Outside): Prom
   if ([shadow, file, xml].filter(Boolean).length > 1) throw invalid('expected only one of shadow, file and xml');
   const env = { ...process.env, ...options.env };
   if (shadow ?? file ?? xml) env['CIB_shadow'] = shadow;
-  if (file ?? xml) env['CIB_file'] = file && resolve(file);
+  // Without CIB_file, commands would take XML text for the live cluster, and query its daemons.
+  const path = xml === undefined ? (file ?? env['CIB_file']) : devNull;
+  if (path) env['CIB_file'] = resolve(path);
   const calls = new Calls(
     env,
     xml === undefined ? outside : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
@@ -30,7 +34,7 @@ export async function openCluster(options: OpenOptions, outside?: Outside): Prom
     // The daemon refuses a user only at the first request.
     await (await session.cib()).call({ operation: 'query', options: { noChildren: true } });
   });
-  return handleOf(calls, xml !== undefined);
+  return handleOf(calls, xml ? 'text' : path || env['CIB_shadow'] ? 'copy' : 'live');
 }
 
 function rethrow(thrown: unknown): never {
@@ -47,7 +51,7 @@ async function query<Result>(calls: Calls, read: (session: Session) => Promise<R
   return (await calls.run(asCommand(async (session) => ({ value: await read(session) })))).result as Result;
 }
 
-const handleOf = (calls: Calls, isInMemory: boolean): Cluster => ({
+const handleOf = (calls: Calls, source: Source): Cluster => ({
   async get(name, ...given) {
     if (!Object.hasOwn(COLUMNS, name)) throw invalid(`expected one of ${Object.keys(COLUMNS).join(', ')}`);
     const ids = given.map((id) => textOf(id, 'id'));
@@ -78,7 +82,7 @@ const handleOf = (calls: Calls, isInMemory: boolean): Cluster => ({
     if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
     const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
     const { commandOf } = await import('./command.js');
-    return calls.run(await commandOf(texts, isInMemory), options, calls.session(texts.join(' ')));
+    return calls.run(await commandOf(texts, source), options, calls.session(texts.join(' ')));
   },
   transaction: async () => (await import('./transaction.js')).beginTransaction(calls),
   close: () => calls.close(),

@@ -9,7 +9,7 @@ import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { readCompatibility } from '../../../lib/clients/cib/compatibility.js';
-import { findReadable } from '../../../lib/clients/cib/find.js';
+import { findReadable, queryCib } from '../../../lib/clients/cib/find.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { heuristicsWarnings, mayFenceNothing } from '../../../lib/editing/checks.js';
 import { droppedChanges, failedRollbacks } from '../../../lib/editing/journal.js';
@@ -19,7 +19,7 @@ import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { failure, succeeded } from '../../result.js';
+import { failure, rejection, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { runTool, showTool } from '../../tool.js';
 import { refuseUnknown } from '../arguments.js';
@@ -154,6 +154,11 @@ export const STATUS = command({
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {
       const isShown = await showTool(session, 'crm_mon', args);
+      if (isShown && session.answer.elements.length === 0) {
+        // crm_mon exits with 0 for an unusable file. If the file cannot even be read, this throws the cause.
+        await queryCib(await session.cib());
+        return rejection('invalid', 'status: the CIB is invalid');
+      }
       if (isShown) await showNotices(session, false);
       return succeeded(isShown);
     }

@@ -1,8 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { DOMParser } from '@xmldom/xmldom';
 import t, { type Test } from 'tap';
+import { snapshotElement } from '../../../cib/document/snapshot.js';
+import { serialize } from '../../../cib/xml/serialize.js';
 import { check, type ErrorCode, format, open } from '../../../shell/library/index.js';
 import { bench, SMALL } from '../harness.js';
 
@@ -215,4 +217,61 @@ t.test('check and format work on text', async (t) => {
     [{ line: 2, column: 9 }],
   );
   t.equal(await format(`group   g  \${A} b`), `group g \${A} b\n`);
+});
+
+t.test('a file, a shadow copy and XML text do not act on hosts', async (t) => {
+  const { cluster, env, file, saved } = await setUp(t);
+  await cluster.run(['cib', 'new', 'draft']);
+  for (const source of [{ file }, { shadow: 'draft' }, { xml: saved() }]) {
+    const handle = await open({ ...source, env });
+    for (const line of [
+      'maintenance action app stop',
+      'maintenance maintenance action app stop',
+      'configure rsctest x',
+    ])
+      await t.rejects(
+        handle.run(line.split(' '), { force: true }),
+        { code: 'invalid', message: /live cluster|expected a command/ },
+        line,
+      );
+    await t.resolveMatch(handle.run(['resource', 'meta', 'app', 'set', 'priority', '1'], { follow: true }), {
+      changed: true,
+    });
+  }
+});
+
+t.test('run refuses a line without a command, and the levels that need a session', async (t) => {
+  const { cluster } = await setUp(t);
+  for (const line of ['configure configure', 'configure cibstatus quorum false', 'configure template list'])
+    await t.rejects(cluster.run(line.split(' ')), { code: 'invalid' }, line);
+});
+
+t.test('status fails without a readable CIB', async (t) => {
+  const { cluster, run, env, file } = await setUp(t);
+  await run('configure property enable-acl=true');
+  const { stdout, run: runAs } = bench(join(file, '../ocf'), {
+    env: { ...env, CIB_file: file, CIB_user: 'nobody' },
+    options: { format: 'json' },
+  });
+  await runAs('status');
+  t.match(JSON.parse(stdout()).status, { code: 1, reason: 'denied' });
+  writeFileSync(file, '<cib');
+  await t.rejects(cluster.run(['status']), { code: 'invalid' });
+  rmSync(file);
+  await t.rejects(cluster.run(['status']), { code: 'not-found' });
+});
+
+t.test('a newer snapshot at the same path has its own agents', async (t) => {
+  const snapshot = join(t.testdir(), 'snapshot.xml');
+  for (const name of ['old', 'newer']) {
+    const metadata = `<resource-agent name="App"><parameters><parameter name="${name}"/></parameters></resource-agent>`;
+    const agents = new Map([['ocf:own:App', metadata]]);
+    const element = serialize(snapshotElement({ agents, omitted: [], votes: undefined }));
+    writeFileSync(snapshot, SMALL.replace('<status/>', `<status>${element}</status>`));
+    const found = await check(`property fencing-enabled=false\nprimitive a ocf:own:App params ${name}=1`, { snapshot });
+    t.strictSame(
+      found.filter(({ severity }) => severity === 'error'),
+      [],
+    );
+  }
 });
