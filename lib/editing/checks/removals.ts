@@ -1,7 +1,9 @@
+import { booleanValue } from '../../../cib/options/boolean.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { sectionIn } from '../../../cib/view/view.js';
+import { sectionIn, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
+import type { Presence } from '../live/state.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { FindingCode } from './codes.js';
@@ -27,7 +29,15 @@ export async function removalFindings(
   const { cluster } = state;
   const active = activeResources(cluster);
   const { maintenanceMode, stopRemovedResources } = cluster.options;
-  const fate = maintenanceMode || !stopRemovedResources ? 'will be left as an orphan' : 'will be stopped';
+  const leavesOrphans = maintenanceMode || !stopRemovedResources || isUnmanagedByDefault(workspace.cib, now);
+  const fateOf = (id: string, { nodes, isUnmanaged }: Presence): string => {
+    const isInMaintenance = (node: string) => cluster.nodesByName.get(node.toLowerCase())?.maintenance;
+    if (leavesOrphans || [...nodes].every(isInMaintenance)) return 'will be left as an orphan';
+    if (!isUnmanaged) return 'will be stopped';
+    const renamed = workspace.renames.find(([from]) => from === id)?.[1];
+    const restart = renamed ? `; ${renamed} will not start while it is unmanaged` : '';
+    return `will be stopped although it is unmanaged or in maintenance, without waiting for its group or dependants${restart}; cluster-wide \`maintenance on\` prevents the stop`;
+  };
   const findings = removed.flatMap((id): CheckFinding[] => {
     const presence = active.get(id);
     if (!presence) return [];
@@ -40,7 +50,12 @@ export async function removalFindings(
         },
       ];
     if (!presence.isBlocked)
-      return [{ ...finding('removes-running', `resource ${id} is running on ${nodes} and ${fate}`), object: id }];
+      return [
+        {
+          ...finding('removes-running', `resource ${id} is running on ${nodes} and ${fateOf(id, presence)}`),
+          object: id,
+        },
+      ];
     const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first, or use force`;
     return [{ ...refusal('removes-blocked', text), object: id }];
   });
@@ -52,6 +67,14 @@ export async function removalFindings(
       'this erases the configuration while resources are running: stop them first, or use force',
     ),
   ];
+}
+
+/** An orphan loses its own meta attributes, but the defaults still apply to it. */
+function isUnmanagedByDefault(cib: Element, now: Date): boolean {
+  const section = sectionIn(cib, 'rsc_defaults');
+  const defaults = section && settingsOf(section, 'meta_attributes');
+  const flag = (name: string) => booleanValue(defaults?.at(name, { now: now.getTime() }) ?? '');
+  return flag('is-managed') === false || flag('maintenance') === true;
 }
 
 const refusal = (code: FindingCode, text: string): CheckFinding => ({ code, level: 'error', text, serious: true });

@@ -22,6 +22,8 @@ export interface Presence {
   readonly failedOn: Set<string>;
   /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
   isBlocked: boolean;
+  /** An active part is unmanaged or in maintenance mode. */
+  isUnmanaged: boolean;
 }
 
 /** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
@@ -30,10 +32,16 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
   for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
     const id = resource.xml.id ?? resource.id;
     for (const { primitive, place, state } of instancesWithin(resource)) {
-      const presence = active.get(id) ?? { nodes: new Set(), failedOn: new Set(), isBlocked: false };
+      const presence = active.get(id) ?? {
+        nodes: new Set(),
+        failedOn: new Set(),
+        isBlocked: false,
+        isUnmanaged: false,
+      };
       presence.nodes.add(place.name);
       if (state === 'failed') presence.failedOn.add(place.name);
       presence.isBlocked ||= primitive.blocked && state === 'failed';
+      presence.isUnmanaged ||= !primitive.managed;
       active.set(id, presence);
     }
   }

@@ -13,7 +13,7 @@ import { Workspace } from '../../../../lib/editing/workspace.js';
 import { checkNodeNamedAsCommand } from '../../../../shell/levels/configure/mistakes.js';
 import { parseContextFor } from '../../../../shell/syntax/context.js';
 import { readText } from '../../../../shell/syntax/read.js';
-import { cibWith, primitive } from '../../../harness/cib.js';
+import { cibWith, pairs, primitive } from '../../../harness/cib.js';
 import { withAgent } from '../../../shell/source/fixtures.js';
 import { cibOf } from '../../scheduler/placed.js';
 
@@ -161,4 +161,15 @@ t.test('each code has an example', async (t) => {
     const output = await EXAMPLES[code](join(directory, code)).catch(String);
     t.match(output.replace(/\s+/g, ' '), new RegExp(`"code": ?"${code}"`), code);
   }
+});
+
+t.test('the warning about a removed resource says which kinds of maintenance prevent its stop', async (t) => {
+  const directory = t.testdir();
+  const meta = pairs('meta_attributes', 'm', { maintenance: 'true' });
+  for (const [xml, fate] of [
+    [RUNNING, 'will be stopped"'],
+    [RUNNING.replace('<group id="g">', `$&${meta}`), 'will be stopped although'],
+    [RUNNING.replace('</configuration>', `<rsc_defaults>${meta}</rsc_defaults>$&`), 'will be left as an orphan'],
+  ])
+    t.match(await staged('', xml, true)(directory), `resource a is running on n1 and ${fate}`);
 });
