@@ -63,6 +63,7 @@ export interface Description {
   readonly locations: readonly NodeScore[];
   readonly fencingLevels?: readonly Level[];
   readonly needs: readonly Dependency[];
+  readonly indirectNeeds?: readonly string[];
   readonly neededBy: readonly Dependency[];
   readonly stopsWith: readonly { service: string; whole: boolean; resources: readonly string[] }[];
   readonly failures: readonly Row<'failures'>[];
@@ -127,9 +128,12 @@ const tagsOf = ({ tags }: Cluster, ids: readonly (string | undefined)[]): string
 const newestFirst = (failures: Row<'failures'>[]): Row<'failures'>[] =>
   failures.sort((a, b) => ((a.time ?? '') < (b.time ?? '') ? 1 : -1));
 
-function relationsOf(cluster: Cluster, id: string): Pick<Description, 'needs' | 'neededBy' | 'stopsWith'> {
+function relationsOf(
+  cluster: Cluster,
+  id: string,
+): Pick<Description, 'needs' | 'indirectNeeds' | 'neededBy' | 'stopsWith'> {
   const graph = dependencyGraph(cluster);
-  const { needs, neededBy, stopsWith } = relationsIn(graph)(id);
+  const { needs, indirectNeeds, neededBy, stopsWith } = relationsIn(graph)(id);
   const stopped = new Set(stopsWith);
   const containers = new Set(graph.resources.map(({ parent }) => parent));
   const leaves = graph.resources.filter((each) => !containers.has(each.id));
@@ -137,7 +141,7 @@ function relationsOf(cluster: Cluster, id: string): Pick<Description, 'needs' | 
     const resources = members.map((each) => each.id).filter((each) => stopped.has(each));
     return resources.length === 0 ? [] : { service, whole: resources.length === members.length, resources };
   });
-  return { needs, neededBy, stopsWith: services };
+  return { needs, indirectNeeds: indirectNeeds(), neededBy, stopsWith: services };
 }
 
 function describeResource(view: ResourceView, { present, ruled, secret }: Sources): Description {

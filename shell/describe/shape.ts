@@ -74,6 +74,9 @@ export const DESCRIPTION: Shape = object({
     ),
   ),
   needs: list('dependency', DEPENDENCY),
+  indirectNeeds: maybe(
+    list('id', text(), 'The resources and tickets that its mandatory dependencies need, to any depth'),
+  ),
   neededBy: list('dependency', DEPENDENCY),
   stopsWith: list(
     'service',

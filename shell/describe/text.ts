@@ -135,6 +135,7 @@ export function descriptionText(description: Description): string {
       ),
     ),
     ...field('Needs', ...related(needs, 'needs', false)),
+    ...field('Also needs', description.indirectNeeds?.join(', ')),
     ...field('Avoids', ...related(needs, 'needs', true)),
     ...field('Needed by', ...related(neededBy, 'dependent', false)),
     ...field('Avoided by', ...related(neededBy, 'dependent', true)),

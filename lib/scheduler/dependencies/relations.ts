@@ -7,6 +7,8 @@ export interface Relations {
   readonly neededBy: readonly Dependency[];
   /** The primitives outside it that may stop with it, through any number of mandatory dependencies. */
   readonly stopsWith: readonly string[];
+  /** The resources and tickets that it needs only through other mandatory dependencies, nearest first. */
+  indirectNeeds(): string[];
 }
 
 /** Indexes the graph once, for any number of resources. */
@@ -37,14 +39,31 @@ export function relationsIn({ resources, dependencies }: DependencyGraph): (id: 
     return stopped;
   }
 
+  function needsOf(id: string): Dependency[] {
+    const inside = new Set(down(id));
+    return [...new Set([...inside, ...up(id)])]
+      .flatMap((each) => byDependent.get(each) ?? [])
+      .filter(({ needs, kind }) => kind === 'ticket' || !inside.has(needs));
+  }
+
+  function indirectNeeds(start: string): string[] {
+    const required = (id: string): Dependency[] =>
+      needsOf(id).filter(({ mandatory, kind }) => mandatory && kind !== 'anti-colocation');
+    const [reached, tickets] = [new Set([start]), new Set<string>()];
+    for (const id of reached)
+      for (const { needs, kind } of required(id)) (kind === 'ticket' ? tickets : reached).add(needs);
+    const known = new Set([...up(start), ...required(start).map(({ needs }) => needs)]);
+    const outermost = [...reached].filter((id) => !up(byId.get(id)?.parent).some((each) => reached.has(each)));
+    return [...outermost, ...tickets].filter((id) => !known.has(id));
+  }
+
   return (id) => {
     const inside = new Set(down(id));
     const family = [...new Set([...inside, ...up(id)])];
     const stopped = stoppedWith(id);
     return {
-      needs: family
-        .flatMap((each) => byDependent.get(each) ?? [])
-        .filter(({ needs, kind }) => kind === 'ticket' || !inside.has(needs)),
+      needs: needsOf(id),
+      indirectNeeds: () => indirectNeeds(id),
       neededBy: family.flatMap((each) => byNeeded.get(each) ?? []).filter(({ dependent }) => !inside.has(dependent)),
       stopsWith: resources
         .filter((each) => stopped.has(each.id) && !inside.has(each.id) && !members.has(each.id))

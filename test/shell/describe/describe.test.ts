@@ -43,6 +43,7 @@ const CASES: readonly (readonly [line: string, ...expected: string[]])[] = [
   ['describe --at sat site', 'target-role=Stopped (own, rule days)', 'Rules at:   2024-01-06 00:00', 'stop:site'],
   ['describe db', 'other (optional order soft)', 'Also stops: web, report\n', 'Held by:    stop\n'],
   ['describe vip', 'Also stops: site, report\n'],
+  ['describe report', 'Also needs: vip, db\n'],
   ['describe other', 'paris (ticket geo)'],
   ['describe N2', 'node n2\nState:      online\n', 'vip -INFINITY (cli-ban-vip-on-n2)'],
   ['describe base', 'Used by:    site\n'],
