@@ -12,6 +12,7 @@ export {
   type Journal,
   noHistory,
   readJournal,
+  renamesAcross,
   renamesSince,
   revisionIn,
   revisionOf,

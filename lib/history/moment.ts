@@ -14,7 +14,7 @@ const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
 
 /**
  * Parses an age (`12H`, `-2d`, `1 hour ago`, `yesterday`), a time of day (`2pm`, `18:00`, `10h30m`), a date (`2026-08-23`, `Aug 23`,
- * `23-aug-26`), or a date and time in either order. Times are local unless they have an offset. The date defaults to
+ * `23-aug-26`, `today`), or a date and time in either order. Times are local unless they have an offset. The date defaults to
  * today, and a date without a year is its latest occurrence.
  * @returns milliseconds since 1970
  * @throws CibError `EINVAL`
@@ -50,9 +50,9 @@ function parseAge(text: string): number | undefined {
 
 function parseAbsoluteTime(text: string, now: Date): number | undefined {
   const { clock, offset, rest } = extractTimeOfDay(text.replace(WEEKDAY, ' ').trim());
-  const words = rest.replace(/[\sT_,]+$|^[\sT_,]+/g, '');
+  const words = rest.replace(/today/i, 'today').replace(/[\sT_,]+$|^[\sT_,]+/g, '');
   if (!clock && words === '') return undefined;
-  const day = words === '' ? today(now) : parseDay(words, now);
+  const day = words === '' || words === 'today' ? today(now) : parseDay(words, now);
   if (!day) return undefined;
   const [hour, minute, second] = clock ?? [0, 0, 0];
   const parts = [day.year, day.month, day.date, hour, minute, second] as const;

@@ -75,7 +75,7 @@ export async function planOf(
     old.objects.some((each) => !kept.has(objectKey(each))) &&
     current.objects.some((each) => !known.has(objectKey(each)));
   const changes = isRenamePossible
-    ? (await import('../../lib/editing/objects.js')).changedObjects(before, after, recorded)
+    ? (await import('../../lib/editing/objects.js')).reportedChanges(before, after, recorded)
     : [];
   const renames = renamesAmong(changes, known, kept);
   // Do not report objects whose only change is an updated reference to a renamed object.

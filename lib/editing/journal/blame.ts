@@ -2,7 +2,7 @@ import type { Alignment } from '../../../cib/merge/alignment.js';
 import { aspectsOf, isReordered, isSameAspect, VALUE } from '../../../cib/merge/aspects.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
-import { alignmentOf } from '../objects/changes.js';
+import { alignmentOf, differInPatterns } from '../objects/changes.js';
 import { enclosingObject } from '../objects/configured.js';
 import { type Author, authorOf } from '../workspace/merge-conflict.js';
 import { patchsetWords } from './changed-ids.js';
@@ -22,6 +22,7 @@ export interface Blamed {
 /**
  * The last change of each part of an object, in document order. Parts are matched by the rules of the merge, so a
  * rename or a regenerated id does not count as a change, and a constraint's parts change together.
+ * A pattern that a rename rewrote does count.
  * @param object an element of the journal's CIB, which this function may rewind in place
  */
 export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
@@ -41,7 +42,7 @@ export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
     const alignment = alignmentOf(before, state);
     for (const [at, part] of unattributed) {
       const earlier = unchangedBefore(alignment, part);
-      if (earlier) unattributed.set(at, earlier);
+      if (earlier && !differInPatterns(earlier, part)) unattributed.set(at, earlier);
       else {
         lines[at] = { ...(lines[at] as Blamed), by: authorOf(entry) };
         unattributed.delete(at);

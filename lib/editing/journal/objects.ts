@@ -4,7 +4,7 @@ import { parseRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
-import { changedObjects, LARGE_SECTIONS, type ObjectChange } from '../objects/changes.js';
+import { LARGE_SECTIONS, type ObjectChange, reportedChanges } from '../objects/changes.js';
 import { Configuration } from '../workspace/configuration.js';
 import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
@@ -39,7 +39,7 @@ export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<
       continue;
     }
     const before = excerpt(cib, words);
-    const objects = changedObjects(before, after, parseRenames(entry.renames)).filter(
+    const objects = reportedChanges(before, after, parseRenames(entry.renames)).filter(
       (object) => name === undefined || belongsTo(object, name),
     );
     if (name === undefined || objects.length > 0) yield { entry, objects, versions: { before, after } };

@@ -49,6 +49,14 @@ export function renamesSince(journal: Journal, revision: string): Renames {
   return invertRenames(renamesIn(entriesAfter(journal, revision)));
 }
 
+/** The renames that lead from one revision to another, which may be the earlier one. */
+export function renamesAcross({ cib, entries }: Journal, from: string, to = revisionIn(cib)): Renames {
+  const position = (revision: string): number =>
+    revision === revisionIn(cib) ? entries.length : indexOf(entries, revision) + 1;
+  const [start, end] = [position(from), position(to)];
+  return start <= end ? renamesIn(entries.slice(start, end)) : invertRenames(renamesIn(entries.slice(end, start)));
+}
+
 export const entriesAfter = ({ entries }: Journal, revision: string): JournalEntry[] =>
   entries.slice(indexOf(entries, revision) + 1);
 

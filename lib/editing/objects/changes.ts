@@ -3,6 +3,7 @@ import { differs } from '../../../cib/merge/aspects.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Renames } from '../../../cib/merge/recorded.js';
 import type { Unit, Version } from '../../../cib/merge/unit.js';
+import { PATTERNS } from '../../../cib/references/table.js';
 import { Element, equal, type Node } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, idOf } from './configured.js';
 import { kindOf } from './kinds.js';
@@ -25,8 +26,14 @@ export const alignmentOf = (before: Element, after: Element, renames: Renames = 
  * The objects that differ in meaning between two CIBs, ordered by kind, with the deleted ones last. A changed member
  * does not count for its group or clone, nor a rename for the objects that refer to it.
  * @param renames the recorded ones; others are inferred
+ * @param alsoDiffers further differences that count
  */
-export function changedObjects(before: Element, after: Element, renames?: Renames): ObjectChange[] {
+export function changedObjects(
+  before: Element,
+  after: Element,
+  renames?: Renames,
+  alsoDiffers?: (earlier: Element, later: Element) => boolean,
+): ObjectChange[] {
   const alignment = alignmentOf(before, after, renames);
   const changes = alignment.units.flatMap((unit): ObjectChange[] => {
     if (unit.isUntouched) return [];
@@ -35,11 +42,25 @@ export function changedObjects(before: Element, after: Element, renames?: Rename
     if (!earlier || !later || (isRenamed(unit, 'mine') && unit.doubts?.mine === 'possible')) {
       return later ? [{ ...later, change: 'create' }, ...deletion] : deletion;
     }
-    return differs(alignment, unit, 'base', 'mine') ? [{ ...later, change: 'update', earlier }] : [];
+    const isChanged = differs(alignment, unit, 'base', 'mine') || alsoDiffers?.(earlier.element, later.element);
+    return isChanged ? [{ ...later, change: 'update', earlier }] : [];
   });
   const rank = ({ change, kind }: ObjectChange): number => kind.rank + (change === 'delete' ? 1000 : 0);
   return changes.sort((a, b) => rank(a) - rank(b));
 }
+
+const patternsIn = (object: Element): string =>
+  [object, ...object.elements()]
+    .flatMap((part) => PATTERNS.flatMap(({ attribute }) => part.get(attribute) ?? []))
+    .sort()
+    .join('\0');
+
+export const differInPatterns = (earlier: Element, later: Element): boolean =>
+  patternsIn(earlier) !== patternsIn(later);
+
+/** The changes for diffs and the history. A reader expects references to follow a rename, but not patterns. */
+export const reportedChanges = (before: Element, after: Element, renames?: Renames): ObjectChange[] =>
+  changedObjects(before, after, renames, differInPatterns);
 
 /** The sections that can have thousands of objects, in an order that has no meaning. */
 export const LARGE_SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints']);

@@ -77,7 +77,7 @@ export const RESTORE = command({
     const whole = { ...past, renames: dropped ? undefined : renamesSince(journal, revision) };
     const { cib, kept, renames } = ids.length > 0 ? limitedTo(ids, journal.cib, whole, session) : whole;
     const part = ids.length > 0 ? `${ids.join(', ')} of ` : '';
-    const changes = await planOf(journal.cib, cib, await secretNames(session));
+    const changes = await planOf(journal.cib, cib, await secretNames(session), renames);
     if (kept.length > 0)
       session.say('warning', `not restored, because the cluster or an agent maintains it: ${kept.join(', ')}`);
     if (changes.length > 0 && !session.previews) {

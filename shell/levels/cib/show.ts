@@ -5,7 +5,13 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
-import { configurationAt, droppedConfiguration, readJournal } from '../../../lib/editing/journal.js';
+import {
+  configurationAt,
+  droppedConfiguration,
+  type Journal,
+  readJournal,
+  renamesAcross,
+} from '../../../lib/editing/journal.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import { list, text } from '../../answer/shape.js';
 import { type Grammar, optional, sequence, word } from '../../grammar/argument.js';
@@ -37,7 +43,7 @@ export const SHOW = command({
   examples: ['show 0.12.0', 'show xml 0.12.0'],
   grammar: sequence({ xml: XML, revision: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
-    const cib = revision === undefined ? await wholeCib(session) : await cibAtRevision(session, revision);
+    const cib = revision === undefined ? await wholeCib(session) : (await versionAt(session, revision)).cib;
     const secret = await secretNames(session);
     // The XML is not masked: cibadmin would store the masks.
     const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
@@ -50,12 +56,20 @@ export const SHOW = command({
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
 });
 
-async function cibAtRevision(session: Session, text: string): Promise<Element> {
+interface PastVersion {
+  readonly cib: Element;
+  readonly journal: Journal;
+  /** Absent for a dropped configuration. */
+  readonly revision?: string;
+}
+
+async function versionAt(session: Session, text: string): Promise<PastVersion> {
   const client = await journalOf(session);
   const journal = await readJournal(client);
   const dropped = isDroppedName(text) ? await droppedConfiguration(client, journal, text) : undefined;
-  if (dropped) return dropped.cib;
-  return configurationAt(journal, await revisionFor(session, journal, text));
+  if (dropped) return { cib: dropped.cib, journal };
+  const revision = await revisionFor(session, journal, text);
+  return { cib: configurationAt(journal, revision), journal, revision };
 }
 
 export const DIFF = command({
@@ -70,12 +84,15 @@ export const DIFF = command({
   grammar: sequence({ xml: XML, from: optional(word(REVISION_OR_TIME)), to: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, from, to }, session) {
     if (from === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
-    const before = await cibAtRevision(session, from);
-    const after = to === undefined ? withoutStatus(await wholeCib(session)) : await cibAtRevision(session, to);
+    const { cib: before, journal, revision } = await versionAt(session, from);
+    const end = to === undefined ? undefined : await versionAt(session, to);
+    const after = end?.cib ?? withoutStatus(await wholeCib(session));
     const secret = await secretNames(session);
     if (xml || session.answer)
       return { value: describePatchset(maskedPatch(diff(before, after, { ignoreVersion: true }), secret)) };
-    return { value: linesIn(planText(await planOf(before, after, secret), session.console.paint)) };
+    const renames =
+      revision && (!end || end.revision) ? renamesAcross(end?.journal ?? journal, revision, end?.revision) : [];
+    return { value: linesIn(planText(await planOf(before, after, secret, renames), session.console.paint)) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
 });

@@ -192,3 +192,23 @@ t.test('changes that are made while the history is read are left out, also if th
     t.equal((await readJournal({ ...client, history } as LiveClient)).entries.length, earlier);
   }
 });
+
+t.test('the history follows a recursive rename, and shows the pattern that it rewrote', async (t) => {
+  const { run, output } = await after(
+    t.testdir(),
+    ...['configure', 'primitive g-a lsb:a', 'primitive g-b lsb:a', 'group g g-a g-b', 'location l /^g$/ 1: n1'],
+    ...['commit', 'rename -r g h', 'commit', 'up', 'configure primitive other lsb:b'],
+  );
+  for (const [line, prints] of [
+    ['cib diff 0.2.0', /h-a \(renamed from g-a\).*~ location l/s],
+    ['cib diff 0.2.0 0.3.0', /h-a \(renamed from g-a\)/],
+    ['cib diff 0.4.0 0.2.0', /g-a \(renamed from h-a\)/],
+    ['cib log l', /^0\.3\.0 .*~l/m],
+    ['configure blame l', /0\.3\.0/],
+    ['cib restore 0.2.0', /g-a \(renamed from h-a\)/],
+  ] as const) {
+    output();
+    await run(line);
+    t.match(output(), prints, line);
+  }
+});

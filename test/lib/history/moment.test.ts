@@ -17,6 +17,8 @@ t.test('absolute and relative times are parsed', (t) => {
     ['30m ago', hours(0.5)],
     ['2 Days ago', hours(48)],
     ['yesterday', hours(24)],
+    ['today', local(2026, 10, 22)],
+    ['Today 9:15', local(2026, 10, 22, 9, 15)],
     ['2pm', local(2026, 10, 22, 14)],
     ['12am', local(2026, 10, 22, 0)],
     ['18:00', local(2026, 10, 22, 18)],
