@@ -1,6 +1,7 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { CibError } from '../../../cib/result/error.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions, NODE, TAG } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
@@ -48,7 +49,7 @@ export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. With --force, these selectors need --recursive.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. With --force, these selectors need --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
   grammar: { ...many(word(ID), 1), usage: '[--force] [--recursive] <id> [<id> ...]' },
   async run(words, session) {
@@ -79,12 +80,16 @@ export const DELETE = command({
       const hasSelector = ignored.length === 0 && given.some(isSelector);
       if (hasSelector || tags.length > 0) messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
       const remark = (text: string): unknown => messages.push({ level: 'info', text });
+      const levels = () => sectionEntries(workspace.cib, 'fencing-topology');
+      const levelCount = levels().length;
       workspace.editInPlace((editor) => {
         (isRecursive ? removeWithMembers : remove)(editor, known, remark);
         // A plain deletion keeps these, as in crmsh: a script may go on to delete them by id.
         if (isRecursive || hasSelector) removeLoneSets(editor, remark);
         return [];
       });
+      const advice = levels().length < levelCount && (await import('./level-gaps.js')).gapAdvice(levels());
+      if (advice && !session.options.regression) remark(advice);
     }
     return { messages, failed: !force && unknown.length > 0, reason: 'not-found', acceptsInterruption: force };
   },

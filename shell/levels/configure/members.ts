@@ -19,6 +19,19 @@ export interface MemberEdit {
 const missing = (text: string): CibError => new CibError('ENXIO', text);
 const invalid = (text: string): CibError => new CibError('EINVAL', text);
 
+/** Inserts or moves a member next to a sibling, or to the end. */
+export function placeMember(
+  editor: ConfigurationEditor,
+  list: Element,
+  member: Element,
+  sibling: Element | undefined,
+  where: 'after' | 'before' | undefined,
+): void {
+  if (member === sibling) throw invalid(`cannot place ${member.id} relative to itself: name another member`);
+  if (member.parent === list) editor.detach(member);
+  editor.insert(list, member, sibling && positionOf(sibling) + (where === 'after' ? 1 : 0));
+}
+
 const PLAIN_ORDER = ['first', 'then', 'first-action', 'then-action'];
 const ANY_ORDER = ['id', 'kind', 'score', 'symmetrical'];
 
@@ -71,13 +84,14 @@ export function editReferences(
   if (!added) throw noSuchObject(item);
   if (!RESOURCES_AND_TEMPLATES.has(added.name) && (isTag || added.name !== 'tag'))
     throw invalid(`${item} is not a resource`);
-  if (referencesTo(item).length > 0) throw invalid(`${item} is already a member of ${owner.id}`);
   const [sibling, second] = place ? referencesTo(place.member) : [];
   if (place && !sibling) throw missing(`${place.member} is not member of ${owner.id}`);
+  const [present] = referencesTo(item);
+  if (present && present.parent !== sibling?.parent) throw invalid(`${item} is already a member of ${owner.id}`);
   if (second || (!sibling && lists.length > 1))
     throw invalid(`${owner.id} has several sets: add \`after\` or \`before\` and a member that is in only one of them`);
-  const position = sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0);
-  editor.insert((sibling?.parent ?? lists[0]) as Element, new Element(name, { id: item }), position);
+  const reference = present ?? new Element(name, { id: item });
+  placeMember(editor, (sibling?.parent ?? lists[0]) as Element, reference, sibling, place?.where);
   return [];
 }
 

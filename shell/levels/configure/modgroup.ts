@@ -1,13 +1,13 @@
 import { isConstraint } from '../../../cib/references/constraints.js';
 import { targetsOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
-import { type Element, positionOf } from '../../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { constraintsOn, isOnlyMember } from '../../../lib/editing/edits.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
-import { editLevels, editReferences, type MemberEdit } from './members.js';
+import { editLevels, editReferences, type MemberEdit, placeMember } from './members.js';
 
 const TOPOLOGY = 'fencing_topology';
 const hasReferences = (element: Element): boolean => element.name === 'tag' || isConstraint(element);
@@ -33,6 +33,14 @@ const candidates = (id: string, areMembers: boolean): Expectation =>
     );
   });
 
+/** How to take a primitive out of its container. */
+function releaseAdvice(member: Element): string {
+  const container = member.parent?.id;
+  return isOnlyMember(member)
+    ? `first use \`delete ${container}\`, which keeps ${member.id}`
+    : `first use \`modgroup ${container} remove ${member.id}\``;
+}
+
 interface Input extends MemberEdit {
   readonly group: string;
   /** Only for fencing levels. */
@@ -56,7 +64,7 @@ export const MODGROUP = command({
   name: 'modgroup',
   summary: 'Add or remove a member of a group, tag or set, or a fencing level',
   help: [
-    'The <id> is a group, a tag, a constraint with resource sets, or `fencing_topology`. A new member comes last by default. In a constraint, it joins the set of the member that follows `after` or `before`, and takes the role or action of that set.',
+    'The <id> is a group, a tag, a constraint with resource sets, or `fencing_topology`. A new member comes last by default. With a position, `add` also moves a member within its group, tag or set. In a constraint, it joins the set of the member that follows `after` or `before`, and takes the role or action of that set.',
     'Only `fencing_topology` takes a <target>: a node, pattern:<regex> or attr:<name>=<value>. Its members are levels, each written as its devices with commas, as in `modgroup fencing_topology add node1: pdu1,pdu2 after ipmi`.',
   ].join('\n\n'),
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
@@ -95,15 +103,23 @@ export const MODGROUP = command({
         });
       }
       const { parent } = member.element;
-      if (parent === found.element)
-        throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}`);
-      if (parent?.name !== 'resources')
-        throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`, { object: primitive });
+      const isMove = parent === found.element;
+      // crmsh's regression tests expect its exact messages.
+      const advice = (text: string): string => (session.options.regression ? '' : `: ${text}`);
+      if (isMove && !place) {
+        const hint = advice('to move it, add `after` or `before` and another member');
+        throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}${hint}`);
+      }
+      if (!isMove && parent?.name !== 'resources') {
+        const hint = advice(releaseAdvice(member.element));
+        throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}${hint}`, { object: primitive });
+      }
       const sibling = place && editor.findResource(place.member)?.element;
       if (place && sibling?.parent !== found.element) {
         throw new CibError('ENXIO', `${place.member} is not member of ${group}`);
       }
-      editor.insert(found.element, member.element, sibling && positionOf(sibling) + (place?.where === 'after' ? 1 : 0));
+      placeMember(editor, found.element, member.element, sibling, place?.where);
+      if (isMove) return [group];
       for (const { id } of constraintsOn(editor, primitive)) {
         warnings.push(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);
       }

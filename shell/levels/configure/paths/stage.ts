@@ -2,7 +2,8 @@
 import { HIDDEN, hasMaskedPart } from '../../../../cib/options/secrets.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { allowedValues } from '../../../../cib/schema/faults.js';
-import { isPlainSet, nameOfPair } from '../../../../cib/view/view.js';
+import { isPlainSet, nameOfPair, overrideKey, resourceView } from '../../../../cib/view/view.js';
+import type { Element } from '../../../../cib/xml/element.js';
 import { isYes } from '../../../../lib/command/boolean.js';
 import { nearest } from '../../../../lib/command/suggest.js';
 import { changeValues, type ValueChange } from '../../../../lib/editing/edits.js';
@@ -10,7 +11,10 @@ import {
   enclosingObject,
   entriesIn,
   isOptions,
+  isStoredIn,
   objectKey,
+  operationName,
+  operationsIn,
   settingsIn,
   type ValuePlace,
   valuesOf,
@@ -80,8 +84,33 @@ export async function stage(session: Session, workspace: Workspace, request: Req
     if (!said.has(text)) session.say(level, text);
     said.add(text);
   };
+  const hidden = changes.flatMap((change) => hiddenTemplateValue(workspace, change, changes) ?? []);
   const changed = changeValues(workspace, changes, { remark: say('info'), warn: say('warning') });
+  hidden.forEach(say('warning'));
   return { ...(subjects && { selected: selected.size }), changed };
+}
+
+/** A warning for a removed option: an own operation replaces the template's as a whole, so it inherits no option. */
+function hiddenTemplateValue(
+  workspace: Workspace,
+  change: ValueChange,
+  all: readonly ValueChange[],
+): string | undefined {
+  const { object, scope, name, value } = change;
+  const { operation } = scope;
+  if (value !== undefined || scope.element !== operation || !isStoredIn(scope, object)) return undefined;
+  const { template } = resourceView(object.element);
+  const isAlike = (op: Element): boolean => overrideKey(op) === overrideKey(operation);
+  const original = template
+    ?.child('operations')
+    ?.elements('op')
+    .find((op) => isAlike(op) && op.has(name));
+  const removes = (op: Element, option: string): boolean =>
+    all.some((each) => each.scope.element === op && each.name === option);
+  if (!original || removes(operation, '') || removes(original, name)) return undefined;
+  const operations = operationsIn(object);
+  const paths = operations.filter(isAlike).map((op) => `${object.id}.${operationName(op, operations)}`);
+  return `${pathOf(workspace, change)} now has its default, not the ${original.get(name)} of template ${template?.id}; to inherit the whole operation, use \`unset ${paths.join(' ')}\``;
 }
 
 function announceMember(session: Session, workspace: Workspace, path: string, { object, name }: ValuePlace): void {

@@ -283,8 +283,11 @@ t.test('members of a group', async (t) => {
     ['modgroup g remove nosuch', 'configure.modgroup: nosuch is not member of g'],
     ['modgroup g add nosuch', 'g refers to missing object nosuch'],
     ['modgroup g add c', 'a group may contain only primitives; c is clone'],
-    ['modgroup g add d', 'd already in use at c'],
-    ['modgroup g add vip', 'configure.modgroup: child vip listed more than once in g'],
+    ['modgroup g add d', 'd already in use at c: first use `delete c`, which keeps d'],
+    [
+      'modgroup g add vip',
+      'configure.modgroup: child vip listed more than once in g: to move it, add `after` or `before` and another member',
+    ],
   ];
   for (const [command, message] of cases) {
     t.equal(await run(command), false, command);

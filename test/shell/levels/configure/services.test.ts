@@ -83,6 +83,14 @@ const EDITS: readonly (readonly [setup: string, line: string, changes: readonly 
   ['location l g 5: beta', 'copy a x', ['+primitive x Thing', guard('x')], /constraints of g are not copied: l/],
   ['tag t g; order o c t; order own vip g', 'filter "sed /^order/d" related:g', ['-order own vip g']],
   ['', 'modgroup both add g before c', ['-tag both vip c', '+tag both vip g c']],
+  ['', 'modgroup g add b before a', ['-group g a b', '+group g b a']],
+  ['modgroup g add vip', 'modgroup g add a after b', ['-group g a b vip', '+group g b a vip']],
+  ['', 'modgroup g add a after a', [], /relative to itself/],
+  ['', 'modgroup g add a', [], /`after` or `before`/],
+  ['group h vip', 'modgroup h add a', [], /`modgroup g remove a`/],
+  ['group h vip', 'modgroup g add vip', [], /`delete h`/],
+  ['order o vip c p g', 'modgroup o add vip after p', ['-order o vip c p g', '+order o c p vip g']],
+  ['order o ( vip c ) g', 'modgroup o add g after c', [], /already a member/],
   ['', 'modgroup both remove c', ['-tag both vip c', '+tag both vip']],
   ['tag t g', 'modgroup t remove g', [], /delete t/],
   ['order o ( vip c ) g', 'modgroup o add p after c', ['-order o ( vip c ) g', '+order o ( vip c p ) g']],
@@ -188,4 +196,31 @@ t.test('a staged copy is protected, also after its release is undone', async (t)
   t.notOk(await run('group k vip x'));
   t.ok(await run('delete x-unfinished', 'group k vip x', 'undo', 'undo'));
   t.notOk(await run('group k vip x'));
+});
+
+/** The commands that a message recommends. */
+const adviceIn = (text: string): string[] => text.split('`').filter((_, at) => at % 2 === 1);
+
+t.test('deleting a device keeps the indexes of later levels, and says how to renumber them', async (t) => {
+  const on = await configuring(t, `${LEVELS} f2 beta: f2; commit`);
+  await on.run('delete f1', 'commit');
+  t.match(on.saved(), /index="2"/);
+  t.ok(await on.run(...adviceIn(on.output()), 'commit'), on.output());
+  t.ok((await statements(on)).includes('fencing_topology f2'));
+});
+
+t.test("unset says how to get the template's value back", async (t) => {
+  const template = 'rsc_template base Thing op monitor interval=15s timeout=30s';
+  const on = await configuring(t, `${template}; primitive x @base; set x.monitor.timeout 77s; commit`);
+  await on.run('unset x.monitor.timeout');
+  const warning = on.output();
+  t.match(warning, /WARNING: .*template base/);
+  t.ok(await on.run(...adviceIn(warning)), on.output());
+  t.ok((await statements(on)).includes('primitive x @base'));
+});
+
+t.test('a diff shows the pattern that a rename rewrote', async (t) => {
+  const { run, output } = await configuring(t, 'location l /^(g|c)$/ 5: beta; order o vip g; commit; rename g h');
+  await run('diff');
+  t.same(output().match(/^~ \w+ \w+/gm), ['~ group h', '~ location l']);
 });
