@@ -166,10 +166,14 @@ t.test('each code has an example', async (t) => {
 t.test('the warning about a removed resource says which kinds of maintenance prevent its stop', async (t) => {
   const directory = t.testdir();
   const meta = pairs('meta_attributes', 'm', { maintenance: 'true' });
-  for (const [xml, fate] of [
+  for (const [xml, fate, kept = ''] of [
     [RUNNING, 'will be stopped"'],
     [RUNNING.replace('<group id="g">', `$&${meta}`), 'will be stopped although'],
-    [RUNNING.replace('</configuration>', `<rsc_defaults>${meta}</rsc_defaults>$&`), 'will be left as an orphan'],
+    [
+      RUNNING.replace('</configuration>', `<rsc_defaults>${meta}</rsc_defaults>$&`),
+      'will be left as an orphan',
+      'rsc_defaults m: maintenance=true',
+    ],
   ])
-    t.match(await staged('', xml, true)(directory), `resource a is running on n1 and ${fate}`);
+    t.match(await staged(kept, xml, true)(directory), `resource a is running on n1 and ${fate}`);
 });
