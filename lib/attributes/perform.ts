@@ -132,8 +132,7 @@ async function sendToAttributeManager({ client, request, place, node }: Job, con
       value: command === 'delete' ? undefined : value,
       set: { id: setName, ...(utilization && { type: 'utilization' as const }) },
     };
-    await attributes.update([change], wait);
-    attributes.close();
+    await attributes.update([change], wait).finally(() => attributes.close());
     return true;
   } catch (error) {
     if (error instanceof CibError && error.code === 'ENOTCONN') return false;
