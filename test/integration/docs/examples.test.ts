@@ -20,6 +20,7 @@ import { runUntil } from './polling.js';
 
 const PAGES = [
   'README.md',
+  'docs/README.md',
   'docs/agents.md',
   'docs/cluster-scripts.md',
   'docs/commit-reference.md',

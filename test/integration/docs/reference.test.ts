@@ -50,6 +50,15 @@ t.test('help text stays text', async (t) => {
   t.equal(table(['A'], [['x|y\n z']]), '| A |\n|---|\n| x\\|y z |');
 });
 
+t.test('the index links every page', async (t) => {
+  const linked = new Set([...readPage('docs/README.md').matchAll(/\]\(([^)#]+)/g)].map(([, file]) => file));
+  const files = readdirSync(join(CHECKOUT, 'docs'), { recursive: true, encoding: 'utf8' });
+  t.same(
+    files.filter((file) => file.endsWith('.md') && file !== 'README.md' && !linked.has(file)),
+    [],
+  );
+});
+
 t.test('links between pages lead somewhere', async (t) => {
   const manual = readdirSync(join(CHECKOUT, 'docs'), { recursive: true }).map((name) => `docs/${name}`);
   const prose = (page: string): string => readPage(page).replace(/^```.*?^```/gms, '');
