@@ -16,19 +16,21 @@ import type { Source } from './command.js';
 import { MetronomeError } from './error.js';
 import type { ClusterEvent, Rows } from './results.js';
 
-/** @param outside for tests */
-export async function openCluster(options: OpenOptions, outside?: Outside): Promise<Cluster> {
+export async function openCluster(options: OpenOptions): Promise<Cluster> {
   checkOptions(options, { shadow: 'name', file: 'name', xml: 'name', env: 'record' });
   const { shadow, file, xml } = options;
   if ([shadow, file, xml].filter(Boolean).length > 1) throw invalid('expected only one of shadow, file and xml');
   const env = { ...process.env, ...options.env };
+  // Ignoring it would change the local cluster instead of the intended one.
+  if (env['CIB_port'])
+    throw new MetronomeError('not-connected', 'CIB_port is set, but remote CIB administration is not supported');
   if (shadow ?? file ?? xml) env['CIB_shadow'] = shadow;
   // Without CIB_file, commands would take XML text for the live cluster, and query its daemons.
   const path = xml === undefined ? (file ?? env['CIB_file']) : devNull;
   if (path) env['CIB_file'] = resolve(path);
   const calls = new Calls(
     env,
-    xml === undefined ? outside : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
+    xml === undefined ? {} : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
   );
   await query(calls, async (session) => {
     // The daemon refuses a user only at the first request.

@@ -153,9 +153,11 @@ export const STATUS = command({
     if (!session.env['CIB_file'] && !session.env['CIB_shadow'])
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {
+      const { messages } = session.answer;
+      const earlier = messages.length;
       const isShown = await showTool(session, 'crm_mon', args);
-      if (isShown && session.answer.elements.length === 0) {
-        // crm_mon exits with 0 for an unusable file. If the file cannot even be read, this throws the cause.
+      if (isShown && session.answer.elements.length === 0 && messages.length > earlier) {
+        // For an unusable file, crm_mon prints an error and exits with 0. If it is unreadable, this throws the cause.
         await queryCib(await session.cib());
         return rejection('invalid', 'status: the CIB is invalid');
       }

@@ -42,6 +42,7 @@ t.test("results are crm's JSON", async (t) => {
     t.strictSame(await cluster.get(table), (await crm(`get ${table}`)).result);
   t.strictSame(await cluster.xpath('//primitive'), (await crm('configure xpath show //primitive')).result.matches);
   t.strictSame((await cluster.run(['describe', 'vip'])).result, (await crm('describe vip')).result);
+  await t.resolves(cluster.run(['status', 'simple']), 'it has no result, but has not failed');
   const transaction = await cluster.transaction();
   await transaction.set('app.params.text', 'new');
   const { messages, findings, ...plan } = await transaction.plan();
@@ -86,6 +87,7 @@ t.test('an error has a code, and changes nothing', async (t) => {
     ['not-found', () => transaction.delete('*')],
     ['not-found', () => transaction.update('primitive new ocf:own:App\ngroup g new missing')],
     ['not-connected', () => open({ env })],
+    ['not-connected', () => open({ env: { ...env, CIB_file: join(directory, 'cib.xml'), CIB_port: '1234' } })],
     ['invalid', () => open({ file: unchecked, env })],
     ['invalid', () => open({ xml: '<cib', env })],
     ['invalid', () => open({ xml: SMALL, shadow: 'a', env })],
