@@ -15,7 +15,9 @@ const cluster = await open();
 try {
   const transaction = await cluster.transaction();
   const wanted = new Map(CUSTOMERS.map((name) => [`customer-${name}`, `The shop of ${name}`]));
-  for (const [ID, TITLE] of wanted) await transaction.update(SERVICE, { vars: { ID, TITLE } });
+  // An empty list of selectors deletes nothing. What an operator has stopped or moved stays so.
+  for (const [ID, TITLE] of wanted)
+    await transaction.apply(SERVICE, { vars: { ID, TITLE }, selectors: [], keepOperations: true });
   for (const { id } of await cluster.get('services'))
     if (id.startsWith('customer-') && !wanted.has(id)) await transaction.delete(id, { recursive: true });
 

@@ -19,9 +19,11 @@ export function declare(
   onDangling?: OnForceable,
 ): string[] {
   let operations: string[] = [];
+  // A transaction of the library may have staged edits already.
+  const before = workspace.cib;
   updateKeepingState(workspace, drafts, part, possibleState(workspace), { onDangling });
   workspace.edit((editor) => {
-    operations = reconcileOperations(withoutHolds(workspace.base, isRemovalHold), editor.cib, keepsOperations);
+    operations = reconcileOperations(withoutHolds(before, isRemovalHold), editor.cib, keepsOperations);
     revertCosmeticChanges(workspace.base, editor.cib);
     editor.reindex();
     return [];

@@ -182,6 +182,16 @@ t.test('apply deletes only among its selectors, and is idempotent', async (t) =>
   }
 });
 
+t.test("keepOperations keeps an operator's stop, unless the transaction has ended it", async (t) => {
+  const { cluster, saved, run } = await setUp(t);
+  await run('resource stop app', 'resource stop web');
+  const transaction = await cluster.transaction();
+  await transaction.unset('web.meta.target-role');
+  await transaction.apply('primitive app ocf:own:App', { selectors: [], keepOperations: true });
+  await transaction.commit();
+  t.same(saved().match(/\w+(?=-meta_attributes-target-role)/g), ['app']);
+});
+
 t.test('ACLs apply', async (t) => {
   const { run, file, env, saved } = await setUp(t);
   await run(
