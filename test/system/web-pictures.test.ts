@@ -151,7 +151,10 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
     await page.setViewportSize({ width: 1280, height: 900 });
     await page.getByRole('link', { name: 'Status', exact: true }).click();
     await page.locator('table').getByRole('link', { name: 'proxy-38', exact: true }).click();
-    const heading = page.getByRole('heading', { name: 'proxy-38' });
+    const heading = page.getByRole('heading', { name: 'proxy-38', exact: true });
+    // The panel grows while its forms load.
+    await page.getByRole('heading', { name: 'Meta attributes of proxy-38' }).waitFor();
+    await page.getByText(/^More parameters/).waitFor();
     await heading.waitFor();
     t.ok(await page.evaluate('scrollY > 1000'), 'the list stays where it was');
     t.ok(
