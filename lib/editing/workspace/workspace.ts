@@ -172,6 +172,7 @@ export class Workspace extends Configuration {
     if (this.cib === this.base || this.cib === this.resumedCib) this.lookup = new Lookup(this.cib.clone());
     const editor = new ConfigurationEditor(this.lookup);
     const unfinished = this.finishedRevision === this.revision ? undefined : unfinishedIn(this);
+    if (!unfinished) this.finishedRevision = this.revision;
     try {
       for (const id of change(editor)) editor.changed.add(id);
       if (unfinished) requireFinished(unfinished, editor, editor.renamed);
