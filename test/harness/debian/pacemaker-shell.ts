@@ -39,7 +39,7 @@ const STAGES: Record<string, Stage> = {
     await terminal.shows('crm(live/node1)# ');
     for (const line of examples.slice(examples.indexOf('configure'), examples.indexOf('commit') + 1))
       await terminal.dialogue([`${line}\r`, /\n.*configure# $/]);
-    t.match(terminal.everything, /\[2 staged\] .*impact\nPlanned actions:\n +\* Start +queue on node2/);
+    t.match(terminal.everything, /\[2 staged\] .*plan\n(?:\+ .*\n)+Planned actions:\n +\* Start +queue on node2/);
     await hosts.until('node2', 'crm_resource --wait; crm_resource --locate -r queue', /running on: node2/);
     await terminal.dialogue([`${examples.find((line) => line.includes('ipp='))}\r`, /did you mean ip\?.*# $/s]);
 

@@ -13,7 +13,7 @@ import { inWorld } from '../../../harness/invoke.js';
 import { clusterOf, POWER } from '../../../lib/scenarios/cluster.js';
 
 const statementsOf = (page: string): string =>
-  [...readPage(`docs/recipes/${page}.md`).matchAll(/^crm configure <<END\n(.*?)^commit/gms)]
+  [...readPage(`docs/recipes/${page}.md`).matchAll(/^crm (?:--follow )?configure <<END\n(.*?)^commit/gms)]
     .map(([, text]) => text)
     .join('');
 
