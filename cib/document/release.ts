@@ -10,9 +10,11 @@ export function dcVersionOf(cib: Element): string | undefined {
 /** The Pacemaker release that introduced the new cluster option names, such as `fencing-enabled`. */
 export const RENAMING_RELEASE = '3.0.2';
 
-/** Compares releases or feature sets. */
-export const isOlder = (version: string, other: string): boolean =>
-  version.localeCompare(other, 'en', { numeric: true }) < 0;
+const MAX_DIGITS = 20;
+const sortKey = (version: string): string => version.replace(/\d+/g, (digits) => digits.padStart(MAX_DIGITS, '0'));
+
+/** Compares releases or feature sets. It avoids `localeCompare`, which loads ICU. */
+export const isOlder = (version: string, other: string): boolean => sortKey(version) < sortKey(other);
 
 /** Pacemaker 2.1.7 to 3.0.1 records the user as the client, so the program is unknown. */
 export function clientOf(cib: Element): string {
