@@ -28,6 +28,7 @@ const OPTIONS = ['force', 'confirm', 'comment', 'test'];
 
 const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
 const TIME_WORD = /^(?:[^a-z_].*|.*[ ,].*|ago|utc|gmt|[ap]\.?m\.?|(?:mon|tues|wednes|thurs|fri|satur|sun)day)$/i;
+const TIME_OF_DAY = /^\d\d?(?::\d|h\d|h$| ?[ap]\.?m)/i;
 const UNIT = /^(?:[smhdwy]|(?:sec|second|min|minute|hr|hour|day|week|month|year)s?)$/i;
 const MONTH =
   /^(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)\.?$/i;
@@ -40,6 +41,7 @@ export function splitTime(words: readonly string[]): { when: string; ids: string
   const isOfTime = (word: string, at: number): boolean =>
     TIME_WORD.test(word) ||
     word === 'Z' ||
+    (/^today$/i.test(word) && TIME_OF_DAY.test(words.slice(0, at).join(' '))) ||
     (/^(?:\d+(?:st|nd|rd|th|\.\d*)?|an?)$/.test(words[at - 1] ?? '') && (UNIT.test(word) || MONTH.test(word)));
   const isRevision = /^\d+\.\d\S* \D/.test(words.join(' ')) && !UNIT.test(words[1] ?? '') && words[1] !== 'ago';
   const length = isRevision ? 1 : Math.max(1, words.findLastIndex(isOfTime) + 1);

@@ -86,6 +86,8 @@ t.test('ids are not taken for a part of a time', async (t) => {
   for (const when of [
     '0.1.0',
     '14:30',
+    '14:30 today',
+    '2 pm Today',
     '1 hour ago',
     '1.5 hours ago',
     '1.5h ago',
@@ -96,4 +98,6 @@ t.test('ids are not taken for a part of a time', async (t) => {
   ])
     for (const ids of [[], ['mongo'], ['mariadb1', 'd']])
       t.same(splitTime([...when.split(' '), ...ids]), { when, ids });
+  for (const when of ['0.1.0', '1 hour ago', 'yesterday'])
+    t.same(splitTime([...when.split(' '), 'today']), { when, ids: ['today'] });
 });
