@@ -20,6 +20,8 @@ function anchor(pattern: RegExp): RegExp {
 export class Reader {
   private position = 0;
   private end: number;
+  /** The value in the last `--name=value`, and the index of that word. */
+  private attached: { readonly at: number; readonly value: string } | undefined;
   /** The arguments that the grammar expected after the last word. */
   readonly expected: Expectation[] = [];
   /** An optional argument was omitted, so later arguments are not offered as completions. */
@@ -46,7 +48,13 @@ export class Reader {
 
   /** The word to be read next. */
   get next(): string | undefined {
-    return this.position < this.end ? this.words[this.position]?.text : undefined;
+    if (this.position >= this.end) return undefined;
+    return this.attachedValue ?? this.words[this.position]?.text;
+  }
+
+  /** The value of `--name=value`, from when `option` has read the name until the value is read. */
+  get attachedValue(): string | undefined {
+    return this.attached?.at === this.position ? this.attached.value : undefined;
   }
 
   /** Record an expected argument without consuming a word. */
@@ -78,6 +86,14 @@ export class Reader {
     if (this.words[this.position]?.isSubstituted) this.fail(KEYWORD_FROM_VARIABLE);
     this.position++;
     return lower;
+  }
+
+  /** Read the name of an option that takes a value. The value comes next, also in `--name=value`. */
+  option(name: string): string | undefined {
+    const { next } = this;
+    if (!next?.toLowerCase().startsWith(`${name}=`)) return this.keyword(name);
+    this.attached = { at: this.position, value: next.slice(name.length + 1) };
+    return name;
   }
 
   /** As `take`, but fails if the word does not match. */

@@ -38,7 +38,7 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
   const words: CommitWords = { force: session.options.force };
   let remaining = allowed;
   for (;;) {
-    const word = reader.keyword(...remaining);
+    const word = remaining.find((each) => (each === '--at' ? reader.option(each) : reader.keyword(each)));
     if (word === undefined) return words;
     remaining = remaining.filter((other) => other !== word && other !== OPPOSITES[word]);
     if (word === 'force') words.force = true;
@@ -53,9 +53,10 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
 
 /** The optional value of `confirm`, in milliseconds. @param pattern of the words that are meant as one */
 export function readTimer(reader: Reader, pattern = /\d.*/): number {
+  const problem = 'Expected a number of minutes';
   const time = reader.take(pattern, free('<minutes>'))?.[0];
-  if (time === undefined) return DEFAULT_TRIAL_MS;
-  return (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail('Expected a number of minutes', reader.at - 1);
+  if (time === undefined) return reader.attachedValue === undefined ? DEFAULT_TRIAL_MS : reader.fail(problem);
+  return (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail(problem, reader.at - 1);
 }
 
 /** Warns of a comment that will not be recorded. */

@@ -30,7 +30,8 @@ export function nameAndOptions(
       reader.expect(SHADOW);
       const { next } = reader;
       // The option `test` needs a file.
-      const isOption = options.includes(next ?? '') && (next !== 'test' || reader.left > 1);
+      const isOption =
+        options.includes(next?.replace(/^(--\w+)=.*/s, '$1') ?? '') && (next !== 'test' || reader.left > 1);
       const isName = next !== undefined && (!isOption || shadowNames(session.env).includes(next));
       return { name: isName ? reader.any(SHADOW) : undefined, ...commitWords(reader, session, options) };
     },

@@ -46,12 +46,12 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
     const commit: Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> = {};
     while (!reader.done) {
       if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
-      else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
-      else if (reader.keyword('--vars')) variableFiles.push(readFileName(reader));
-      else if (reader.keyword('--snapshot')) snapshot = readFileName(reader);
-      else if (reader.keyword('--at')) commit.at = readRuleTime(reader, session);
-      else if (reader.keyword('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
-      else if (reader.keyword('--comment')) commit.note = { comment: reader.any(free('<text>')) };
+      else if (test === undefined && reader.option('--test')) test = reader.any(FILE);
+      else if (reader.option('--vars')) variableFiles.push(readFileName(reader));
+      else if (reader.option('--snapshot')) snapshot = readFileName(reader);
+      else if (reader.option('--at')) commit.at = readRuleTime(reader, session);
+      else if (reader.option('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
+      else if (reader.option('--comment')) commit.note = { comment: reader.any(free('<text>')) };
       // As a selector, a mistyped --plan would match nothing, and the file would be committed.
       else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
         reader.fail(

@@ -16,9 +16,8 @@ const GRAMMAR: Grammar<Question> = {
     let at: number | undefined;
     let isNode = false;
     for (;;) {
-      const option = reader.keyword('--at', '--node');
-      if (option === '--at') at = readRuleTime(reader, session);
-      else if (option) isNode = true;
+      if (reader.option('--at')) at = readRuleTime(reader, session);
+      else if (reader.keyword('--node')) isNode = true;
       else if (id === undefined) id = reader.any(SUBJECT);
       else return { id, at, isNode };
     }
