@@ -84,7 +84,7 @@ const SHADOW_COMMANDS = ['new', 'use', 'import', 'reset', 'delete'];
 /** Whether a line that was meant for a shadow copy leaves the live CIB unchanged. */
 async function isHarmless({ level }: Session, line: string): Promise<boolean> {
   const { isReadOnly, targetOf } = await import('./target.js');
-  const target = await targetOf(level, line.trim().replace(new RegExp(`^${level.name}\\s`), ''));
+  const target = await targetOf(level, line);
   const { command, levels, words } = target;
   if (!command) return words.length === 0;
   if (['cd', 'up', 'quit', 'help', 'ls'].includes(command.name) || isReadOnly(target)) return true;

@@ -5,6 +5,10 @@ import { type Entry, isLevel, type Level } from './level.js';
 export const isNamed = (entry: Entry, name: string): boolean =>
   entry.name === name || entry.aliases?.includes(name) === true;
 
+/** A level's own name is accepted as a prefix: `cib use live` in `cib`. The top level has no such name. */
+export const namesItself = ({ name, entries }: Level, word: string): boolean =>
+  word === name && name !== 'root' && !entries.some((entry) => isNamed(entry, word));
+
 export const visibleIn = ({ entries }: Level): Entry[] =>
   entries.filter((entry) => !('hidden' in entry && entry.hidden));
 

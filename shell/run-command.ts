@@ -3,7 +3,7 @@ import { liveNotice } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
-import { canPreview, isNavigation } from './dry-run/admit.js';
+import { admit, canPreview, isNavigation } from './dry-run/admit.js';
 import { isEditAttempt, noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import type { Word } from './grammar/words.js';
@@ -39,7 +39,7 @@ export async function runCommand(session: Session, command: Command, words: read
   const misplaced =
     changesCib && words.find(({ text, start, end }) => SAFEGUARD.test(text) && end - start === text.length);
   if (misplaced) throw new CibError('EINVAL', misplacedText(misplaced.text));
-  if (session.previews) (await import('./dry-run/admit.js')).admit(session.previews, command, session.level, words);
+  if (session.previews) admit(session.previews, command, session.level, words);
   else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
   if (session.previews?.hasRun) session.holdWarnings();
   await noteEditAttempt(session, command, words);

@@ -5,7 +5,7 @@ import { noteEditAttempt } from './edit-attempt.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
-import { entryOf, findEntry, findInOtherLevels, isNamed } from './lookup.js';
+import { entryOf, findEntry, findInOtherLevels, namesItself } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { type LineChange, reportingOf } from './outcome/change.js';
 import { report } from './report.js';
@@ -126,7 +126,7 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
     if (quote) session.say('warning', `typographic quote ${quote} is not treated as a quote: use " or '`);
     for (; words.length > 0; words = words.slice(1)) {
       const [first] = words as [Word];
-      if (namesCurrentLevel(session, first)) continue;
+      if (namesItself(session.level, first.text)) continue;
       const entry = await findEntryFor(session, first);
       if (!isLevel(entry)) {
         command = entry;
@@ -183,10 +183,6 @@ async function completeFailure(session: Session, command: Command | undefined): 
 const isCommit = ({ command, level }: Session, text: string): boolean =>
   command === 'configure.commit' ||
   (command === '' && level.name === 'configure' && /^(configure\s+)?commit\b/.test(text));
-
-/** The current level's name is accepted as a prefix: `cib use live` in `cib`. */
-const namesCurrentLevel = ({ stack, level }: Session, { text }: Word): boolean =>
-  stack.length > 1 && text === level.name && !level.entries.some((entry) => isNamed(entry, text));
 
 /** Leave the current level, even if its `leave` hook throws. */
 async function forceLeave(session: Session, acceptsInterruption: boolean | undefined): Promise<boolean> {

@@ -1,10 +1,10 @@
 /** Resolves a line to its command without running it. */
 import { scanWords, type Word } from './grammar/words.js';
 import { type Command, isLevel, type Level } from './level.js';
-import { entryOf } from './lookup.js';
+import { entryOf, namesItself } from './lookup.js';
 
 export interface Target {
-  /** The levels that the line passes through, one for each of its first words. */
+  /** The levels that the line passes through, one for each of its first words. A level can repeat. */
   readonly levels: readonly Level[];
   /** Absent if the line ends at a level, or continues with an unknown word. */
   readonly command?: Command;
@@ -17,7 +17,12 @@ export async function targetOf(from: Level, line: string): Promise<Target> {
   const levels: Level[] = [];
   for (;;) {
     const words = all.slice(levels.length);
-    const entry = words[0] && entryOf(levels.at(-1) ?? from, words[0].text);
+    const level = levels.at(-1) ?? from;
+    if (words[0] && namesItself(level, words[0].text)) {
+      levels.push(level);
+      continue;
+    }
+    const entry = words[0] && entryOf(level, words[0].text);
     if (!entry) return { levels, words };
     if (!isLevel(entry)) return { levels, command: entry, words };
     levels.push(await entry.load());

@@ -25,8 +25,6 @@ export async function commandOf(words: readonly string[], source: Source): Promi
   if (rest.length === 0) throw invalid(`expected a command after ${line}`);
   const level = levels.at(-1);
   if (level && SESSION_LEVELS.includes(level.name)) throw invalid(`${level.name} needs a session of crm`);
-  // crm would skip the repeated name, and run a command that has not been checked here.
-  if (level && !command && rest[0]?.text === level.name) throw invalid(`expected a command after ${level.name}`);
   if (source !== 'live' && command && level && (command.actsLive ?? level.actsLive))
     throw invalid(`${level.name} ${command.name} acts on the nodes, and so needs a handle on the live cluster`);
   // Shadow copies and hosts belong to this machine's cluster, which is not that of the text.

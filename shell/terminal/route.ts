@@ -71,7 +71,7 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
     if (isStatement || words.length === 1) return here;
   }
   const routeDetails = {
-    ...(words.length === 0 && { enters: levels.map(({ name }) => name) }),
+    ...(words.length === 0 && { enters: [...new Set(levels)].map(({ name }) => name) }),
     ...(command &&
       omitted.length > 0 && {
         inferred: [...omitted, command.name].join(' '),

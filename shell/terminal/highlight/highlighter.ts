@@ -52,7 +52,7 @@ export class Highlighter {
     if (!name) return spans;
     if (!command) {
       const level = levels.at(-1) ?? route.level;
-      const isValid = name.text === level.name || (name.end === cursor && (await this.mayBecome(name, level, at)));
+      const isValid = name.end === cursor && (await this.mayBecome(name, level, at));
       return isValid ? spans : [...spans, spanOf(name, 'unknown')];
     }
     spans.push(spanOf(name, 'keyword'));

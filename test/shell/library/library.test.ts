@@ -241,11 +241,7 @@ t.test('a file, a shadow copy and XML text do not act on hosts', async (t) => {
       'maintenance maintenance action app stop',
       'configure rsctest x',
     ])
-      await t.rejects(
-        handle.run(line.split(' '), { force: true }),
-        { code: 'invalid', message: /live cluster|expected a command/ },
-        line,
-      );
+      await t.rejects(handle.run(line.split(' '), { force: true }), { code: 'invalid', message: /live cluster/ }, line);
     await t.resolveMatch(handle.run(['resource', 'meta', 'app', 'set', 'priority', '1'], { follow: true }), {
       changed: true,
     });
