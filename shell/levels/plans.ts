@@ -37,11 +37,7 @@ export async function describeEdits(
 }
 
 /** Unlike a script's commit, a plan always takes the time to look for new single points of failure. */
-export const planSettings = async (
-  session: Session,
-  options: ReviewOptions,
-  line?: string,
-): Promise<TransactionSettings> => ({
+const planSettings = async (session: Session, options: ReviewOptions, line?: string): Promise<TransactionSettings> => ({
   ...(await transactionSettings(session, options, line)),
   findExposures: exposureFinder(session),
   rulesAt: options.at,
@@ -74,9 +70,16 @@ export const planOfCopy = (session: Session, shadow: Shadow, words: CommitWords)
     planFor(session, await commitOfCopy(session, shadow, client, words), describeEdits),
   );
 
-/** The plan of `commit` alone, also in a shadow copy. */
-export const planOfCommit = async (session: Session, staged: Edits, options: ReviewOptions): Promise<Plan<Preview>> =>
-  planFor(session, Transaction.of(await session.cib(), staged, await planSettings(session, options)), describeEdits);
+/** The plan of `commit` alone, also in a shadow copy. @param known as for `describeEdits` */
+export async function planOfCommit(
+  session: Session,
+  staged: Edits,
+  options: ReviewOptions,
+  known?: Preview['changes'],
+): Promise<Plan<Preview>> {
+  const transaction = Transaction.of(await session.cib(), staged, await planSettings(session, options));
+  return planFor(session, transaction, (_, edits) => describeEdits(session, edits, known));
+}
 
 /** In a shadow copy, this is the plan of `cib commit` after `commit`, if the copy's cluster is within reach. */
 export async function planOfStaged<Diff>(

@@ -24,7 +24,6 @@ import {
   testGateFor,
   transactionSettings,
 } from '../review.js';
-import { warnIfRestricted } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
 import { readDesired, stageDesired } from './desired.js';
@@ -189,11 +188,8 @@ async function planChanges(
   changes: PlannedChange[],
   options: ReviewOptions,
 ): Promise<Result> {
-  const { Transaction } = await import('../../../lib/editing/transaction.js');
-  const { describeEdits, planResult, planSettings } = await import('../plans.js');
-  const transaction = Transaction.of(await session.cib(), workspace, await planSettings(session, options));
-  await warnIfRestricted(session, transaction.client);
-  const plan = await transaction.plan((edits) => describeEdits(session, edits, changes));
+  const { planOfCommit, planResult } = await import('../plans.js');
+  const plan = await planOfCommit(session, workspace, options, changes);
   // A job that looks for drift often runs as a user who may only read.
   const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);
   if (isOnlyDenied) session.say('warning', `this user's \`apply\` would be refused: ${plan.refusal?.message}`);
