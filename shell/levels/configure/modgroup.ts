@@ -3,9 +3,11 @@ import { targetsOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { constraintsOn, isOnlyMember } from '../../../lib/editing/edits.js';
+import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import type { Session } from '../../session.js';
 import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
 import { editLevels, editReferences, type MemberEdit, placeMember } from './members.js';
 
@@ -60,6 +62,50 @@ const GRAMMAR: Grammar<Input> = {
   },
 };
 
+function removeFromGroup(editor: ConfigurationEditor, container: Element, { group, item: primitive }: Input): void {
+  const member = editor.findResource(primitive);
+  if (!member || member.element.parent !== container) {
+    throw new CibError('ENXIO', `${primitive} is not member of ${group}`);
+  }
+  if (isOnlyMember(member.element)) {
+    throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
+  }
+  editor.insert(editor.section('resources'), member.element);
+}
+
+function addToGroup(
+  editor: ConfigurationEditor,
+  container: Element,
+  { group, item: primitive, place }: Input,
+  session: Session,
+): { isMove: boolean } {
+  const member = editor.findResource(primitive);
+  if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`, { object: group });
+  if (member.kind.name !== 'primitive') {
+    throw new CibError('EINVAL', `a group may contain only primitives; ${primitive} is ${member.kind.name}`, {
+      object: primitive,
+    });
+  }
+  const { parent } = member.element;
+  const isMove = parent === container;
+  // crmsh's regression tests expect its exact messages.
+  const advice = (text: string): string => (session.options.regression ? '' : `: ${text}`);
+  if (isMove && !place) {
+    const hint = advice('to move it, add `after` or `before` and another member');
+    throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}${hint}`);
+  }
+  if (!isMove && parent?.name !== 'resources') {
+    const hint = advice(releaseAdvice(member.element));
+    throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}${hint}`, { object: primitive });
+  }
+  const sibling = place && editor.findResource(place.member)?.element;
+  if (place && sibling?.parent !== container) {
+    throw new CibError('ENXIO', `${place.member} is not member of ${group}`);
+  }
+  placeMember(editor, container, member.element, sibling, place?.where);
+  return { isMove };
+}
+
 export const MODGROUP = command({
   name: 'modgroup',
   summary: 'Add or remove a member of a group, tag or set, or a fencing level',
@@ -70,7 +116,7 @@ export const MODGROUP = command({
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
   grammar: GRAMMAR,
   async run(input, session) {
-    const { group, action, target, item: primitive, place } = input;
+    const { group, action, target, item: primitive } = input;
     const workspace = await session.workspace();
     const warnings: string[] = [];
     workspace.editInPlace((editor) => {
@@ -85,40 +131,11 @@ export const MODGROUP = command({
       }
       if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
       if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
-      const member = editor.findResource(primitive);
       if (action === 'remove') {
-        if (!member || member.element.parent !== found.element) {
-          throw new CibError('ENXIO', `${primitive} is not member of ${group}`);
-        }
-        if (isOnlyMember(member.element)) {
-          throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
-        }
-        editor.insert(editor.section('resources'), member.element);
+        removeFromGroup(editor, found.element, input);
         return [group, primitive];
       }
-      if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`, { object: group });
-      if (member.kind.name !== 'primitive') {
-        throw new CibError('EINVAL', `a group may contain only primitives; ${primitive} is ${member.kind.name}`, {
-          object: primitive,
-        });
-      }
-      const { parent } = member.element;
-      const isMove = parent === found.element;
-      // crmsh's regression tests expect its exact messages.
-      const advice = (text: string): string => (session.options.regression ? '' : `: ${text}`);
-      if (isMove && !place) {
-        const hint = advice('to move it, add `after` or `before` and another member');
-        throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}${hint}`);
-      }
-      if (!isMove && parent?.name !== 'resources') {
-        const hint = advice(releaseAdvice(member.element));
-        throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}${hint}`, { object: primitive });
-      }
-      const sibling = place && editor.findResource(place.member)?.element;
-      if (place && sibling?.parent !== found.element) {
-        throw new CibError('ENXIO', `${place.member} is not member of ${group}`);
-      }
-      placeMember(editor, found.element, member.element, sibling, place?.where);
+      const { isMove } = addToGroup(editor, found.element, input, session);
       if (isMove) return [group];
       for (const { id } of constraintsOn(editor, primitive)) {
         warnings.push(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);
