@@ -40,7 +40,7 @@ interface ScriptState {
 async function runPart(session: Session, part: ScriptPart, state: ScriptState): Promise<number | undefined> {
   const echo = session.options.regression ? createEcho(session, part.text) : () => {};
   for (const line of part.lines) {
-    session.line = part.linesBefore + line.place(0).line;
+    session.messages.line = part.linesBefore + line.place(0).line;
     echo(line.place(line.text.length - 1).line);
     if (line.joints.length > 0 && !session.options.regression) await warnOfMisjoins(session, line, part);
     if (line.text.trimStart().startsWith('#')) continue;
@@ -67,7 +67,7 @@ async function warnOfMisjoins(session: Session, logical: LogicalLine, { linesBef
 async function reportUnreadable(session: Session, file: string | undefined, error: unknown): Promise<number> {
   const problem = fromFileError(error, file ?? 'standard input');
   const loss = session.openWorkspace?.isChanged ? '; the staged edits were not committed' : '';
-  session.line = 0;
+  session.messages.line = 0;
   await runImplicit(session, `crm --file ${file}`, async () => {
     session.answer?.failWith(problem);
     session.say('error', `cannot read ${problem.located}${loss}`);

@@ -1,4 +1,3 @@
-import { hostname } from 'node:os';
 import { CibError } from '../cib/result/error.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
 import { shellLine } from '../lib/os/processes/shell-line.js';
@@ -9,7 +8,7 @@ import { type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';
 import { report } from './report.js';
 import { answer, runLine } from './run.js';
-import { Session } from './session.js';
+import { localHost, Session } from './session.js';
 import { processConsole } from './terminal/console.js';
 
 /** The version of crmsh that we are compatible with. */
@@ -42,13 +41,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
     console.out(`${USAGE}\n${TOPICS.find(({ name }) => name === 'CommandLine')?.text}\n`);
     return 0;
   }
-  const session = new Session(
-    env,
-    console,
-    line.options,
-    env['METRONOME_NODE'] ?? (hostname().split('.')[0] as string),
-    () => new Date(),
-  );
+  const session = new Session(env, console, line.options, localHost(env), () => new Date());
   const { ROOT } = await import('./levels/root/root.js');
   session.stack.push(ROOT);
   const startup = startupFile(env);
@@ -61,7 +54,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
       : await (await import('./profile.js')).profiled(line.profile, execute);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    session.command = '';
+    session.messages.command = '';
     report(session, error);
     return 1;
   } finally {

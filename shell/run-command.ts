@@ -41,7 +41,7 @@ export async function runCommand(session: Session, command: Command, words: read
   if (misplaced) throw new CibError('EINVAL', misplacedText(misplaced.text));
   if (session.previews) admit(session.previews, command, session.level, words);
   else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
-  if (session.previews?.hasRun) session.holdWarnings();
+  if (session.previews?.hasRun) session.messages.holdWarnings();
   await noteEditAttempt(session, command, words);
   if (session.options.force)
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session, command, words);

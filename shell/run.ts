@@ -71,12 +71,12 @@ export async function answer(
 ): Promise<LineResult> {
   const { Answer } = await import('./answer/answer.js');
   const answer = new Answer(session.mask.hide(request));
-  session.answer = answer;
+  session.messages.answer = answer;
   let result: LineResult;
   try {
     result = await action();
   } finally {
-    session.answer = undefined;
+    session.messages.answer = undefined;
   }
   const { ok, status } = result;
   // Entering a level prints no document.
@@ -112,9 +112,9 @@ const executeLine = (session: Session, text: string): Promise<LineResult> =>
 async function executeWords(session: Session, text: string): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
-  session.command = '';
+  session.messages.command = '';
   session.commandArguments = [];
-  session.errors = [];
+  session.messages.errors = [];
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
@@ -198,7 +198,7 @@ async function forceLeave(session: Session, acceptsInterruption: boolean | undef
 
 async function findEntryFor(session: Session, word: Word) {
   const path = session.stack.slice(1).map(({ name }) => name);
-  session.command = [...path, word.text].join('.');
+  session.messages.command = [...path, word.text].join('.');
   const entry = await requireEntry(session, word.text).catch(async (error) => {
     await noteEditAttempt(session);
     throw error;
@@ -208,7 +208,7 @@ async function findEntryFor(session: Session, word: Word) {
     session.say('warning', `This command '${word.text}' is deprecated, please use '${entry.name}'`);
   }
   session.say('info', `"${word.text}" is accepted as "${entry.name}"`);
-  session.command = [...path, entry.name].join('.');
+  session.messages.command = [...path, entry.name].join('.');
   return entry;
 }
 

@@ -1,4 +1,4 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { hostname } from 'node:os';
 import { SECRET_NAMES } from '../cib/options/secrets.js';
 import type { Sleep } from '../lib/clients/cib/changes.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
@@ -9,50 +9,19 @@ import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import { connect } from './connection.js';
+import { type Console, redirectedConsole } from './console.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
 import type { StagedConflict } from './following.js';
 import { InputMask, obscuredNames } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
+import { MessageSink } from './messages.js';
 import type { LineChange } from './outcome/change.js';
 import type { Preferences } from './preferences/preferences.js';
+import { askYesOrNo } from './questions.js';
 import type { ParseContext } from './syntax/kind.js';
-import type { Paint } from './syntax/paint.js';
-import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 import type { Editor } from './terminal/editor/editor.js';
-
-/** The session's input and output. */
-export interface Console {
-  out(text: string): void;
-  err(text: string): void;
-  /** Prints informational messages while `out` is piped to a program. */
-  aside?(text: string): void;
-  /** Resolves when the reader of `out` has gone, or on abort. Absent if the output is captured. */
-  untilClosed?(signal: AbortSignal): Promise<void>;
-  /** Show a line of progress in place of the last one; an empty text erases it. Absent without a terminal. */
-  progress?(text: string): void;
-  /** Standard input is a terminal, even if the output is not. */
-  readonly isTyped?: boolean;
-  /** Ask for yes or no. Absent without a terminal. */
-  ask?(question: string): Promise<boolean>;
-  /** With redirected output: ask on stderr, unless a script has run this process. Then the answer is no. */
-  askIfTyped?(question: string): Promise<boolean>;
-  /** Read a line; undefined at the end of input. Absent without a terminal. */
-  prompt?(question: string): Promise<string | undefined>;
-  /** Run a program on the terminal, with `input` as its stdin. Absent without a terminal. @returns its exit status */
-  runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
-  /** The height of the terminal, if there is one. */
-  readonly rows?: number;
-  /** Show a text in a pager. @returns false if the pager fails */
-  page?(pager: string, text: string): Promise<boolean>;
-  /** Syntax highlighting for the output. */
-  paint: Paint;
-  /** Whether messages are coloured. */
-  color: boolean;
-  /** Set the output style. @param display a value of `-D` @param colors looks up a `color.*` option */
-  style?(display: string, colors: (what: string) => string): void;
-}
 
 /** The command-line options. */
 export interface ShellOptions {
@@ -97,25 +66,18 @@ export interface Outside {
 
 export type Environment = Record<string, string | undefined>;
 
-const redirection = new AsyncLocalStorage<Console>();
-
-/** Run an action with another console. A cancelled command keeps it, and the next command does not inherit it. */
-export const redirected = <T>(console: Console, action: () => T): T => redirection.run(console, action);
+export const localHost = (env: Environment): string => env['METRONOME_NODE'] ?? (hostname().split('.')[0] as string);
 
 /** The state of one shell: its level, CIB connection, staged edits and console. */
 export class Session implements SetupContext {
   readonly stack: Level[] = [];
-  /** Line of the script being run; 0 if there is none. */
-  line = 0;
   /** The shadow copy has a generated name, and is deleted when the session leaves it. */
   temporaryShadow = false;
   /** Prompts through the line editor of an interactive shell. */
   prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
   /** The line editor of an interactive shell. */
   editor: Editor | undefined;
-  /** The errors reported for the line being run. */
-  errors: string[] = [];
-  private heldWarnings: string[] | undefined;
+  messages: MessageSink = new MessageSink(this);
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
   commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | 'was not run for them' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
@@ -124,12 +86,8 @@ export class Session implements SetupContext {
   change: LineChange = {};
   /** The current line was given inside `configure`, as opposed to entering it. */
   wasConfiguring = false;
-  /** Collects the current line's output for JSON or XML. */
-  answer: Answer | undefined;
   /** The arguments of the command being run, as the cluster's journal records them. */
   commandArguments: readonly string[] = [];
-  /** Name of the command being run, with its levels, for messages. */
-  command = '';
   /** The command-line options, combined with the user's preferences. */
   options: ShellOptions;
   /** Present in a dry run. */
@@ -159,7 +117,7 @@ export class Session implements SetupContext {
   }
 
   get console(): Console {
-    return redirection.getStore() ?? this.streams;
+    return redirectedConsole() ?? this.streams;
   }
 
   /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
@@ -173,6 +131,18 @@ export class Session implements SetupContext {
     other.prompter = this.prompter;
     other.editor = this.editor;
     return other;
+  }
+
+  get line(): number {
+    return this.messages.line;
+  }
+
+  get command(): string {
+    return this.messages.command;
+  }
+
+  get answer(): Answer | undefined {
+    return this.messages.answer;
   }
 
   get level(): Level {
@@ -403,46 +373,12 @@ export class Session implements SetupContext {
   }
 
   say(level: Message['level'], text: string): void {
-    if (level === 'error') this.errors.push(text);
-    // A command reports what it has done, but a dry run does nothing.
-    if (level === 'info' && this.previews?.isReading === false) return;
-    text = this.mask.hide(text);
-    if (this.answer) {
-      this.answer.messages.push({ level, text });
-      return;
-    }
-    if (level === 'error') this.releaseWarnings();
-    const name = level.toUpperCase();
-    const color = { error: 31, warning: 33, info: 32 }[level];
-    const label = this.console.color ? `\u001b[${color}m${name}\u001b[0m` : name;
-    const line = this.line > 0 ? `${this.line}: ` : '';
-    // Informational messages must not mix with output that a program parses.
-    if (level === 'info') this.narrate(`${label}: ${line}${text}\n`);
-    else if (this.heldWarnings) this.heldWarnings.push(`${label}: ${line}${text}\n`);
-    else this.console.err(`${label}: ${line}${text}\n`);
-  }
-
-  /** On a terminal, delay warnings until after the plan, which could push them off the screen. An error ends the delay. */
-  holdWarnings(): void {
-    if (this.isOnTerminal) this.heldWarnings ??= [];
-  }
-
-  /** Take over the delayed warnings of a fork whose plan this session prints. */
-  adoptWarnings(fork: Session): void {
-    if (fork.heldWarnings) (this.heldWarnings ??= []).push(...fork.heldWarnings.splice(0));
-  }
-
-  releaseWarnings(): void {
-    for (const text of this.heldWarnings ?? []) this.console.err(text);
-    this.heldWarnings = undefined;
+    this.messages.add({ level, text });
   }
 
   /** Like `say`. JSON also lists a finding with its code. */
-  tell({ level, text, code, object }: Message): void {
-    const { messages } = this.answer ?? {};
-    const at = messages?.length ?? 0;
-    this.say(level, text);
-    if (code !== undefined && messages?.[at]) messages[at] = { ...messages[at], code, object };
+  tell(message: Message): void {
+    this.messages.add(message);
   }
 
   debug(text: string): void {
@@ -455,41 +391,8 @@ export class Session implements SetupContext {
     (this.options.format === 'text' ? aside : err)(text);
   }
 
-  /** Prompt for yes or no. --force and --no skip the prompt; without a terminal, the answer is no. */
-  async ask(question: string): Promise<boolean> {
-    if (this.options.force) {
-      this.say('info', `${question} [YES]`);
-      return true;
-    }
-    const { prompter } = this;
-    const text = `${question.replace(/\?\s*$/, '')} (y/n)? `;
-    if (this.options.no || !this.canAsk) {
-      if (this.answer) this.say('info', `${question} [NO]`);
-      return false;
-    }
-    if (!prompter) return this.console.ask?.(text) ?? false;
-    for (;;) {
-      const answer = yesOrNo(await prompter(text, isYesOrNo));
-      if (answer !== undefined) return answer;
-    }
-  }
-
-  /** Prompt for one of the words; a prefix is enough. @returns undefined if the user aborts */
-  async choose<Word extends string>(question: string, words: readonly Word[]): Promise<Word | undefined> {
-    const isAnswer = (line: string) => [...words, 'abort'].some((each) => each.startsWith(line.trim().toLowerCase()));
-    for (;;) {
-      const answer = (await (this.prompter ?? this.console.prompt)?.(question, isAnswer))?.trim().toLowerCase();
-      if (answer === '') continue;
-      // The line editor answers `n` at the end of input.
-      if (answer === undefined || answer === 'n' || 'abort'.startsWith(answer)) return undefined;
-      const word = words.find((each) => each.startsWith(answer));
-      if (word) return word;
-    }
-  }
-
-  /** `--force` and `--no` mean that no question is asked, and neither implies a choice. */
-  get canChoose(): boolean {
-    return (this.prompter ?? this.console.prompt) !== undefined && !this.options.force && !this.options.no;
+  ask(question: string): Promise<boolean> {
+    return askYesOrNo(this, question);
   }
 
   /** Output is text for a terminal, so it may differ from what scripts parse. */

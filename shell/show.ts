@@ -16,7 +16,7 @@ export async function show(
     const note = command.render?.note?.(value);
     if (note) session.console.err(note);
   } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
-  if (!session.previews?.hasRun) session.releaseWarnings();
+  if (!session.previews?.hasRun) session.messages.releaseWarnings();
 }
 
 export async function storeResult(

@@ -91,7 +91,7 @@ export async function showTool(
   if (!answer) {
     const { status, output, errorOutput } = await runTool(session, name, args, given);
     if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
-    if (status !== 0) session.errors.push(errorOutput);
+    if (status !== 0) session.messages.errors.push(errorOutput);
     if (output !== '') session.console.out(session.previews?.isReading === false ? session.mask.hide(output) : output);
     return status === 0;
   }

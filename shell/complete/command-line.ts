@@ -4,13 +4,13 @@ import type { Args } from '../../lib/os/arguments/parse.js';
 import { positionOf } from '../../lib/os/arguments/position.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { writeAll } from '../../lib/os/stdio.js';
+import { SILENT } from '../console.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { ROOT } from '../levels/root/root.js';
 import { FORMATS, OPTIONS } from '../options.js';
 import { valuesOf } from '../preferences/preference.js';
 import { PREFERENCES } from '../preferences/table.js';
 import { Session } from '../session.js';
-import { PLAIN } from '../syntax/paint.js';
 import { complete } from './complete.js';
 import { fileOffer, NO_OFFER, type Offer, optionOffer, reply, typedLine } from './outer-shell.js';
 
@@ -49,10 +49,9 @@ function settingsFor(partial: string): Candidate[] {
 
 async function commandOffer(command: string, args: Args, env: Environment, now: () => Date): Promise<Offer> {
   const cib = args.value('cib');
-  const silent = () => {};
   const session = new Session(
     { ...env, ...(cib !== undefined && { CIB_shadow: cib === 'live' ? undefined : cib }) },
-    { out: silent, err: silent, paint: PLAIN, color: false },
+    SILENT,
     { force: false, no: true, wait: false, format: 'text', scripts: args.value('scriptdir') },
     '',
     now,

@@ -12,7 +12,7 @@ const MAX_WORDS = 40;
 /** After a line has failed: plans and the status name instances such as `db:0`, but these have no configuration. */
 export async function explainInstance(session: Session, line: string): Promise<void> {
   const [instance = '', id = ''] = /(?<=\s)([^\s:=]+):\d+(?=\s|$)/.exec(line) ?? [];
-  if (!session.errors.some((text) => text.includes(instance))) return;
+  if (!session.messages.errors.some((text) => text.includes(instance))) return;
   const found = (await session.workspace().catch(ignoreCibError))?.findResource(id);
   if (!found || !resourceView(found.element).top.isClone) return;
   const advice = `name ${id} for all instances, or use \`crm resource ban ${id} NODE\` to stop one`;
@@ -22,7 +22,7 @@ export async function explainInstance(session: Session, line: string): Promise<v
 /** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
 export async function correct(session: Session, level: Level, line: string): Promise<void> {
   // The errors are read as text, because they can include the stderr of external programs: ssh, agents, Corosync's tools.
-  const errors = session.errors.join('\n');
+  const errors = session.messages.errors.join('\n');
   if (/did you mean|No such command/.test(errors)) return;
   const named = new Set(
     errors.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]),

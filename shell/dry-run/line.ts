@@ -16,7 +16,7 @@ export async function isPreviewable({ level }: Session, line: string): Promise<b
 export async function dryRunOf(session: Session, run: (other: Session) => Promise<LineResult>): Promise<LineResult> {
   const other = session.fork({ dryRun: true });
   const { stack, answer, line, openWorkspace: staged } = session;
-  Object.assign(other, { answer, line });
+  Object.assign(other.messages, { answer, line });
   other.stack.push(...stack.slice(1));
   try {
     if (staged?.isChanged) {

@@ -21,13 +21,13 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   if (!previews?.hasRun) return result;
   previews.hasRun = false;
   const isScript = session.line > 0;
-  session.line = 0;
+  session.messages.line = 0;
   if (session.answer) session.answer.ran = true;
   const changed = [...previews.copies].filter(
     ([, { base, cib }]) => base.get('epoch') !== cib.get('epoch') || statusChanges(base, cib).length > 0,
   );
   if (changed.length === 0 && !result.ok) {
-    session.releaseWarnings();
+    session.messages.releaseWarnings();
     return result;
   }
   // If a copy was edited and then committed, the cluster's changes say it all.

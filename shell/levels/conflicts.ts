@@ -10,6 +10,7 @@ import {
   Workspace,
   withAuthor,
 } from '../../lib/editing/workspace.js';
+import { choose } from '../questions.js';
 import type { Session } from '../session.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { excerptOf } from './configure/excerpt.js';
@@ -92,8 +93,8 @@ function ask(session: Session, question: Question, secret: RegExp | undefined): 
   const lines = [...conflictLines(question, secret), ...discards];
   session.narrate(`${session.console.paint.state.warn('Conflict')} in ${lines.join('\n')}\n`);
   return session.console.runInTerminal && enclosingObject(question.conflict.element)
-    ? session.choose('Keep (m)ine, keep (t)heirs, (e)dit, or (a)bort? ', ['mine', 'theirs', 'edit'])
-    : session.choose('Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
+    ? choose(session, 'Keep (m)ine, keep (t)heirs, (e)dit, or (a)bort? ', ['mine', 'theirs', 'edit'])
+    : choose(session, 'Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
 }
 
 async function edit(

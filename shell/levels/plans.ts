@@ -108,7 +108,7 @@ export async function planResult(session: Session, plan: Plan<Preview>, at?: num
   if (at !== undefined && session.options.ifPlan !== undefined)
     throw new CibError('EINVAL', '--if-plan cannot be combined with --at, since such a plan has no id');
   const { diff, verdict, warnings, impact, refusal } = plan;
-  session.holdWarnings();
+  session.messages.holdWarnings();
   for (const text of warnings) session.say('warning', text);
   showVerdict(session, verdict);
   if (at !== undefined) session.say('info', `the rules are evaluated at ${momentText(at)}; such a plan has no id`);

@@ -10,6 +10,7 @@ import type { Committed, Reviewer, Transaction, TransactionSettings } from '../.
 import type { CommitEdits, ConflictPolicy } from '../../lib/editing/workspace.js';
 import { isGuarded, isObserved, trialTime } from '../outcome/change.js';
 import { impactTextFor } from '../plan/impact-text.js';
+import { canChoose } from '../questions.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { type CommitWords, warnOfLostComment } from './commit-words.js';
@@ -225,7 +226,7 @@ export async function conflictPolicy(
   const loadConflicts = () => import('./conflicts.js');
   return {
     prefer,
-    chooser: session.canChoose ? (await loadConflicts()).chooserFor(session, secret) : undefined,
+    chooser: canChoose(session) ? (await loadConflicts()).chooserFor(session, secret) : undefined,
     describe: async (conflict) => (await loadConflicts()).conflictLines(conflict, secret),
     secret,
     advice: `resolve with \`${line} mine\` or \`${line} theirs\`, or on a terminal one by one`,

@@ -5,7 +5,6 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setMaxListeners } from 'node:events';
-import { hostname } from 'node:os';
 import { basename } from 'node:path';
 import { fromFileError } from '../../cib/result/error.js';
 import { realSleep } from '../../lib/clients/cib/changes.js';
@@ -14,12 +13,12 @@ import { allowPacemaker } from '../../lib/clients/pacemaker/fallback.js';
 import { withoutSignalHandlers } from '../../lib/os/before-signal.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { useSystemZone } from '../../lib/os/time/zone.js';
+import { type Console, redirected, SILENT } from '../console.js';
 import { Interrupted, interruptible } from '../interruption.js';
 import type { CommandResult } from '../level.js';
 import { report } from '../report.js';
 import { answer, concluded, show } from '../run.js';
-import { type Console, type Environment, type Outside, redirected, Session } from '../session.js';
-import { PLAIN } from '../syntax/paint.js';
+import { type Environment, localHost, type Outside, Session } from '../session.js';
 import type { Answer, CommitOptions } from './api.js';
 import { type ErrorCode, MetronomeError } from './error.js';
 
@@ -34,8 +33,6 @@ interface Call {
 }
 
 const current = new AsyncLocalStorage<Call>();
-
-const SILENT: Console = { out() {}, err() {}, paint: PLAIN, color: false };
 
 /** Prints one JSON document. */
 export type Action = (session: Session) => Promise<unknown>;
@@ -106,7 +103,7 @@ export class Calls {
       { ...this.env },
       SILENT,
       { force: false, no: false, wait: false, format: 'json' },
-      this.env['METRONOME_NODE'] ?? (hostname().split('.')[0] as string),
+      localHost(this.env),
       () => new Date(systemClock.now()),
       { sleep, commandLine, ...this.outside },
     );
@@ -155,7 +152,7 @@ async function perform(session: Session, action: Action, options: CommitOptions,
   // A saved `core.force` or `core.wait` is meant for the user's shell.
   session.options = { ...session.options, ...others, force, wait: false };
   session.env['CIB_comment'] = comment;
-  session.errors = [];
+  session.messages.errors = [];
   ending.signal.throwIfAborted();
   let printed = '';
   const console: Console = { ...SILENT, out: (text) => void (printed = text) };

@@ -1,12 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
+import { SILENT } from '../console.js';
 import { CONFIGURE } from '../levels/configure/configure.js';
 import { Session } from '../session.js';
 import type { ParseContext } from '../syntax/kind.js';
-import { PLAIN } from '../syntax/paint.js';
-
-const discard = (): void => {};
 
 /** Gives the completer and the highlighter a session in `configure`, on the configuration of source files. */
 export class SourceSession extends Session {
@@ -15,13 +13,7 @@ export class SourceSession extends Session {
     private readonly configuration: Workspace,
     private readonly context: ParseContext,
   ) {
-    super(
-      parent.env,
-      { out: discard, err: discard, paint: PLAIN, color: false },
-      parent.options,
-      parent.host,
-      parent.now,
-    );
+    super(parent.env, SILENT, parent.options, parent.host, parent.now);
     this.stack.push(...parent.stack.slice(0, 1), CONFIGURE);
   }
 

@@ -9,13 +9,13 @@ import { ResultLog } from '../../lib/outcome/result-log.js';
 import { whyNoTrial } from '../../lib/outcome/trial.js';
 import { reasonOfExit } from '../answer/reason.js';
 import { connect } from '../connection.js';
+import { redirected, SILENT } from '../console.js';
 import { planOfCopy } from '../dry-run/report.js';
 import { statusChanges } from '../dry-run/status-changes.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
 import { describeEdits } from '../levels/plans.js';
 import type { Preview } from '../plan/preview.js';
-import { type Console, redirected, type Session } from '../session.js';
-import { PLAIN } from '../syntax/paint.js';
+import type { Session } from '../session.js';
 import { isGuarded, type LineChange, reportingOf } from './change.js';
 import { admitPlan } from './safeguards.js';
 
@@ -67,8 +67,6 @@ export async function observeTool(session: Session, { backend }: Pick<CibClient,
   if (backend === 'live') await openLog(session);
 }
 
-const MUTE: Console = { out() {}, err() {}, paint: PLAIN, color: false };
-
 async function rehearse(
   session: Session,
   rerun: NonNullable<LineChange['rerun']>,
@@ -77,10 +75,10 @@ async function rehearse(
   const other = session.fork({ dryRun: true, format: 'text', rollbackOnFailure: false });
   other.prompter = undefined;
   try {
-    const result = await redirected(MUTE, async () => rerun(other));
+    const result = await redirected(SILENT, async () => rerun(other));
     const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');
     if (result?.failed || !copy) {
-      const errors = [...other.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
+      const errors = [...other.messages.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
       if (admit) session.answer?.failWith(result?.reason ?? reasonOfExit(other.change.toolStatus));
       throw new CibError('error', errors.trim() || 'the command has no plan; nothing was changed');
     }

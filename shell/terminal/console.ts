@@ -3,7 +3,7 @@ import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { userCommand } from '../../lib/os/processes/user-command.js';
 import { progressLine } from '../../lib/os/progress.js';
 import { isTerminal, writeAll } from '../../lib/os/stdio.js';
-import type { Console } from '../session.js';
+import type { Console } from '../console.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
 

@@ -2,10 +2,11 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { tokenize } from '../../cib/xpath/diagnose.js';
+import { type Console, redirected } from '../console.js';
 import type { Level } from '../level.js';
 import type { LineResult } from '../run.js';
 import { checkSkill } from '../run-command.js';
-import { type Console, redirected, type Session } from '../session.js';
+import type { Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
 import { targetOf } from '../target.js';
 import { type IsResource, type Route, routeOf } from './route.js';

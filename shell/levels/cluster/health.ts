@@ -2,10 +2,11 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { groupIndex } from '../../../cib/view/view.js';
 import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import type { Console } from '../../console.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import type { Console, Session } from '../../session.js';
+import type { Session } from '../../session.js';
 import { DOWNTIME } from '../root/audit.js';
 
 const OPTIONS = {

@@ -111,14 +111,10 @@ async function planOnSnapshot(session: Session, snapshot: string, request: Reque
   const offline = session.fork();
   offline.env['CIB_file'] = snapshot;
   delete offline.env['CIB_shadow'];
-  offline.answer = session.answer;
-  offline.command = session.command;
-  offline.errors = session.errors;
-  offline.line = session.line;
+  offline.messages = session.messages;
   try {
     return await applyFiles(offline, request);
   } finally {
-    session.adoptWarnings(offline);
     await offline.close();
   }
 }

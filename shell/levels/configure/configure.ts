@@ -146,7 +146,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
       session.say(ok ? 'warning' : 'error', problem);
     } else if (!shouldAsk || (await askToCommit(session))) {
       // Journal this as a commit, not as the script's last command, which may have changed nothing.
-      if (!isSingleCommand) session.command = 'configure.commit';
+      if (!isSingleCommand) session.messages.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, acceptsInterruption });
     }
     // Save the edits as a draft, whether the commit was declined or failed.

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { bench, SMALL } from '../harness.js';
 import { clusterBench, installAgent } from '../levels/cluster.js';
 
 for (const lines of [['modgroup g remove b', 'plan'], ['modgroup g remove b --dry-run']])
@@ -18,3 +19,10 @@ for (const lines of [['modgroup g remove b', 'plan'], ['modgroup g remove b --dr
         );
       },
     );
+
+t.test('the warnings of a plan against a snapshot follow it too', async (t) => {
+  const directory = t.testdir({ 'a.crm': 'property stonith-enabled=false no-quorum-polcy=stop', 'saved.xml': SMALL });
+  const { run, output } = bench(directory, { rows: 24, options: { force: true } });
+  await run(`configure apply ${directory}/a.crm --plan --snapshot ${directory}/saved.xml`);
+  t.match(output(), /\+ +no-quorum-polcy=stop.*WARNING/s);
+});

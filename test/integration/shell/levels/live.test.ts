@@ -159,7 +159,7 @@ t.test('a cluster has a history', async (t) => {
     const last = (await revisions()).at(-1);
     const script = bench(home, { env });
     t.teardown(() => script.session.disconnect());
-    script.session.line = 1;
+    script.session.messages.line = 1;
     t.ok(await script.run('configure', `cib undo ${last}`, 'cib log 1'));
     t.match(script.output(), `crm cib undo ${last}`);
   });

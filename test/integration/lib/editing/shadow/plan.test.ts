@@ -126,7 +126,7 @@ t.test('nor edits that it only planned', async (t) => {
 
 t.test("a script's dry run admits that it plans only the sum of its commits", async (t) => {
   const { run, session, output } = bench(home, { env, options: { dryRun: true } });
-  session.line = 1;
+  session.messages.line = 1;
   await run('resource stop web', 'resource start web');
   await reportDryRun(session, { ok: true, status: 0 });
   await session.close();
