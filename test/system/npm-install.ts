@@ -1,14 +1,14 @@
 /** Both npm routes of docs/install.md give a `crm` whose labs work, and the library, outside the checkout. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import t, { type Test } from 'tap';
+import type { Test } from 'tap';
 import { ROOT } from '../harness/debian/cluster.js';
 import { testExamples } from '../harness/library-examples.js';
 
 /** @param source a shell word for what to install */
-async function installAndRunLab(t: Test, source: string): Promise<void> {
+export async function installAndRunLab(t: Test, source: string): Promise<void> {
   const cwd = mkdtempSync(join(tmpdir(), 'npm-'));
   const env = { ...process.env, ROOT, METRONOME_LAB: join(cwd, 'lab') };
   const sh = (script: string) => execFileSync('sh', ['-ec', script], { cwd, env, encoding: 'utf8', stdio: 'pipe' });
@@ -29,10 +29,3 @@ async function installAndRunLab(t: Test, source: string): Promise<void> {
   t.match(sh(`cd project; "$(node -p 'require.resolve("metronome/dist/metronome")')" --version`), /^metronome \d/);
   await testExamples(t, { cwd: join(cwd, 'project'), crm: join(cwd, 'bin', 'crm'), env });
 }
-
-// Without scripts: other tests are using dist, which must not be rebuilt
-t.test('from npm pack', async (t) => installAndRunLab(t, '"./$(npm pack --silent --ignore-scripts "$ROOT")"'));
-
-t.test('from git', { skip: !existsSync(join(ROOT, '.git')) && 'this is not a git checkout' }, async (t) =>
-  installAndRunLab(t, '"git+file://$ROOT"'),
-);
