@@ -7,6 +7,9 @@ export function dcVersionOf(cib: Element): string | undefined {
   return /^\d+(?:\.\d+)+/.exec(clusterOptions(cib).usual('dc-version') ?? '')?.[0];
 }
 
+export const hasMetronomeDc = (cib: Element): boolean =>
+  clusterOptions(cib).usual('dc-version')?.includes('metronome') === true;
+
 /** The Pacemaker release that introduced the new cluster option names, such as `fencing-enabled`. */
 export const RENAMING_RELEASE = '3.0.2';
 

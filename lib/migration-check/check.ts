@@ -1,6 +1,6 @@
 /** `crm cluster migrate --check`: evidence of how metronome would run a cluster. It changes nothing. */
 
-import { dcVersionOf } from '../../cib/document/release.js';
+import { dcVersionOf, hasMetronomeDc } from '../../cib/document/release.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
@@ -41,18 +41,21 @@ const BATCH_SIZE = 4;
 
 export async function checkMigration(request: CheckRequest): Promise<MigrationCheck> {
   const { source, installed, limit, progress } = request;
-  const newestFirst = source.inputs.toSorted(
+  // Newest first.
+  const unread = source.inputs.toSorted(
     (a, b) => b.written - a.written || b.name.localeCompare(a.name, 'en', { numeric: true }),
   );
-  const saved = newestFirst.slice(0, limit);
   // A report's CIB was current when its last input was saved.
-  const now = (source.isReport && newestFirst[0]?.written) || request.now;
+  const now = (source.isReport && unread[0]?.written) || request.now;
   const current = await replayCib(CURRENT, source.cib, now, request);
-  const results = [current];
-  for (let at = 0; at < saved.length; at += BATCH_SIZE) {
-    progress(results.length, saved.length + 1);
-    results.push(...(await Promise.all(saved.slice(at, at + BATCH_SIZE).map((each) => replaySaved(each, request)))));
+  const saved: Replayed[] = [];
+  while (unread.length > 0 && saved.length < limit) {
+    progress(saved.length + 1, Math.min(saved.length + unread.length, limit) + 1);
+    const batch = unread.splice(0, Math.min(BATCH_SIZE, limit - saved.length));
+    for (const result of await Promise.all(batch.map((each) => replaySaved(each, request))))
+      if (result) saved.push(result);
   }
+  const results = [current, ...saved];
   const differences = results.flatMap(({ input, now, ...result }) => {
     if (result.kind !== 'differs') return [];
     const { kind: _, ...disagreement } = result;
@@ -68,14 +71,14 @@ export async function checkMigration(request: CheckRequest): Promise<MigrationCh
     ...source.findings,
     ...replayFindings(results),
   ];
-  if (newestFirst.length === 0) findings.push(unchecked('no saved scheduler inputs were found'));
+  if (saved.length + unread.length === 0) findings.push(unchecked('no saved scheduler inputs were found'));
   if (installed && cluster && installed.version !== cluster)
     findings.push(unchecked(`the cluster ran Pacemaker ${cluster}, but the comparison is with ${installed.version}`));
   const isClean = findings.length === 0 && differ === 0;
   return {
     ...(installed && { installed: installed.version }),
     ...(cluster && { cluster }),
-    inputs: { total, agree, differ, skipped: total - agree - differ, omitted: newestFirst.length - saved.length },
+    inputs: { total, agree, differ, skipped: total - agree - differ, omitted: unread.length },
     differences,
     findings,
     verdict: findings.some(({ level }) => level === 'error') ? 'unsupported' : isClean ? 'ready' : 'review',
@@ -87,9 +90,14 @@ async function replayCib(input: string, cib: Element, now: number, request: Chec
   return { input, now, ...(await replay(cib, { now, sanitized }, request.installed?.scheduler)) };
 }
 
-async function replaySaved({ name, written, read }: SavedInput, request: CheckRequest): Promise<Replayed> {
+/**
+ * @returns undefined if metronome saved the input before a migration back. Pacemaker never ran on it, and 2.1.5
+ *   misreads its node states.
+ */
+async function replaySaved({ name, written, read }: SavedInput, request: CheckRequest): Promise<Replayed | undefined> {
   try {
     const cib = parseDocument(await read());
+    if (hasMetronomeDc(cib) && !hasMetronomeDc(request.source.cib)) return undefined;
     return await replayCib(name, cib, 1000 * Number(cib.get('execution-date')) || written, request);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

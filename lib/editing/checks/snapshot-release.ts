@@ -1,6 +1,5 @@
 /** Settings that the Pacemaker of a snapshot lacks. A commit to that cluster refuses them. */
-import { dcVersionOf } from '../../../cib/document/release.js';
-import { clusterOptions } from '../../../cib/view/view.js';
+import { dcVersionOf, hasMetronomeDc } from '../../../cib/document/release.js';
 import { type IgnoredSetting, ignoredSettings } from '../../clients/pacemaker/ignored.js';
 import { enclosingObject } from '../objects/configured.js';
 import { deployedCib } from './deployed.js';
@@ -14,7 +13,7 @@ const keyOf = ({ pair }: IgnoredSetting): string =>
 export function unsupportedSettings(scope: Scope): CheckFinding[] {
   const deployed = deployedCib(scope);
   const version = dcVersionOf(deployed);
-  if (version === undefined || clusterOptions(deployed).usual('dc-version')?.includes('metronome')) return [];
+  if (version === undefined || hasMetronomeDc(deployed)) return [];
   const known = new Set(ignoredSettings(deployed, version).map(keyOf));
   return ignoredSettings(scope.workspace.cib, version)
     .filter((each) => !known.has(keyOf(each)))

@@ -69,6 +69,21 @@ t.test('each input agrees, differs or is reported as not compared', async (t) =>
   t.match((await checkMigration({ ...request, limit: 1 })).inputs, { total: 2, omitted: 2 });
 });
 
+t.test('after a migration back, the inputs that metronome saved are left out', async (t) => {
+  const ours = cibOf(APP).replace('2.1.5-a3f4', '3.0.2-metronome-0.5.0');
+  const installed = { version: '2.1.5', scheduler: { simulate: async () => '<result><actions/></result>' } };
+  const check = (oldestFirst: string[], limit: number, cib = cibOf('')) => {
+    const inputs = oldestFirst.map((text, written) => ({ name: `${written}`, written, read: async () => text }));
+    const source = { cib: parseXml(cib), isReport: false, inputs, findings: [] };
+    return checkMigration({ source, installed, limit, now: 0, progress() {} });
+  };
+  const saved = [cibOf(''), cibOf(''), ...Array(5).fill(ours), cibOf('')];
+  t.has(await check(saved, Infinity), { inputs: { total: 4, agree: 4, omitted: 0 }, verdict: 'ready' });
+  t.has(await check(saved, 2), { inputs: { total: 3, agree: 3, omitted: 1 } }, 'they do not count for the limit');
+  t.match(await check([ours], Infinity), { findings: [{ text: 'no saved scheduler inputs' }], verdict: 'review' });
+  t.has(await check([ours], Infinity, ours), { inputs: { total: 2 } }, 'a cluster that runs metronome keeps them');
+});
+
 t.test('an unsupported cluster fails the command, also without a Pacemaker to compare with', async (t) => {
   const report = reportIn(t, cibOf(`${APP}<primitive id="ping" class="nagios" type="check_ping"/>`), {});
   const shell = bench(report, { options: { format: 'json' } });
