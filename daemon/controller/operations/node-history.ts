@@ -284,6 +284,13 @@ export class NodeHistory {
     if (entry && entry.get('transition-key') === userData) this.cancelled.add(entry);
   }
 
+  /** Another host of a remote node has cancelled this operation. Without its entry, the scheduler starts it again. */
+  eraseLostMonitor({ resource, action, interval, userData }: ResourceAction): void {
+    const id = `${resource}_${action}_${interval}`;
+    const entry = this.resources.get(resource)?.entries.get(id);
+    if (entry ? entry.get('transition-key') === userData : this.kind === 'inherited') this.erase(resource, id);
+  }
+
   /** Forget a resource, also in the executor, so that it is probed again. */
   forget(resource: string, answer: Answer): void {
     const { id, name } = this.node;

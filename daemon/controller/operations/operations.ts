@@ -264,7 +264,10 @@ export class NodeOperations {
     this.effects.push(...logResult(result, this.node.name));
     const hasOutlivedJoin = this.listed.delete(userData);
     if (action === 'migrate_to' && (!isAwaited || hasOutlivedJoin)) this.history.endLateMigration(request, isAwaited);
-    if (result.status === 'cancelled') this.history.noteCancelled(request);
+    if (result.status === 'cancelled') {
+      this.history.noteCancelled(request);
+      if (this.remoteNode && interval > 0 && !this.isCancelling(request)) this.history.eraseLostMonitor(request);
+    }
     if (result.status === 'cancelled' || this.history.hasForgotten(request)) {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)
@@ -272,6 +275,12 @@ export class NodeOperations {
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
     } else this.record(result);
+  }
+
+  /** Whether the DC's order or a change of state explains the end of a recurring operation. */
+  private isCancelling({ resource, action, interval }: ResourceAction): boolean {
+    if (this.cancelling.has(`${resource}_${action}_${interval}`)) return true;
+    return [...this.pending.values()].some((other) => other.resource === resource && changesState(other));
   }
 
   private record(result: OperationResult, writesCib = true): void {

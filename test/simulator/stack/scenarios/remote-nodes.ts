@@ -4,9 +4,35 @@ import { cloneMeta } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import { cleanUp, move, parameter, refresh, remove, standby, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
+import { Process } from '../process.js';
+import type { Run } from '../run.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
 
+/** The remote node gets the requests of a refresh in another partition, which is then fenced. */
+async function refreshFromOtherHost(run: Run): Promise<void> {
+  const { site } = run;
+  const other = new Process(site.timeline);
+  void site.remote.connect(other, connectionHost(site).name).then((executor) => executor.forget('r'));
+  assert.match(await logOf(run, 1000), /Result of monitor operation for r on far: Cancelled/);
+  other.crash();
+  const since = site.timeline.now;
+  assert.doesNotMatch(await logOf(run, 30_000), /stop operation/);
+  run.oracle.checkMonitors(since);
+}
+
 export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
+  'a monitor that another partition has cancelled runs again': {
+    features: { remote: 'movable' },
+    play: refreshFromOtherHost,
+  },
+  'a monitor that another partition has cancelled runs again, also after a connection has moved': {
+    features: { remote: 'movable' },
+    async play(run) {
+      void run.site.change(run.site.dc, standby(connectionHost(run.site), true));
+      await run.pass(15_000);
+      await refreshFromOtherHost(run);
+    },
+  },
   'an instance on a remote node stops under its old name after the connection has moved': {
     features: { remote: 'movable', instances: { 'globally-unique': 'true', 'clone-max': 4 } },
     async play(run) {
