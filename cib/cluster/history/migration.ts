@@ -139,7 +139,12 @@ export function mayHaveMigratedAway(resource: Resource): boolean {
 export function noteArriving(resource: Resource, node: Node, entry: Element): void {
   const id = entry.get(MIGRATION_SOURCE);
   const source = id ? findNodeBy(resource.cluster, id, undefined) : undefined;
-  if (source) node.arriving.set(resource, source);
+  if (source) addArriving(resource, node, source);
+}
+
+/** The histories can name different sources, if one of them is from an earlier migration. */
+export function addArriving(resource: Resource, target: Node, source: Node): void {
+  target.arriving.set(resource, [...(target.arriving.get(resource) ?? []), source]);
 }
 
 /**
@@ -147,7 +152,8 @@ export function noteArriving(resource: Resource, node: Node, entry: Element): vo
  * history predates the migration. Called once all node states are known.
  */
 export function stopArrivalsFromLostNodes(node: Node): void {
-  for (const [resource, source] of node.arriving) if (source.unclean || source.remoteReset) requireStop(resource, node);
+  for (const [resource, sources] of node.arriving)
+    if (sources.some(({ unclean, remoteReset }) => unclean || remoteReset)) requireStop(resource, node);
 }
 
 /** Marks a resource as failed during a migration, so that it is recovered without migrating. */

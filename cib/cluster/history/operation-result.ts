@@ -16,7 +16,7 @@ import { requireStop } from '../required-actions.js';
 import { checkExpiry } from './expiry.js';
 import { applyFailure, recordFailure, setActive } from './failure.js';
 import { noteInFlight } from './in-flight.js';
-import { afterMigrateTo } from './migration.js';
+import { addArriving, afterMigrateTo } from './migration.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
 import { remapResult } from './remap.js';
@@ -79,11 +79,12 @@ function applyPending({ resource, node, xml, task, probe }: HistoryOperation, la
     resource.startPending = true;
     setActive(resource);
   } else if (task === 'promote') resource.role = Role.promoted;
-  else if (task === 'migrate_to' && node.unclean) {
+  else if (task === 'migrate_to') {
     const target = findNode(resource.cluster, xml.get('migrate_target'));
-    if (target) requireStop(resource, target);
-    // The target's own record of the migration is lost if its controller has restarted.
-    if (resource.cluster.safeguards) target?.arriving.set(resource, node);
+    if (target && node.unclean) requireStop(resource, target);
+    // The target's own record of the migration is lost if its controller has restarted. Pacemaker misses a source
+    // that is a guest, or that later history makes unclean.
+    if (target && resource.cluster.safeguards) addArriving(resource, target, node);
   }
   if (resource.pendingAction !== undefined || probe) return;
   resource.pendingAction = task;

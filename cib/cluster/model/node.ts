@@ -41,8 +41,8 @@ export interface Node {
   historyUnpacked: boolean;
   /** Resources that an unfinished migration may have left on this remote node, noted before its state was known. */
   readonly migrated: Resource[];
-  /** The source node of each incoming migration, until the resource's next operation on this node. */
-  readonly arriving: Map<Resource, Node>;
+  /** The sources of a resource's incoming migrations, by this node's history or by their pending entries. */
+  readonly arriving: Map<Resource, readonly Node[]>;
 
   /** Node attributes, including built-in ones such as `#uname`. Transient values override permanent ones. */
   readonly attributes: Map<string, string>;

@@ -33,7 +33,7 @@ function orderAround(resource: Resource, fencing: Action): void {
 /** Until its source is fenced, a migration can complete, and undo a stop on its target. */
 function orderStopsOnMigrationTargets(resource: Resource, fencing: Action, source: Node): void {
   for (const stop of findActions(resource, 'stop'))
-    if (stop.node?.arriving.get(resource) === source && stop.node !== source && !stop.node.unclean)
+    if (stop.node?.arriving.get(resource)?.includes(source) && stop.node !== source && !stop.node.unclean)
       orderActions(fencing, stop, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
 }
 

@@ -67,3 +67,36 @@ t.test("a probe from before the target's last stop does not finish a migration",
     t.ok(synapses.some(({ action }) => action.key === 'vm_stop_0' && action.node?.name === 'n2'));
   }
 });
+
+t.test("the source's pending entry suffices, however the source is lost", async (t) => {
+  const history = (id: string, agent: string, failedTask?: string): string => {
+    const failure = failedTask ? entry('vm_last_failure_0', failedTask, 3, 1) : '';
+    const entries = (entry('vm_last_0', 'start', 2, 0) + failure).replaceAll('"vm_', `"${id}_`);
+    return `<lrm_resource id="${id}" ${agent}>${entries}</lrm_resource>`;
+  };
+  const [lsb, remote] = ['class="lsb" type="vm"', 'class="ocf" provider="pacemaker" type="remote"'];
+  const adding = (node: string, more: string): string => node.replace('</lrm_resources>', `${more}$&`);
+  const source = state(1, true, entry('vm_last_0', 'start', 1, 0) + MIGRATING);
+  const guest = source.replace('id="1"', 'id="guest" remote_node="true"').replaceAll('"n1"', '"guest"');
+  const host = (isUp: boolean, box?: string, connection?: string): string =>
+    adding(state(1, isUp, PROBED), history('box', lsb, box) + history('guest', remote, connection));
+  const failedStop = history('other', lsb, 'stop');
+  const resources = `<primitive id="other" ${lsb}/><primitive id="box" ${lsb}><meta_attributes id="m">
+    <nvpair id="r" name="remote-node" value="guest"/></meta_attributes></primitive>`;
+  const cases: readonly (readonly [title: string, states: string, fenced?: string])[] = [
+    ['a healthy node', source],
+    ['a healthy guest', host(true) + guest],
+    ['a failed container', host(true, 'monitor') + guest, 'guest'],
+    ['a failed connection', host(true, undefined, 'monitor') + guest, 'guest'],
+    ['a lost host', host(false) + guest, 'guest'],
+    ['a failed stop in the guest', host(true) + adding(guest, failedStop), 'guest'],
+    ['a failed stop on a cluster node', adding(source, failedStop), 'n1'],
+  ];
+  for (const [title, states, fenced] of cases) {
+    const cib = cibOf(state(2, true, PROBED) + states).replace('</resources>', `${resources}$&`);
+    const synapses = schedule(parseXml(cib), { now: 1e12, safeguards: true }).graph?.synapses ?? [];
+    const stop = synapses.find(({ action }) => action.key === 'vm_stop_0' && action.node?.name === 'n2');
+    const waits = stop?.inputs.some(({ task, node }) => task === 'stonith' && node?.name === fenced);
+    t.equal(waits, fenced === undefined ? undefined : true, title);
+  }
+});
