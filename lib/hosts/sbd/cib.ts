@@ -39,6 +39,9 @@ export const DELAY_ALLOWANCE_SECONDS = 30;
 const put = (cib: Element, draft: DraftObject): unknown =>
   updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { method: 'add' });
 
+const unusedId = (cib: Element, id: string): string =>
+  cib.some((element) => element.id === id) ? unusedId(cib, `${id}-0`) : id;
+
 /** sbd reports success once a majority of the disks hold the message, so each node must read half of them. */
 function disksToWrite({ target, former, readable }: SbdFit): readonly string[] | undefined {
   const [{ disks: wanted = [] } = {}] = target;
@@ -75,19 +78,20 @@ function updateDevice(device: Element, disks: readonly string[] | undefined, cra
 export function updateSbdFencing(cib: Element, change: SbdChange, fit: SbdFit): void {
   const { target, former, msgwait, dumpSeconds, now } = fit;
   const set = (name: string, value: string): unknown => put(cib, properties({ [`stonith-${name}`]: value }));
-  const [disks, devices] = [change.skipsNodes ? undefined : disksToWrite(fit), fenceDevices(cib, SBD_AGENTS)];
-  for (const device of devices)
-    if (targetsAny(device, fit.nodes)) updateDevice(device, disks, change.fencesWithCrashdump);
+  const disks = change.skipsNodes ? undefined : disksToWrite(fit);
+  const devices = fenceDevices(cib, SBD_AGENTS).filter((device) => targetsAny(device, fit.nodes));
+  for (const device of devices) updateDevice(device, disks, change.fencesWithCrashdump);
   if (change.fences === false) {
     remove(
       new ConfigurationEditor(cib),
-      fenceDevices(cib, [...SBD_AGENTS, WATCHDOG_AGENT]).flatMap(({ id }) => id ?? []),
+      [...devices, ...fenceDevices(cib, [WATCHDOG_AGENT])].flatMap(({ id }) => id ?? []),
       () => {},
     );
-    if (fenceDevices(cib).length === 0) set('enabled', 'false');
+    // The remaining SBD devices cannot fence a cluster node.
+    if (fenceDevices(cib).length === fenceDevices(cib, SBD_AGENTS).length) set('enabled', 'false');
   } else if (change.fences) {
     if (disks && devices.length === 0)
-      put(cib, primitive('stonith-sbd', 'stonith:fence_sbd', { parameters: { devices: disks.join() } }));
+      put(cib, primitive(unusedId(cib, 'stonith-sbd'), 'stonith:fence_sbd', { parameters: { devices: disks.join() } }));
     set('enabled', 'true');
   }
   const longest = (setups: readonly SbdSetup[]): number => Math.max(1, ...setups.map(({ watchdog }) => watchdog));

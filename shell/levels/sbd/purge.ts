@@ -7,7 +7,7 @@ import { applyChange, requireSbd, sbdState, withForce } from './state.js';
 export const PURGE = command({
   name: 'purge',
   summary: 'Remove SBD from the cluster',
-  help: 'Disables the SBD service on all nodes and removes its fence devices. If no other fence device remains, fencing is disabled. With `crashdump`, only makes sbd reboot again instead of taking a crash dump; the longer fencing timeouts stay until `configure watchdog-timeout` recalculates them.',
+  help: 'Disables the SBD service on all cluster nodes and removes its fence devices, except those that fence only remote nodes through a disk. If no other kind of fence device remains, fencing is disabled. With `crashdump`, only makes sbd reboot again instead of taking a crash dump; the longer fencing timeouts stay until `configure watchdog-timeout` recalculates them.',
   examples: ['purge', 'purge crashdump'],
   grammar: withForce(optional(choice('crashdump'))),
   async run(given, session): Promise<CommandResult<never>> {

@@ -302,11 +302,14 @@ for (const [name, disks, line, property, value] of [
     t.notOk(files.has(RECORD));
   });
 
+function remoteDevice(): string {
+  const pairs = (pair('devices', '/dev/r') + pair('pcmk_host_list', 'remote1')).replaceAll('id="', 'id="r-');
+  return `<primitive id="stonith-sbd" class="stonith" type="fence_sbd"><instance_attributes id="r-i">${pairs}</instance_attributes></primitive>`;
+}
+
 t.test("a remote node's fence device keeps its own disk", async (t) => {
   const cluster = new SbdCluster(['/dev/a']);
-  const pairs = (pair('devices', '/dev/r') + pair('pcmk_host_list', 'remote1')).replaceAll('id="', 'id="r-');
-  const device = `<primitive id="r" class="stonith" type="fence_sbd"><instance_attributes id="r-i">${pairs}</instance_attributes></primitive>`;
-  cluster.editCib('</resources>', `${device}</resources>`);
+  cluster.editCib('</resources>', `${remoteDevice()}</resources>`);
   await cluster.run(ADD);
   t.equal(cluster.value('devices'), '/dev/a,/dev/b');
   t.match(cluster.site.shell.saved(), 'value="/dev/r"');
@@ -465,4 +468,16 @@ t.test('purge removes the watchdog device, which cannot fence without sbd', asyn
   await cluster.run('configure primitive watchdog stonith:fence_watchdog', 'sbd purge --force');
   t.notMatch(cluster.site.shell.saved(), 'fence_watchdog');
   t.equal(cluster.value('stonith-enabled'), 'false');
+});
+
+t.test("purge keeps a remote node's fence device, which cannot fence the cluster nodes", async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.editCib('</resources>', `${remoteDevice()}</resources>`);
+  await cluster.run('sbd purge --force');
+  t.equal(cluster.value('devices'), '/dev/r');
+  t.equal(cluster.value('stonith-enabled'), 'false');
+  const init = 'cluster init sbd -y -s /dev/a';
+  for (const line of [init, 'cluster restart --all', init]) t.ok((await cluster.attempt(line)).ok, line);
+  t.match(cluster.site.shell.saved(), 'value="/dev/a"', 'the cluster nodes get a device of their own again');
+  t.equal(cluster.value('devices'), '/dev/r');
 });
