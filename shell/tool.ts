@@ -36,8 +36,14 @@ export async function runTool(
   session.debug(`${name} ${args.join(' ')}`);
   const run = await runEmbedded(await embedder(session, name, given), name, args);
   session.change.toolStatus = run.status;
-  return run;
+  return { ...run, errorOutput: withoutRepeats(session, run.errorOutput) };
 }
+
+/** Drops a tool's warnings that the checks of its requests have already given. */
+const withoutRepeats = ({ change }: Session, errorOutput: string): string =>
+  errorOutput.replace(/^(?:\w+: )?warning: (.+)\n?/gm, (line, warning: string) =>
+    change.findings?.some((text) => text.endsWith(warning)) ? '' : line,
+  );
 
 /**
  * Run one of our tools and return its result as data, even if it has no option for XML output.
@@ -53,7 +59,7 @@ export async function askTool(
   session.debug(`${name} ${args.join(' ')}`);
   const { status, elements, errorOutput, errors } = await askEmbedded(await embedder(session, name, given), name, args);
   session.change.toolStatus = status;
-  const lines = [errorOutput, ...errors].flatMap((text) => text.split('\n'));
+  const lines = [errorOutput, ...errors].flatMap((text) => withoutRepeats(session, text).split('\n'));
   return { status, elements, errorOutput: lines.filter(Boolean) };
 }
 

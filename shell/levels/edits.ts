@@ -57,6 +57,7 @@ async function immediately(
   const checks = advisoryChecks(await checkSettings(session), named);
   const verified: Reviewer['verified'] = ({ findings }) => {
     for (const each of findings) session.tell({ ...each, level: 'warning' });
+    session.change.findings = [...(session.change.findings ?? []), ...findings.map(({ text }) => text)];
   };
   const isShadow = Boolean(session.env['CIB_shadow']);
   const [confirmWithin, impactOf] = [trialTime(session, isShadow), isShadow ? impactInShadow(session) : undefined];

@@ -16,6 +16,8 @@ export interface LineChange {
   admitted?: Preview;
   /** The exit status of its last tool, which explains a failure that has no other cause. */
   toolStatus?: number;
+  /** The findings that it has reported for a tool's requests, or for other immediate edits. */
+  findings?: readonly string[];
   /** The level of its command, if that was a successful edit, even one without effect. */
   editedLevel?: string;
   /** The diff of the edits under review, if the review has needed it. */
