@@ -2,7 +2,7 @@ import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
 import { canPreview } from './dry-run/admit.js';
 import { noteEditAttempt } from './edit-attempt.js';
-import { splitWords, typographicQuote, type Word } from './grammar/words.js';
+import { hasLostBackslash, LOST_BACKSLASH, splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { entryOf, findEntry, findInOtherLevels, namesItself } from './lookup.js';
@@ -130,7 +130,9 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
       const entry = await findEntryFor(session, first);
       if (!isLevel(entry)) {
         command = entry;
-        result = await runCommand(session, entry, [{ ...first, text: entry.name }, ...argumentsOf(entry, words, text)]);
+        const args = argumentsOf(entry, words, text);
+        if (args.some((word) => hasLostBackslash(word, text))) session.say('warning', LOST_BACKSLASH);
+        result = await runCommand(session, entry, [{ ...first, text: entry.name }, ...args]);
         break;
       }
       await goDown(session, entry);

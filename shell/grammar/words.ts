@@ -201,5 +201,18 @@ function joinParts(parts: readonly Part[]): LogicalLine {
   };
 }
 
+/** Quotes no word, which could be a password. */
+export const LOST_BACKSLASH = 'a backslash was read as an escape and removed: double it to keep it';
+
+const QUOTED_OR_ESCAPED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\[\s"'\\]|(\\.)/gs;
+
+/** Whether a word has lost a backslash before a character that needs no escape, as `a\b` does. */
+export function hasLostBackslash({ text, start, end }: Word, line: string): boolean {
+  const typed = line.slice(start, end);
+  // Some commands take their arguments verbatim.
+  if (!typed.includes('\\') || scanWords(typed)[0]?.text !== text) return false;
+  return [...typed.matchAll(QUOTED_OR_ESCAPED)].some(([, needless]) => needless !== undefined);
+}
+
 /** The first typographic quote in a text. The parser treats these as ordinary characters. */
 export const typographicQuote = (text: string): string | undefined => /[“”„‟«»‘’‚‛]/.exec(text)?.[0];

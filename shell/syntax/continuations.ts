@@ -1,6 +1,6 @@
-/** Backslashes that join lines as in crmsh, but probably not as intended. */
+/** Backslashes that join lines or escape characters as in crmsh, but probably not as intended. */
 import { CibError, tryOrUndefined } from '../../cib/result/error.js';
-import { type Joint, type LogicalLine, scanWords } from '../grammar/words.js';
+import { hasLostBackslash, type Joint, LOST_BACKSLASH, type LogicalLine, scanWords } from '../grammar/words.js';
 import { clausesOf } from './clauses.js';
 import { CLAUSE_START, isStatementStart } from './detached.js';
 import { linesIn, type SourceText } from './read.js';
@@ -12,10 +12,22 @@ export interface Misjoin {
 }
 
 /** A text that is too large has none: its reader reports that. */
+const linesToCheck = (source: SourceText): readonly LogicalLine[] =>
+  (source.text.includes('\\') && tryOrUndefined(() => linesIn(source))) || [];
+
+export const lostBackslashesOf = (source: SourceText): CibError[] =>
+  linesToCheck(source)
+    .filter(({ text }) => text.includes('\\') && !/^(?:#|xml\s)/i.test(text))
+    .flatMap((line) =>
+      scanWords(line.text).flatMap((word) => (hasLostBackslash(word, line.text) ? line.place(word.start) : [])),
+    )
+    .map(
+      (place) =>
+        new CibError('EINVAL', LOST_BACKSLASH, { ...place, ...(source.file !== undefined && { file: source.file }) }),
+    );
+
 export const misjoinsOf = (source: SourceText): Misjoin[] =>
-  ((source.text.includes('\\') && tryOrUndefined(() => linesIn(source))) || []).flatMap((line) =>
-    misjoinsIn(line, source.file),
-  );
+  linesToCheck(source).flatMap((line) => misjoinsIn(line, source.file));
 
 export function misjoinsIn(logical: LogicalLine, file?: string): Misjoin[] {
   if (logical.joints.length === 0) return [];

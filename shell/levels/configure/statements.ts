@@ -9,7 +9,7 @@ import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../.
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
-import { misjoinsOf } from '../../syntax/continuations.js';
+import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
 
 interface Source {
@@ -29,9 +29,10 @@ export const unlessForced =
     for (const error of errors) session.say('warning', error.located);
   };
 
-function checkContinuations(session: Session, sources: readonly (Source & SourceText)[]): void {
+function checkBackslashes(session: Session, sources: readonly (Source & SourceText)[]): void {
   const harmful: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
+    for (const { located } of lostBackslashesOf(source)) session.say('warning', located);
     for (const { code, error } of misjoinsOf(source)) {
       if (source.replaces && code === 'comment-continued') harmful.push(error);
       else session.say('warning', error.located);
@@ -58,7 +59,7 @@ export async function readSources(
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
   for (const { text, variables } of sources) session.mask.add(text, variables);
-  checkContinuations(session, sources);
+  checkBackslashes(session, sources);
   const drafts = [
     ...sources.flatMap(({ xml, text, file, variables }) => (xml ? draftsOfXml(text, file, variables) : [])),
     ...readTexts(

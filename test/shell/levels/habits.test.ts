@@ -110,3 +110,57 @@ t.test('fence plugins of cluster-glue are agents', async (t) => {
   t.ok(await run('ra info stonith:external/lamp'));
   t.match(output(), 'a lamp');
 });
+
+t.test('a backslash that escapes nothing is dropped as in crmsh, but with a warning', async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  await run(D);
+  const values = [
+    [String.raw`hun\ter`, 'hunter', true],
+    [String.raw`hun\$ter`, 'hun$ter', true],
+    [String.raw`hun\\ter`, 'hun\\ter', false],
+    [String.raw`hun\ ter`, 'hun ter', false],
+    [String.raw`'hun\ter'`, 'hun\\ter', false],
+    [String.raw`"hun\ter"`, 'hun\\ter', false],
+  ] as const;
+  for (const [at, [typed, stored, warns]] of values.entries())
+    for (const line of [
+      `resource param d set passwd p${at}${typed}`,
+      `configure set d.passwd s${at}${typed}`,
+      `configure primitive p${at} ocf:pacemaker:Dummy params passwd=c${at}${typed}`,
+    ]) {
+      t.ok(await run(line), line);
+      const warning = /WARNING: .*backslash.*/.exec(output())?.[0] ?? '';
+      t.equal(warning !== '', warns, line);
+      t.notMatch(warning, 'hun');
+      t.match(saved(), `value="${/(\w+)['"]?hun/.exec(line)?.[1]}${stored}"`);
+    }
+  await run(String.raw`resource secret d set passwd hun\ter`);
+  t.match(output(), /WARNING: .*backslash/);
+});
+
+t.test('a file gets that warning too, but not for comments, continuations or XML', async (t) => {
+  const lines = [
+    '# a\\b',
+    'primitive a ocf:pacemaker:Dummy \\',
+    '  params fake="a\\b"',
+    'xml <primitive id="x" class="lsb" type="x"><!-- a\\b --></primitive>',
+    'primitive b ocf:pacemaker:Dummy params fake=a\\b',
+  ];
+  const directory = t.testdir({ file: `${lines.join('\n')}\n` });
+  const { run, output } = bench(directory);
+  await run(`configure load update ${join(directory, 'file')}`);
+  t.same(output().match(/file:\d+(?=.*backslash)/g), ['file:5']);
+});
+
+t.test('an invalid meta attribute gets one warning, also if it is not new', async (t) => {
+  for (const format of ['text', 'json'] as const) {
+    const { run, output } = bench(t.testdir(), { options: { format } });
+    await run(D);
+    output();
+    for (const name of ['failure-timeout', 'failure-timeout', 'is-managed']) {
+      await run(`resource meta d set ${name} abc`);
+      const messages = format === 'json' ? JSON.stringify(JSON.parse(output()).messages) : output();
+      t.equal(messages.match(/invalid value 'abc'/g)?.length, 1, `${name}, ${format}`);
+    }
+  }
+});
