@@ -24,12 +24,12 @@ export async function isLinkHalfApplied(
   return isInAnyFile(engine, nodes, (other) => hasLink(other, link) !== isWanted);
 }
 
-/** The ids of the peers that a node reaches over this link only. @param status the output of `corosync-cfgtool -s` */
-export function peersDependingOn(link: number, status: string): string[] {
+/** The ids of the peers that a node reaches over these links only. @param status the output of `corosync-cfgtool -s` */
+export function peersDependingOn(links: readonly number[], status: string): string[] {
   const sections = status.split(/^LINK ID /m).slice(1);
-  const connected = (isThisLink: boolean): string[] =>
+  const connected = (isListed: boolean): string[] =>
     sections
-      .filter((text) => (Number.parseInt(text, 10) === link) === isThisLink)
+      .filter((text) => links.includes(Number.parseInt(text, 10)) === isListed)
       .flatMap((text) => [...text.matchAll(/nodeid:? +(\d+):\s+connected/g)].map(([, id]) => id as string));
   const others = connected(false);
   return connected(true).filter((id) => !others.includes(id));

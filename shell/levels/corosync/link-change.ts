@@ -91,7 +91,7 @@ export async function checkRedundant({ setup, nodes }: LinkEdit, link: number): 
     // corosync-cfgtool also exits nonzero when a link is down, but then still lists the links.
     if (status !== 0 && !stdout.includes('LINK ID') && (await setup.hosts.state(node, 'corosync')).running)
       throw new CibError('EIO', `Cannot read the state of the links on ${node}: ${stderr.trim()}`);
-    const [peer] = peersDependingOn(link, stdout);
+    const [peer] = peersDependingOn([link], stdout);
     if (peer !== undefined)
       throw new CibError(
         'EBUSY',

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../../lib/corosync/document.js';
 import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../../lib/hosts/corosync/edit.js';
-import { isLinkHalfApplied } from '../../../lib/hosts/steps/links.js';
+import { isLinkHalfApplied, peersDependingOn } from '../../../lib/hosts/steps/links.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { argsAfter, byUniqueKeyword, pairs } from '../cli/words.js';
@@ -87,6 +87,16 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
   });
 }
 
+/** Checks only this node's links, because pcsd does not report those of its peers. */
+async function checkStaysConnected(context: PcsContext, links: readonly string[]): Promise<void> {
+  if (context.has('corosync_conf')) return;
+  // The tool exits nonzero if a link is down, and lists no links if Corosync is stopped.
+  const { output } = await runTool(context, 'corosync-cfgtool', ['-s']);
+  const [peer] = peersDependingOn(links.map(Number), output);
+  if (peer !== undefined) context.reports.forceableError(`This node would have no connected link to node ${peer}`);
+  context.reports.check();
+}
+
 /** `pcs cluster link remove` */
 export async function removeLinks(numbers: readonly string[], context: PcsContext): Promise<void> {
   if (numbers.length === 0) throw new CommandLineError();
@@ -111,6 +121,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
       );
     }
     reports.check();
+    await checkStaysConnected(context, numbers);
     for (const number of numbers) deleteLink(root, number);
     prune(root);
     return undefined;

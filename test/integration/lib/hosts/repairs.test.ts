@@ -232,3 +232,16 @@ t.test('a new key does not lock out a member whose pcsd is down', async (t) => {
   site.shell.node('beta').down = true;
   t.match(await site.pcs(line), { code: 0 });
 });
+
+t.test("pcs removes this node's last connected link only with --force", async (t) => {
+  const links = 'LINK ID 0 udp\n nodeid: 2: disconnected\nLINK ID 1 udp\n nodeid: 2: connected';
+  const program = `${directory}/cfgtool`;
+  writeFileSync(program, `#!/bin/sh\necho '${links}'\nexit 1\n`, { mode: 0o700 });
+  const remove = (words: string) =>
+    new PcsdSite(directory, { members: PAIR, hasSecondLink: true }).pcs(`cluster link remove ${words}`, {
+      env: { 'PCS_SETTINGS_corosync-cfgtool_exec': program },
+    });
+  t.match(await remove('1'), { code: 1, stderr: /no connected link to node 2.*--force/ });
+  t.match(await remove('1 --force'), { code: 0, stderr: /Warning: .*no connected link/ });
+  t.match(await remove('0'), { code: 0 });
+});
