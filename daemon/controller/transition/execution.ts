@@ -1,5 +1,6 @@
 import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
 import { invariant } from '../../../lib/os/invariant.js';
+import { earliest } from '../../../lib/os/machine.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 import { Interlock } from './interlock.js';
 import { ReadyQueue } from './ready-queue.js';
@@ -17,6 +18,9 @@ export interface LoadLimits {
 }
 
 export const NO_LIMITS: LoadLimits = { perNode: () => Number.POSITIVE_INFINITY, total: (wanted) => wanted };
+
+/** How long a transition's recurring monitors may wait for the queued actions of other nodes. */
+const MAX_MONITOR_HOLD_MS = 1000;
 
 /** Numbers of synapses, by outcome. */
 export interface TransitionCounts {
@@ -62,8 +66,10 @@ function nodesOf(action: GraphAction): string[] {
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
 
 /** Jobs with the same key are subject to the same limits. */
-const laneOf = ({ synapse: { action, isUnconditional }, nodes }: Job): string =>
-  `${action.kind} ${isUnconditional} ${isMigration(action)} ${recurrenceOf(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
+function laneOf({ synapse: { action, isUnconditional, inputs }, nodes }: Job): string {
+  const traits = [isUnconditional, inputs.length > 0, isMigration(action), recurrenceOf(action)];
+  return [action.kind, ...traits, disconnects(action) && action.id, ...nodes].join(' ');
+}
 
 /**
  * A running transition: it decides which actions may begin, and receives their results. After an abort, begun actions
@@ -85,6 +91,8 @@ export class TransitionExecution {
   private running = 0;
   /** When a recurring monitor first yielded to other actions, on the monotonic clock. */
   private yieldingSince: number | undefined;
+  /** Set while monitors wait although their nodes have free slots. */
+  private holdsMonitorsUntil: number | undefined;
   /** The running jobs that have a deadline. */
   private readonly timed = new Set<Job>();
   private readonly load = new Map<string, { jobs: number; migrations: number }>();
@@ -126,10 +134,10 @@ export class TransitionExecution {
   advance(now: number): GraphAction[] {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
+    this.holdsMonitorsUntil = undefined;
     const batch = this.limits.total(this.graph.batchLimit);
     while (batch <= 0 || this.running < batch) {
-      const job =
-        this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.ready.take(this.mayBegin);
+      const job = this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.takeMonitor(now);
       if (!job) break;
       if (job.state !== 'waiting') continue;
       this.begin(job, now);
@@ -155,6 +163,23 @@ export class TransitionExecution {
     if (interval === 0) return false;
     this.yieldingSince ??= now;
     return now < this.yieldingSince + interval;
+  }
+
+  /**
+   * Gives a free slot to a monitor that has yielded. While other nodes have actions queued, it briefly waits for those
+   * too: every node applies its result, and the start that follows a queued stop needs the slot. A monitor that is left
+   * over from an aborted transition has no inputs, and does not wait again.
+   */
+  private takeMonitor(now: number): Job | undefined {
+    const areOthersQueued = this.running > 0 && this.ready.hasNext(({ synapse }) => recurrenceOf(synapse.action) === 0);
+    return this.ready.take((job) => {
+      const { action, inputs } = job.synapse;
+      if (!this.mayBegin(job)) return false;
+      const until = (this.yieldingSince ?? now) + Math.min(recurrenceOf(action), MAX_MONITOR_HOLD_MS);
+      if (!areOthersQueued || inputs.length === 0 || now >= until) return true;
+      this.holdsMonitorsUntil = earliest(this.holdsMonitorsUntil, until);
+      return false;
+    });
   }
 
   /**
@@ -256,6 +281,7 @@ export class TransitionExecution {
   abort(reason: string): boolean {
     if (this.isComplete || this.abortReason !== undefined) return false;
     this.abortReason = reason;
+    this.holdsMonitorsUntil = undefined;
     return true;
   }
 
@@ -296,7 +322,7 @@ export class TransitionExecution {
   }
 
   get deadline(): number | undefined {
-    let next: number | undefined;
+    let next = this.holdsMonitorsUntil;
     for (const { deadline } of this.timed)
       if (deadline !== undefined && (next === undefined || deadline < next)) next = deadline;
     return next;

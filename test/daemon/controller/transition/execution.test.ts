@@ -136,6 +136,30 @@ t.test('at the action limit, a recurring monitor yields to starts for one interv
   t.equal(ids(run.advance(0)), '3 2', 'with a free slot it does not wait');
 });
 
+t.test('a recurring monitor waits up to a second for the queued actions of another node', async (t) => {
+  const monitor: Step = { task: 'monitor', node: 'b', meta: 'CRM_meta_interval="10000"' };
+  const limits = { ...NO_LIMITS, perNode: () => 1 };
+  const held = () => {
+    const run = transition([{ task: 'stop' }, { task: 'stop' }, { node: 'b' }, { ...monitor, after: [3] }], limits);
+    run.advance(0);
+    run.confirm(3, true);
+    t.equal(ids(run.advance(100)), '');
+    return run;
+  };
+  const slow = held();
+  t.equal(slow.deadline, 1100);
+  t.equal(ids(slow.advance(1100)), '4');
+  t.equal(slow.deadline, 61_000);
+  const quick = held();
+  quick.confirm(1, true);
+  t.equal(ids(quick.advance(200)), '2 4', 'running actions do not hold it');
+  const aborted = held();
+  aborted.abort('Node join');
+  t.equal(aborted.deadline, 61_000);
+  const next = transition([{ task: 'stop' }, { task: 'stop' }, monitor], limits);
+  t.equal(ids(next.advance(0)), '1 3', 'the next transition does not hold it again');
+});
+
 t.test('migrations count for both ends', async (t) => {
   const ends = 'CRM_meta_migrate_source="a" CRM_meta_migrate_target="b"';
   const migration = { task: 'migrate_to', meta: ends };
