@@ -11,6 +11,7 @@ import {
 import { Heap } from '../../lib/os/heap.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
+import { Rounds } from './rounds.js';
 import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
 
 /** How one run of an agent ended. */
@@ -135,6 +136,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly resources = new Map<string, Resource>();
   private readonly byRun = new Map<number, Resource>();
   private readonly timers = new Heap<Timer>((a, b) => a.at < b.at);
+  private readonly rounds = new Rounds();
   private readonly survivors = new Survivors();
   /** Each resource's last action, if its executor exited or its client disconnected before the result. */
   private readonly interrupted = new Map<string, ResourceAction>();
@@ -369,7 +371,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.report(call, outcome, now);
     }
     if (call.action.interval === 0) return;
-    call.notBefore = now + call.action.interval;
+    call.notBefore = this.rounds.next(call.action.interval, now);
     invariant(
       !resource.scheduled.some(({ action }) => matches(action, call.action)),
       'a recurring action is scheduled once',

@@ -71,6 +71,24 @@ class Story {
   }
 }
 
+t.test('monitors that are due at almost the same time run together, and none runs late', async (t) => {
+  const cases: [interval: number, firstRuns: number[], secondRuns: number[]][] = [
+    [10_000, [0, 100, 250, 251, 400], [10_010, 10_010, 10_010, 10_261, 10_261]],
+    [1000, [0, 25, 26], [1010, 1010, 1036]],
+    [600_000, [0, 251], [600_010, 600_261]],
+  ];
+  for (const [interval, firstRuns, secondRuns] of cases) {
+    const story = new Story();
+    for (const startDelay of firstRuns)
+      story.execute(action('monitor', { resource: `r${startDelay}`, interval, startDelay }));
+    story.timeline.run(1.5 * interval);
+    t.same(
+      story.began.map(({ at }) => at),
+      [...firstRuns, ...secondRuns],
+    );
+  }
+});
+
 t.test('a monitor recurs until the resource stops, and reports only changes', async (t) => {
   const story = new Story();
   story.execute(action('start'));
