@@ -126,11 +126,27 @@ function declareCalls(native: Native) {
 
 export type Libraries = ReturnType<typeof declareCalls>;
 
+/** `M_MMAP_THRESHOLD` of mallopt(3), and its initial value. */
+const MMAP_THRESHOLD = { parameter: -3, bytes: 128 * 1024 } as const;
+
+/**
+ * Each connection allocates a zeroed buffer of 1 MB, and hardly uses it. After one has been freed, glibc would take the
+ * next from its heap and clear it, which makes it resident. A fixed threshold keeps these buffers in untouched mappings.
+ */
+function mapLargeBuffers(native: Native): void {
+  try {
+    native.load('libc.so.6').func('int mallopt(int, int)')(MMAP_THRESHOLD.parameter, MMAP_THRESHOLD.bytes);
+  } catch {
+    // musl lacks the function, and always maps large blocks.
+  }
+}
+
 let loaded: Promise<Libraries> | undefined;
 
 /** @throws CibError `ENOTCONN` if Corosync's libraries are not installed */
 export function loadLibraries(): Promise<Libraries> {
   loaded ??= loadNative().then((native) => {
+    mapLargeBuffers(native);
     try {
       // FFI type names are global to the process, so declare them once.
       declareTypes(native);
