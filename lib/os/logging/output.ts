@@ -12,6 +12,10 @@ const STALL_MS = 1000;
 /** How long an exiting process waits for a write in progress, whose completion it can no longer observe. */
 const EXIT_GRACE_MS = 20;
 
+/** A write wakes another thread, which costs more than many lines. So beyond this many in a second, lines are gathered. */
+const PROMPT_WRITES_PER_SECOND = 10;
+const GATHER_MS = 50;
+
 export const STDERR = 2;
 
 export interface OutputOptions {
@@ -40,8 +44,6 @@ export function flushLogs(): void {
   for (const output of outputs) output.flush();
 }
 
-const endOfTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-
 const writeSome = (fd: number, data: Buffer): Promise<number> =>
   new Promise((resolve, reject) => write(fd, data, (error, count) => (error ? reject(error) : resolve(count))));
 
@@ -49,6 +51,7 @@ export class LogOutput {
   private backlog = '';
   private dropped = 0;
   private busySince: number | undefined;
+  private recent = { second: 0, writes: 0 };
 
   constructor(private readonly options: OutputOptions) {
     if (outputs.size === 0) process.once('exit', flushLogs);
@@ -59,7 +62,7 @@ export class LogOutput {
     return this.busySince !== undefined && this.options.now() - this.busySince > STALL_MS;
   }
 
-  /** Never blocks or fails. The lines of one turn of the event loop are written together. */
+  /** Never blocks or fails. At least the lines of one turn of the event loop are written together. */
   append(line: string): void {
     if (this.backlog === '') enqueue(() => this.write());
     if (this.backlog.length < MAX_BACKLOG) this.backlog += line;
@@ -78,9 +81,16 @@ export class LogOutput {
     }
   }
 
+  private gather(): Promise<void> {
+    const second = Math.floor(this.options.now() / 1000);
+    if (second !== this.recent.second) this.recent = { second, writes: 0 };
+    const isBusy = ++this.recent.writes > PROMPT_WRITES_PER_SECOND;
+    return new Promise((resolve) => (isBusy ? setTimeout(resolve, GATHER_MS) : setImmediate(resolve)));
+  }
+
   private async write(): Promise<void> {
     const { file, fallback, now } = this.options;
-    await endOfTurn();
+    await this.gather();
     this.busySince = now();
     try {
       const fd = (await file?.descriptor(this.busySince)) ?? fallback;

@@ -97,3 +97,16 @@ t.test('a daemon goes on while nothing reads its log, and reports the lines that
   await once(child, 'close');
   t.match(logged, /warning: Dropped \d+ lines: the log could not be written in time\n$/);
 });
+
+t.test('a busy log gathers its lines, and keeps their order', async (t) => {
+  const file = `${t.testdir()}/log`;
+  const log = openLog('a-daemon', 'info', () => NOW, file);
+  const timers = t.capture(globalThis, 'setTimeout', (callback) => setImmediate(callback));
+  const lines = Array.from({ length: 15 }, (_, index) => `line ${index}`);
+  for (const line of lines) {
+    log('info', line);
+    await logsWritten();
+  }
+  t.equal(timers().length, 5, 'the first ten writes of a second do not wait');
+  t.equal(readFileSync(file, 'utf8'), lines.map((line) => `${BEGIN}info: ${line}\n`).join(''));
+});
