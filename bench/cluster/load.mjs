@@ -30,6 +30,7 @@ async function cut(stack, figures) {
   const reportedAt = Date.parse(`${new Date().getFullYear()} ${/^\w+ \d+ [\d:.]+/.exec(line)[0]}`);
   figures['cut to first recovery, s'] = first;
   figures['  after Corosync reported the loss, s'] = first - (reportedAt - cutAt) / 1000;
+  figures['first to full recovery, s'] = rest;
   figures['cut to full recovery, s'] = first + rest;
 }
 

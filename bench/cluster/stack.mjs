@@ -14,7 +14,7 @@ export const PACEMAKER = '/usr/sbin';
 export const NEEDED = ['corosync', 'pacemakerd', 'nsenter', 'setpriv'];
 const TICKS_PER_SECOND = 100;
 
-const AGENT = `#!/bin/sh
+export const AGENT = `#!/bin/sh
 state=/run/active/$OCF_RESOURCE_INSTANCE
 case $1 in
   monitor) test -e $state || exit 7 ;;
