@@ -68,6 +68,7 @@ async function main(): Promise<number> {
   const daemon = DAEMONS.get(name);
   if (daemon) {
     (await import('./lib/os/processes/process.js')).ignoreDebugSignals();
+    (await import('./lib/os/time/zone.js')).useSystemZone();
     const { switchToDaemonUser } = await import('./daemon/launcher/unprivileged.js');
     await switchToDaemonUser(name, process.env);
     // Open handles must not keep a stopped daemon alive.

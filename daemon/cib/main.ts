@@ -12,7 +12,6 @@ import { onSignals, runId, yieldToEventLoop } from '../../lib/os/processes/proce
 import { openNodeLog } from '../../lib/os/settings.js';
 import { writeAll } from '../../lib/os/stdio.js';
 import { systemClock } from '../../lib/os/time/clock.js';
-import { useSystemZone } from '../../lib/os/time/zone.js';
 import { NewerFormat } from '../../lib/os/versions.js';
 import { clusterOrdering } from './cluster.js';
 import { Driver } from './driver.js';
@@ -48,7 +47,6 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
 
 /** Run the CIB daemon until SIGTERM or SIGINT. @returns the exit status */
 export async function runDaemon(args: readonly string[]): Promise<number> {
-  useSystemZone();
   const isRoot = process.getuid?.() === 0;
   const options = readOptions(args, process.env, isRoot || (isLaunched(process.env) && ownName() === FILE_OWNER));
   if ('text' in options) {

@@ -12,7 +12,7 @@ export interface ShellRun {
 }
 
 /** A lab on loopback that runs the built executables, and a POSIX shell on its nodes. `$T` is a scratch directory. */
-export async function startLab(t: Test, nodes: number) {
+export async function startLab(t: Test, nodes: number, variables = {}) {
   // Without a build, the lab's shell would find an installed Pacemaker's commands in PATH.
   if (CRM[0] === process.execPath) throw new Error('This test needs a build: run npm run build');
   const directory = mkdtempSync(join(tmpdir(), 'lab-'));
@@ -22,6 +22,7 @@ export async function startLab(t: Test, nodes: number) {
     T: directory,
     METRONOME_LAB: join(directory, 'lab'),
     PCMK_authkey_location: join(directory, 'authkey'),
+    ...variables,
   };
   const lab = (...words: readonly string[]): Promise<ShellRun> =>
     new Promise((resolve, reject) => {

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { ctime } from '../../../cib/time/ctime.js';
 import { type ClusterEvent, openEvents } from './events.js';
 import { LogFile } from './log-file.js';
 import { LogOutput, STDERR } from './output.js';
@@ -34,7 +35,7 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
   const node = process.env['METRONOME_NODE'] ?? hostname();
   const record = events === undefined ? undefined : openEvents(events, node, name, now);
   const lineOf = (level: LogLevel, text: string): string =>
-    `${stamp(new Date(now()))} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${loggable(text, '\n    ')}\n`;
+    `${stamp(now())} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${loggable(text, '\n    ')}\n`;
   const output = new LogOutput({ file: target, fallback: STDERR, now, lossLine: (text) => lineOf('warning', text) });
   return (level, text, event) => {
     if (event) record?.(event);
@@ -65,12 +66,14 @@ export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
 const loggable = (text: string, lineBreak: string): string =>
   replaceControlCharacters(text.replaceAll('\x1b', '?')).replaceAll('\n', lineBreak);
 
-/** `Dec 07 09:05:03.042`, local time. */
-function stamp(time: Date): string {
-  const twoDigits = (value: number) => String(value).padStart(2, '0');
-  const clock = [time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':');
-  const milliseconds = String(time.getMilliseconds()).padStart(3, '0');
-  return `${MONTHS[time.getMonth()]} ${twoDigits(time.getDate())} ${clock}.${milliseconds}`;
-}
+let lastStamp = { seconds: Number.NaN, text: '' };
 
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+/** `Dec 07 09:05:03.042`, local time. `Date` would load ICU into every daemon, and ignores a POSIX `TZ`. */
+function stamp(now: number): string {
+  const seconds = Math.floor(now / 1000);
+  if (seconds !== lastStamp.seconds) {
+    const [, month, day = '', time] = ctime(seconds).split(/ +/);
+    lastStamp = { seconds, text: `${month} ${day.padStart(2, '0')} ${time}` };
+  }
+  return `${lastStamp.text}.${String(Math.floor(now - 1000 * seconds)).padStart(3, '0')}`;
+}
