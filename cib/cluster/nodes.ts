@@ -45,6 +45,7 @@ export function createNode(cluster: Cluster, id: string, name: string, kind: Nod
     probesAllowed: true,
     remoteReset: false,
     remoteFenced: false,
+    remoteMember: false,
     staysFenced: false,
     remoteMaintenance: false,
     historyUnpacked: false,

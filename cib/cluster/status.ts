@@ -13,7 +13,7 @@ import type { Node } from './model/node.js';
 import { isGuest } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
-import { determineOnlineStatus } from './node-state.js';
+import { determineOnlineStatus, isMember } from './node-state.js';
 import { findNodeBy } from './nodes.js';
 import { determineRemoteStatus, unpackRemoteState } from './remote-state.js';
 import { requireStop } from './required-actions.js';
@@ -64,6 +64,7 @@ function unpackNodeState(cluster: Cluster, state: Element): void {
   }
   if (node.kind !== 'cluster') {
     node.remoteFenced = int(state.get('node_fenced'), 0) > 0;
+    node.remoteMember = isMember(state);
     return;
   }
   unpackTransientAttributes(cluster, node, state);

@@ -1,8 +1,10 @@
 import { int32 } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
+import { requireFencing } from '../fence.js';
 import { configError } from '../log.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
+import { isGuest } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 import { findNode, findNodeBy } from '../nodes.js';
@@ -152,8 +154,23 @@ export function addArriving(resource: Resource, target: Node, source: Node): voi
  * history predates the migration. Called once all node states are known.
  */
 export function stopArrivalsFromLostNodes(node: Node): void {
-  for (const [resource, sources] of node.arriving)
-    if (sources.some(({ unclean, remoteReset }) => unclean || remoteReset)) requireStop(resource, node);
+  for (const [resource, sources] of node.arriving) {
+    if (isCleanlyDown(node) || !sources.some(({ unclean, remoteReset }) => unclean || remoteReset)) continue;
+    if (node.remote && !node.online && !node.remoteReset && resource.managed) {
+      // As for an active resource, a remote node is spared if its connection can start again.
+      if (!isGuest(node) && !node.remote.failed) node.seen = false;
+      requireFencing(resource.cluster, node, `${resource.id} may have migrated there`);
+    }
+    requireStop(resource, node);
+  }
+}
+
+/** Whether the node was fenced or stopped. A stop there would get it fenced again in every transition. */
+function isCleanlyDown(node: Node): boolean {
+  if (node.online || node.remoteReset) return false;
+  if (isGuest(node)) return !node.remoteMember;
+  if (node.unclean) return false;
+  return !node.remote || node.remoteFenced || !(node.remote.failed || node.remoteMember);
 }
 
 /** Marks a resource as failed during a migration, so that it is recovered without migrating. */

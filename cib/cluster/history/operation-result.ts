@@ -81,10 +81,10 @@ function applyPending({ resource, node, xml, task, probe }: HistoryOperation, la
   } else if (task === 'promote') resource.role = Role.promoted;
   else if (task === 'migrate_to') {
     const target = findNode(resource.cluster, xml.get('migrate_target'));
-    if (target && node.unclean) requireStop(resource, target);
     // The target's own record of the migration is lost if its controller has restarted. Pacemaker misses a source
-    // that is a guest, or that later history makes unclean.
+    // that is a guest, or that later history makes unclean, and fences a target that is already down.
     if (target && resource.cluster.safeguards) addArriving(resource, target, node);
+    else if (target && node.unclean) requireStop(resource, target);
   }
   if (resource.pendingAction !== undefined || probe) return;
   resource.pendingAction = task;

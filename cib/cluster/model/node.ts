@@ -35,6 +35,8 @@ export interface Node {
   /** Guest whose container must be recovered, or remote node that must be fenced. */
   remoteReset: boolean;
   remoteFenced: boolean;
+  /** Its node_state shows a remote or guest node as connected. That outlasts the history of its connection. */
+  remoteMember: boolean;
   /** It was fenced from its disk, has not rebooted, and may still run resources. */
   staysFenced: boolean;
   remoteMaintenance: boolean;

@@ -11,7 +11,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
-import { breakLoops } from './loops.js';
+import { breakGuestFencingLoops, breakLoops } from './loops.js';
 import { addProbeGuards } from './probe-guards.js';
 
 /**
@@ -31,6 +31,7 @@ export function makeGraph(cluster: Cluster): Graph {
   for (let i = cluster.actions.length - 1; i >= 0; i--) logBlockedShutdown(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
   if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
+  if (cluster.haveRemoteNodes && cluster.safeguards) breakGuestFencingLoops(graph);
   addProbeGuards(cluster, graph);
   return graph;
 }

@@ -5,8 +5,9 @@
  * stops first. The same applies when the loop passes through an unfencing action. Starts always wait for the probes. A
  * stop may also wait for the connection to the resource's next node; in a loop, that input is dropped too.
  */
-import type { Action } from '../../../cib/cluster/model/action.js';
+import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
+import { orderActions } from '../orderings/order.js';
 import { isRecurring } from '../orderings/remote.js';
 
 /** A cycle between a stop and one of its advisory inputs. */
@@ -37,6 +38,45 @@ export function breakLoops({ synapses }: Graph): void {
   releaseStops(synapses, findLoops(synapses));
 }
 
+/**
+ * A guest is fenced by stopping its connection and its container. An order can make those stops wait for one that needs
+ * the fencing, such as the stop on a migration's target. The fencing then comes first.
+ */
+export function breakGuestFencingLoops({ synapses }: Graph): void {
+  const fencings = synapses.filter(({ action }) => action.task === 'stonith' && action.node?.remote?.container);
+  if (fencings.length === 0 || blockedByLoops(synapses).size === 0) return;
+  for (const { action: fencing } of fencings) {
+    const connection = fencing.node?.remote;
+    // The connection is released first, so that the container still waits for it.
+    for (const resource of [connection, connection?.container])
+      for (const stop of synapses)
+        if (stop.action.task === 'stop' && stop.action.resource === resource)
+          releaseForFencing(synapses, stop, fencing);
+  }
+}
+
+function releaseForFencing(synapses: Synapse[], stop: Synapse, fencing: Action): void {
+  const blocked = blockedByLoops(synapses);
+  if (!waitsFor(fencing, stop.action, blocked)) return;
+  const dropped = stop.inputs.filter((input) => waitsFor(input, fencing, blocked));
+  dropInputs(synapses, stop, (input) => dropped.includes(input));
+  // The stop's successors inherit these inputs, so that only the guest stops out of order.
+  for (const { id, inputs } of synapses)
+    if (inputs.includes(stop.action)) for (const input of dropped) addInputUnlessLoop(synapses, id, input);
+}
+
+function addInputUnlessLoop(synapses: Synapse[], id: number, input: Action): void {
+  const synapse = synapses[id] as Synapse;
+  const { action, inputs } = synapse;
+  if (inputs.includes(input) || waitsFor(input, action, byAction(synapses))) return;
+  orderActions(input, action, OrderingFlag.ordered);
+  for (const relation of action.before) relation.inGraph ||= relation.action === input;
+  synapses[id] = { ...synapse, inputs: [...inputs, input] };
+}
+
+const byAction = (synapses: readonly Synapse[]): Map<Action, Synapse> =>
+  new Map(synapses.map((synapse) => [synapse.action, synapse]));
+
 function releaseStops(synapses: Synapse[], loops: readonly Loop[]): void {
   for (const { awaited, stop } of loops) dropInputs(synapses, stop, (input) => input === awaited.action);
 }
@@ -60,7 +100,7 @@ function findLoops(synapses: readonly Synapse[]): Loop[] {
 
 /** The actions that are in a loop, or wait for one. */
 function blockedByLoops(synapses: readonly Synapse[]): ReadonlyMap<Action, Synapse> {
-  const blocked = new Map(synapses.map((synapse) => [synapse.action, synapse]));
+  const blocked = byAction(synapses);
   const missing = new Map<Action, number>();
   const dependants = new Map<Action, Action[]>(synapses.map(({ action }) => [action, []]));
   const ready: Action[] = [];

@@ -6,6 +6,8 @@ import type { Node } from '../../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../../cib/number/score.js';
+import { findActions } from '../../actions/find.js';
+import { updateRunnable } from '../../actions/runnable.js';
 import { asCandidate, assign, assignBest } from '../../assignment/assign.js';
 import { addNeeds } from '../../assignment/capacity.js';
 import { affects, applyToPriority, applyToScores } from '../../assignment/colocation/apply.js';
@@ -139,5 +141,7 @@ function updateRemoteNode(connection: Primitive): void {
   else {
     node.online = true;
     if (!node.seen) node.unclean = false;
+    // The stops after interrupted migrations may date from when the node was offline.
+    for (const resource of node.arriving.keys()) findActions(resource, 'stop', node).forEach(updateRunnable);
   }
 }

@@ -1,0 +1,126 @@
+import t from 'tap';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+
+type Result = readonly [task: string, exit: number, more?: string];
+
+const STARTED: Result = ['start', 0];
+const STOPPED: Result = ['stop', 0];
+const FAILED: Result = ['monitor', 1];
+const UP = 'in_ccm="true" crmd="online" join="member" expected="member"';
+const LOST = 'in_ccm="false" crmd="offline" join="member" expected="member"';
+const DOWN = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+
+const isRemote = (id: string): boolean => id === 'guest' || id === 'far';
+const agentOf = (id: string): string =>
+  isRemote(id) ? 'class="ocf" provider="pacemaker" type="remote"' : 'class="lsb" type="x"';
+const primitive = (id: string, content = ''): string => `<primitive id="${id}" ${agentOf(id)}>${content}</primitive>`;
+const container = (id: string, node: string): string =>
+  primitive(
+    id,
+    `<meta_attributes id="${id}-m"><nvpair id="${id}-n" name="remote-node" value="${node}"/></meta_attributes>`,
+  );
+
+function history(id: string, ...results: readonly Result[]): string {
+  const entries = results.map(([task, exit, more = ''], at) => {
+    const call = exit === 193 ? 'call-id="-1" op-status="-1"' : `call-id="${at + 1}" op-status="0"`;
+    return `<lrm_rsc_op id="${id}_${task}_0" operation="${task}" interval="0" rc-code="${exit}" ${call}
+      transition-key="1:1:0:term" ${more}/>`;
+  });
+  return `<lrm_resource id="${id}" ${agentOf(id)}>${entries.join('')}</lrm_resource>`;
+}
+
+const state = (id: string, membership: string, histories = ''): string =>
+  `<node_state id="${id}" uname="${id}" remote_node="${isRemote(id)}" ${membership}>
+    <lrm><lrm_resources>${histories}</lrm_resources></lrm></node_state>`;
+
+const migrating = (source: string, target: string): string =>
+  history('vm', STARTED, ['migrate_to', 193, `migrate_source="${source}" migrate_target="${target}"`]);
+
+const failedGuest = (target: string, more = ''): string =>
+  state('n1', UP, history('box', STARTED, FAILED) + history('guest', STARTED) + more) +
+  state('guest', UP, migrating('guest', target));
+
+const BOX = container('box', 'guest');
+const nameOf = ({ task, resource, node }: Action): string => [task, resource?.id ?? [], node?.name].flat().join(' ');
+
+/** The actions that can complete, each with all its direct and indirect inputs. */
+function transition(resources: string, states: string, constraints = ''): Map<string, string[]> {
+  const cib = `<cib have-quorum="1" validate-with="none"><configuration>
+    <nodes>${['n1', 'n2', 'n3'].map((id) => `<node id="${id}" uname="${id}"/>`).join('')}</nodes>
+    <resources><primitive id="power" class="stonith" type="fence_x"/>${primitive('vm')}${resources}</resources>
+    <constraints><rsc_location id="l" rsc="vm" node="n3" score="100"/>${constraints}</constraints>
+    </configuration><status>${states}${state('n3', UP)}</status></cib>`;
+  const synapses = schedule(parseXml(cib), { now: 1e12, safeguards: true }).graph?.synapses ?? [];
+  const done = new Map<Action, string[]>();
+  for (const _ of synapses)
+    for (const { action, inputs } of synapses)
+      if (!done.has(action) && inputs.every((input) => done.has(input)))
+        done.set(action, [...new Set(inputs.flatMap((input) => [nameOf(input), ...(done.get(input) ?? [])]))]);
+  return new Map([...done].map(([action, inputs]) => [nameOf(action), inputs]));
+}
+
+t.test("a migration's target is stopped or fenced only if it may run the resource", async (t) => {
+  const sources: Record<string, (target: string) => string> = {
+    'a failed guest': failedGuest,
+    'a lost node': (target) => state('n1', LOST, migrating('n1', target)),
+    'a failed stop': (target) => state('n1', UP, migrating('n1', target) + history('x', STARTED, ['stop', 1])),
+  };
+  const [remote, guest] = [primitive('far'), container('jar', 'far')];
+  const far = (membership: string, connection: readonly Result[], ...jar: readonly Result[]): string =>
+    state('n2', UP, history('far', ...connection) + history('jar', ...jar)) +
+    state('far', membership, membership === UP ? history('vm', STOPPED) : '');
+  const targets: readonly (readonly [title: string, resources: string, states: string, expected: string])[] = [
+    ['a node that is down', '', state('n2', DOWN), 'nothing'],
+    ['a lost node', '', state('n2', LOST), 'fence'],
+    ['a connected remote node', remote, far(UP, [STARTED]), 'stop'],
+    ['a stopped remote node', remote, far(DOWN, [STOPPED]), 'nothing'],
+    ['a lost remote node', remote, far(DOWN, [STARTED, FAILED]), 'fence'],
+    ['a fenced remote node', remote, far(`${DOWN} node_fenced="1"`, [STARTED, FAILED]), 'nothing'],
+    ['a remote node whose host was fenced', remote, far(UP, []), 'stop'],
+    ['a connected guest', guest, far(UP, [STARTED], STARTED), 'stop'],
+    ['a stopped guest', guest, far(DOWN, [STOPPED], STOPPED), 'nothing'],
+    ['a guest that boots', guest, far(DOWN, [STOPPED], STARTED), 'nothing'],
+    ['a failed guest', guest, far(UP, [STARTED], STARTED, FAILED), 'fence'],
+    ['a guest whose connection is gone', guest, far(UP, [], STARTED), 'fence'],
+  ];
+  for (const [from, source] of Object.entries(sources))
+    for (const [to, resources, states, expected] of targets) {
+      const target = resources ? 'far' : 'n2';
+      const done = transition(BOX + primitive('x') + resources, source(target) + states);
+      const stop = done.get(`stop vm ${target}`);
+      const title = `from ${from} to ${to}`;
+      t.equal(done.has(`stonith ${target}`) ? 'fence' : stop ? 'stop' : 'nothing', expected, title);
+      t.equal(done.get('start vm n3')?.includes(`stop vm ${target}`), expected !== 'nothing', `${title}: recovery`);
+      if (expected === 'stop') t.match(stop?.join(), /stonith (guest|n1)/, `${title}: after the source's fencing`);
+    }
+});
+
+t.test("an order on a guest's container does not block its fencing", async (t) => {
+  const orders = (...ids: readonly string[]): string =>
+    ids
+      .slice(1)
+      .map((id, at) => `<rsc_order id="o${at}" first="${ids[at]}" then="${id}"/>`)
+      .join('');
+  const plain = BOX + primitive('x');
+  const moved = '<rsc_location id="m" rsc="x" node="n2" score="100"/>';
+  const cases: readonly (readonly [title: string, resources: string, constraints: string, stopsLater?: string])[] = [
+    ['direct', plain, orders('box', 'vm')],
+    ['on the connection', plain, orders('guest', 'vm')],
+    ['transitive', plain, orders('box', 'x', 'vm'), 'x'],
+    ['in a group', `<group id="g">${plain}</group>`, orders('g', 'vm'), 'x'],
+    ["with the container's own dependency", plain, orders('x', 'box', 'vm') + moved, 'x'],
+  ];
+  for (const [title, resources, constraints, stopsLater] of cases)
+    for (const mark of ['', 'migration-source="guest" ']) {
+      const target = state('n2', UP, history('vm', STOPPED).replace('class=', `${mark}$&`));
+      const done = transition(resources, failedGuest('n2', history('x', STARTED)) + target, constraints);
+      const steps = ['stop guest n1', 'stop box n1', 'stonith guest', 'stop vm n2', 'start vm n3'];
+      t.ok(
+        steps.slice(1).every((step, at) => done.get(step)?.includes(steps[at] as string)),
+        title,
+      );
+      if (stopsLater) t.ok(done.get(`stop ${stopsLater} n1`)?.includes('stop vm n2'), `${title}: the order holds`);
+    }
+});
