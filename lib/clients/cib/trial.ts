@@ -1,7 +1,7 @@
 import type { Trial } from '../../../cib/document/trial.js';
-import { CibError, ignoreCibError, ignoreCode } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type CibClient, type JournalEntry, liveSource } from './client.js';
+import type { CibClient, JournalEntry } from './client.js';
 
 /** The changes of a trial: a `commit confirm` that is rolled back unless it is confirmed in time. */
 export type TrialContent =
@@ -36,16 +36,6 @@ export async function confirmTrial(client: CibClient, revision: string): Promise
 
 /** The start of the journal's comment on a client's rollback of a trial. */
 export const rollbackComment = (revision: string): string => `rollback of ${revision}: `;
-
-/** The start of the journal's comment on a `cib undo` of a pending trial. */
-export const undoComment = (revision: string): string => `${rollbackComment(revision)}cib undo`;
-
-/** The trial that the latest change of the configuration has undone, if any. */
-export async function justUndoneTrial(client: CibClient): Promise<string | undefined> {
-  const [last] = (await liveSource(client)?.history({ configuration: true, last: 1 }).catch(ignoreCibError)) ?? [];
-  const revision = last && rolledBackBy(last);
-  return revision && last.comment?.startsWith(undoComment(revision)) ? revision : undefined;
-}
 
 /** The revision that a change has rolled back, whether the cluster's timer or a client made it. */
 export const rolledBackBy = ({ client, command, comment }: JournalEntry): string | undefined =>

@@ -3,7 +3,7 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
-import { pendingTrialContent, rollbackComment } from '../../clients/cib/trial.js';
+import { pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
 import { mayChangeConfiguration } from '../transaction/change.js';
 import { readCurrent } from '../workspace/current.js';
@@ -20,7 +20,6 @@ export function watchingTrials<Client extends CibClient>(
   if (client.backend !== 'live') return client;
   return withCall(client, async (request): Promise<Reply> => {
     const trial = mayChangeConfiguration(request) ? await pendingTrialContent(client) : undefined;
-    if (trial && request.note?.comment?.startsWith(rollbackComment(trial.revision))) return client.call(request);
     const before = trial && (await configurationOf(client));
     const reply = await client.call(request);
     const after = before && (await configurationOf(client));

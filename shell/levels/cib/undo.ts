@@ -1,6 +1,4 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { confirmTrial, pendingTrial, undoComment } from '../../../lib/clients/cib/trial.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -56,23 +54,6 @@ async function confirmCombined(session: Session, revision: string, force: boolea
   throw new CibError('ECANCELED', `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`);
 }
 
-/** Marks the undo as a rollback, so that the edits of a shadow copy count as uncommitted again. */
-function asRollback(words: CommitWords, revision: string): CommitWords {
-  const comment = [undoComment(revision), words.note?.comment ?? []].flat().join(': ');
-  return { ...words, note: { ...words.note, comment } };
-}
-
-/** Stops the timer of a trial that has been undone, because it would block the next trial. */
-async function endTrial(session: Session, client: CibClient, revision: string): Promise<void> {
-  try {
-    await confirmTrial(client, revision);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    if (error.code === 'ENXIO' || error.code === 'ETIME') return;
-    session.say('warning', `commit ${revision} is undone, but still awaits confirmation: ${error.message}`);
-  }
-}
-
 export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> = {
   usage: '<revision> [mine|theirs] [force] [comment <text>]',
   read: (reader, session) => ({
@@ -85,7 +66,7 @@ export const UNDO = command({
   name: 'undo',
   previews: true,
   summary: 'Revert one configuration change',
-  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Undoing a pending `commit confirm` also stops its timer, except with `theirs`. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
+  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   grammar: {
     usage: `[${REVISION_AND_OPTIONS.usage}]`,
@@ -100,16 +81,12 @@ export const UNDO = command({
     const revision =
       given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
     const isDiffShown = given === undefined || (await confirmCombined(session, revision, words.force));
-    // `theirs` can keep parts of a trial that the timer would roll back.
-    const endsTrial = words.prefer !== 'theirs' && (await pendingTrial(client))?.revision === revision;
-    const options = endsTrial ? asRollback(words, revision) : words;
-    const commit = historyCommit(session, `cib undo ${revision}`, { ...options, showsDiff: !isDiffShown });
+    const commit = historyCommit(session, `cib undo ${revision}`, { ...words, showsDiff: !isDiffShown });
     if (!(await undoChange(client, revision, commit, () => beforeRequests(session))) && !words.prefer)
       throw new CibError(
         'old_data',
         `conflict with a concurrent CIB change: later changes have already reverted ${revision}`,
       );
-    if (endsTrial) await endTrial(session, client, revision);
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },
 });

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { justUndoneTrial, pendingTrial } from '../../../lib/clients/cib/trial.js';
+import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -12,15 +12,12 @@ export const CONFIRM = command({
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   grammar: nothing,
   async run(_, session) {
-    const remark = await withCluster(session, async (client) => {
+    const trial = await withCluster(session, async (client) => {
       if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this command needs a running cluster');
       const pending = await pendingTrial(client);
-      // In 0.5.0 an undo left the trial pending, so scripts confirm it afterwards.
-      const undone = pending ? undefined : await justUndoneTrial(client);
-      if (undone) return `nothing to confirm: commit ${undone} was undone`;
       await client.call({ operation: 'confirm', options: { withoutQuorum: session.options.force } });
-      return pending ? `commit ${pending.revision} by ${pending.user} confirmed` : 'commit confirmed';
+      return pending;
     });
-    return remarks(remark);
+    return remarks(trial ? `commit ${trial.revision} by ${trial.user} confirmed` : 'commit confirmed');
   },
 });

@@ -90,16 +90,11 @@ t.test('a trial and a failed rollback', async (t) => {
   t.match(await said('cib dismiss 0.2.0'), '1 failed rollback dismissed');
   t.notMatch(await said('status', 'cib log'), 'still in effect');
 
-  const latest = async (): Promise<string> => /^0\.\d+\.0/m.exec(await said('cib log 1'))?.[0] ?? '';
-  await said('cib new draft', 'configure primitive tried Dummy', 'cib use live', 'cib commit draft confirm 30');
-  const tried = await latest();
-  await said('configure set other.fake 7');
-  await said(`cib undo ${await latest()}`, `cib undo ${tried} --dry-run`);
-  t.match(await said('status'), 'Unconfirmed commit', 'after the undo of another change, and a dry run');
-  t.notMatch(await said(`cib undo ${tried}`), 'overlaps');
-  t.notMatch(await said('status'), /Unconfirmed commit|tried/, 'the undo of a trial ends it');
-  t.match(await said('cib confirm'), `commit ${tried} was undone`, 'scripts for 0.5.0 confirm after the undo');
-  await said('cib commit draft confirm 30');
-  t.match(await said('configure show', 'cib confirm'), 'primitive tried', "the copy's edits were uncommitted again");
-  t.notOk(await text.run('cib confirm'));
+  for (const comment of ['short', 'x'.repeat(490)]) {
+    await said('cib new draft', 'configure primitive tried Dummy', 'cib use live', 'cib commit draft confirm 30');
+    const tried = /^0\.\d+\.0/m.exec(await said('cib log 1'))?.[0];
+    t.ok(await text.run(`cib undo ${tried} comment ${comment}`), 'the undo of a trial takes any valid comment');
+    await said(`configure set other.fake ${comment.length}`, 'cib delete draft');
+    t.ok(await text.run('cib confirm'), 'a script can confirm an undone trial after another change');
+  }
 });
