@@ -791,7 +791,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a migration is stopped on its target when the host of its source, a guest, is lost',
     file: 'cib/cluster/history/migration.js',
-    from: '|| source.remoteReset',
+    from: '|| remoteReset',
     to: '',
     violation: /vm runs on \w+ and/,
   },
