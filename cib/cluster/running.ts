@@ -37,7 +37,7 @@ function addPriority({ priority, role }: Resource, node: Node): void {
   if (isGuest(node)) for (const host of node.remote.container.activeNodes) host.priority += weight;
 }
 
-function isMultiplyActive(resource: Resource): boolean {
+export function isMultiplyActive(resource: Resource): boolean {
   if (!isPrimitive(resource) || resource.activeNodes.length < 2) return false;
   const { all, clean } = whereActive(resource);
   const needsFencing = resource.requires === 'fencing' || resource.requires === 'unfencing';

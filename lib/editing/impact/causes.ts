@@ -5,6 +5,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Renames } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { hasExtraCopies } from '../../scheduler/explain/stop.js';
 import { configurationDifferences } from '../../simulation/causes/configuration.js';
 import { CauseSearch } from '../../simulation/causes/search.js';
 import { configurationText } from '../../simulation/causes/text.js';
@@ -49,7 +50,8 @@ export class Causes {
       ...new Set(edits.flatMap((edit) => (edit.kind === 'configuration' ? configurationText(edit, own) : []))),
     ];
     const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
-    return [...texts.slice(0, MAX_NAMED_EDITS), ...more].join('; ') || undefined;
+    const copies = resource && hasExtraCopies(resource) ? [`it is active on ${resource.activeNodes.length} nodes`] : [];
+    return [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...copies].join('; ') || undefined;
   }
 
   private newSearch(): CauseSearch {

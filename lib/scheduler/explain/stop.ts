@@ -1,5 +1,7 @@
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { isMultiplyActive } from '../../../cib/cluster/running.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 
@@ -21,3 +23,7 @@ export function stopCause(resource: Resource, reason: string | undefined): strin
   );
   return needed ? `it must run with ${needed.primary.id}` : 'no node is allowed to run it';
 }
+
+/** Whether `multiple-active` applies. A live migration is active on two nodes too. */
+export const hasExtraCopies = (resource: Resource): boolean =>
+  isPrimitive(resource) && !resource.migrationTarget && isMultiplyActive(resource);

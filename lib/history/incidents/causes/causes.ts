@@ -366,5 +366,10 @@ function nodesIn(difference: Difference): string[] {
 }
 
 /** The dependencies through which a difference has led to an action. */
-export const linksOf = (decision: Decision, planned: Planned, difference: Difference): string[] =>
-  decision.links(planned, resourcesIn(difference), EXCLUDING_KINDS.has(difference.kind), nodesIn(difference));
+export function linksOf(decision: Decision, planned: Planned, difference: Difference): string[] {
+  const { kind } = difference;
+  const links = decision.links(planned, resourcesIn(difference), EXCLUDING_KINDS.has(kind), nodesIn(difference));
+  // The end of maintenance permits the recovery of a resource that was multiply active in both inputs.
+  const fromCopies = kind === 'configuration' ? decision.linksFromCopies(planned) : [];
+  return links.every((link) => fromCopies.includes(link)) ? fromCopies : links;
+}

@@ -5,6 +5,7 @@ import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { ResourceChange } from '../../../../cib/cluster/model/graph.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
+import { hasExtraCopies } from '../../../scheduler/explain/stop.js';
 import { schedule } from '../../../scheduler/schedule.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import type { Inventory } from '../evidence.js';
@@ -116,6 +117,22 @@ export class Decision {
       if (!unavailable.some(({ name }) => name === change.origin)) continue;
       const state = change.role === Role.promoted ? 'promoted' : 'running';
       return links.length > 0 ? [`${loggedName(primitive)} was ${state} on ${change.origin}`, ...links] : [];
+    }
+    return [];
+  }
+
+  /** The dependency chain to an action from the nearest multiply active resource; empty if there is none. */
+  linksFromCopies({ resource, node }: Planned): string[] {
+    const own = [...this.changes.values()].find(
+      ({ primitive }) => loggedName(primitive) === resource && primitive.activeNodes.some(({ name }) => name === node),
+    );
+    const paths = new Map<Change, string[]>(own ? [[own, []]] : []);
+    for (const [next, links] of paths) {
+      if (hasExtraCopies(next.primitive)) {
+        const nodes = next.primitive.activeNodes.map(({ name }) => name).sort();
+        return [`${loggedName(next.primitive)} was active on ${nodes.length} nodes: ${nodes.join(', ')}`, ...links];
+      }
+      for (const [other, text] of this.possibleCauses(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
     }
     return [];
   }
